@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The clients of a sandbox. */
-final class Clients implements InProcessVenue
+final class Clients
 {
     private static final long FIRST_ID_MS = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     // A client counts 1,024 ids as a millisecond, so this is room for a billion.
@@ -22,12 +22,13 @@ final class Clients implements InProcessVenue
     private final List<Link> links = new CopyOnWriteArrayList<>();
     private final Map<String, Integer> connects = new ConcurrentHashMap<>();
     private final Engine engine;
-    private final Ingress ingress;
+    private final List<Ingress> ingresses;
 
-    Clients(final Engine engine, final Ingress ingress)
+    /** @param ingresses one for each shard. */
+    Clients(final Engine engine, final List<Ingress> ingresses)
     {
         this.engine = engine;
-        this.ingress = ingress;
+        this.ingresses = ingresses;
     }
 
     GavelClient.Context context()
@@ -40,29 +41,46 @@ final class Clients implements InProcessVenue
         @Override
         public InProcessVenue venue()
         {
-            return Clients.this;
+            return new Entrance(0);
         }
     }
 
-    @Override
-    public Transport transport(final ClientSettings settings)
+    /** The way to one shard. */
+    private final class Entrance implements InProcessVenue
     {
-        final Link link = new Link(engine, ingress, settings);
-        links.removeIf(Link::isClosed);
-        links.add(link);
-        return link;
-    }
+        private final int shardId;
 
-    @Override
-    public long firstIdMs(final String participant)
-    {
-        return FIRST_ID_MS + ID_MS_PER_CLIENT * connects.merge(participant, 1, Integer::sum);
-    }
+        Entrance(final int shardId)
+        {
+            this.shardId = shardId;
+        }
 
-    @Override
-    public ScramSha256.Verifier verifier(final char[] password)
-    {
-        return Logons.verifier(password);
+        @Override
+        public Transport transport(final ClientSettings settings)
+        {
+            final Link link = new Link(engine, ingresses.get(shardId), settings);
+            links.removeIf(Link::isClosed);
+            links.add(link);
+            return link;
+        }
+
+        @Override
+        public long firstIdMs(final String participant)
+        {
+            return FIRST_ID_MS + ID_MS_PER_CLIENT * connects.merge(participant, 1, Integer::sum);
+        }
+
+        @Override
+        public ScramSha256.Verifier verifier(final char[] password)
+        {
+            return Logons.verifier(password);
+        }
+
+        @Override
+        public InProcessVenue shard(final int otherId)
+        {
+            return new Entrance(engine.shard(otherId).id);
+        }
     }
 
     /** Returns when every client has sent what it was given, and has handled what that brought. */
@@ -70,12 +88,28 @@ final class Clients implements InProcessVenue
     {
         links.forEach(Link::wake);
         awaitIdle();
+        if (engine.shardCount() > 1)
+        {
+            Waiting.until(this::busyShards);
+        }
     }
 
     /** The same, for the clients that the venue has sent something. */
     void awaitIdle()
     {
         Waiting.until(this::busyClient);
+    }
+
+    // One shard's answer may give a client's thread for another shard work, of which that link knows nothing.
+    private String busyShards()
+    {
+        final long before = engine.messageCount();
+        for (int turn = 0; turn < 2; turn++)
+        {
+            links.forEach(Link::wake);
+            awaitIdle();
+        }
+        return engine.messageCount() == before ? null : "a client that never stops sending";
     }
 
     // Under the monitor, because one client's order may be news to another that was looked at before.

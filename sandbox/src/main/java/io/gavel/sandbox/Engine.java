@@ -1,29 +1,21 @@
 package io.gavel.sandbox;
 
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Exchange;
-import io.gavel.engine.ParticipantCredential;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.NodeNotice;
-import io.gavel.engine.participant.OutcomeWindow;
-import io.gavel.engine.participant.Participants;
-import io.gavel.engine.session.Session;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * The state machine with what a node gives it: sessions, timers and a record of events. Its monitor stands in for the
- * log: whoever holds it has the next entry, and executes that on its own thread.
+ * log: whoever holds it has the next entry, and executes that on its own thread. Shards share the monitor and the time.
  */
-final class Engine implements EngineOutput
+final class Engine
 {
     private static final long NO_SESSION = -1;
     private static final long CAPACITY_BYTES_MIN = 16L << 20;
@@ -32,68 +24,57 @@ final class Engine implements EngineOutput
     private static final long BASE_BYTES = 136L << 20;
     private static final long EVENT_BYTES_MAX = 32L << 20;
 
-    private final Logons logons = new Logons();
-    private final EventLog events = new EventLog(EVENT_BYTES_MAX);
+    private final List<Shard> shards = new ArrayList<>();
     private final List<Runnable> eventListeners = new CopyOnWriteArrayList<>();
-    private final Map<Long, Consumer<byte[]>> sessions = new TreeMap<>();
-    private final List<Long> refused = new ArrayList<>();
-    private final Exchange exchange;
     private long lastSessionId;
     private volatile long nowNs;
     private volatile long commandGapNs;
-    private volatile long eventSeq;
+    private volatile long messageCount;
     private volatile RuntimeException end;
 
-    Engine(final long startNs, final int behaviour)
+    Engine(final long startNs, final int behaviour, final int shardCount)
     {
         nowNs = startNs;
-        exchange = new Exchange(this, NodeBuild.newestBehaviour());
-        exchange.onNewLeadershipTerm(nowNs, behaviour);
-        // As after an upgrade, a later leader lets the operator activate what this build knows.
-        exchange.onNewLeadershipTerm(nowNs, NodeBuild.newestBehaviour());
         final long heapBytes = Runtime.getRuntime().maxMemory();
-        execute(NO_SESSION, new NodeNotice(heapBytes, capacityBytes(heapBytes), false).encode());
-    }
-
-    // Half of what is left: the rest is for garbage, and for the copy of an array that grows.
-    private static long capacityBytes(final long heapBytes)
-    {
-        return Math.max(CAPACITY_BYTES_MIN, Math.min(CAPACITY_BYTES_MAX, (heapBytes - BASE_BYTES) / 2));
-    }
-
-    synchronized long open(final int participantId, final Consumer<byte[]> receiver)
-    {
-        final long sessionId = ++lastSessionId;
-        sessions.put(sessionId, receiver);
-        enter(() -> exchange.onSessionOpened(sessionId, participantId, nowNs));
-        return sessionId;
-    }
-
-    synchronized boolean isOpen(final long sessionId)
-    {
-        return sessions.containsKey(sessionId);
-    }
-
-    /** What came of the commands of a session's connection; null unless the session owns one. */
-    synchronized OutcomeWindow answers(final long sessionId)
-    {
-        final Session session = venue().sessions().get(sessionId);
-        return session == null || session.connection() == null || session.isFenced() ? null :
-            session.connection().outcomes();
-    }
-
-    synchronized void close(final long sessionId)
-    {
-        if (sessions.remove(sessionId) != null && end == null)
+        for (int id = 0; id < shardCount; id++)
         {
-            enter(() -> exchange.onSessionClosed(sessionId, nowNs));
+            final Shard shard = new Shard(id, EVENT_BYTES_MAX / shardCount);
+            shards.add(shard);
+            // A cluster's id is the millisecond of its first leader, and no two shards may have the same.
+            shard.exchange.onNewLeadershipTerm(nowNs - TimeUnit.MILLISECONDS.toNanos(id), behaviour);
+            // As after an upgrade, a later leader lets the operator activate what this build knows.
+            shard.exchange.onNewLeadershipTerm(nowNs, NodeBuild.newestBehaviour());
+            execute(shard, NO_SESSION, new NodeNotice(heapBytes, capacityBytes(heapBytes, shardCount), false).encode());
         }
     }
 
-    synchronized void execute(final long sessionId, final DirectBuffer message)
+    // Half of what is left: the rest is for garbage, and for the copy of an array that grows.
+    private static long capacityBytes(final long heapBytes, final int shardCount)
+    {
+        return Math.max(CAPACITY_BYTES_MIN, Math.min(CAPACITY_BYTES_MAX, (heapBytes - BASE_BYTES) / 2) / shardCount);
+    }
+
+    synchronized long open(final Shard shard, final int participantId, final Consumer<byte[]> receiver)
+    {
+        final long sessionId = ++lastSessionId;
+        shard.sessions.put(sessionId, receiver);
+        enter(shard, () -> shard.exchange.onSessionOpened(sessionId, participantId, nowNs));
+        return sessionId;
+    }
+
+    synchronized void close(final Shard shard, final long sessionId)
+    {
+        if (shard.sessions.remove(sessionId) != null && end == null)
+        {
+            enter(shard, () -> shard.exchange.onSessionClosed(sessionId, nowNs));
+        }
+    }
+
+    synchronized void execute(final Shard shard, final long sessionId, final DirectBuffer message)
     {
         nowNs += commandGapNs;
-        enter(() -> exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs));
+        messageCount++;
+        enter(shard, () -> shard.exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs));
     }
 
     /** Sets the time that passes before each message. */
@@ -106,17 +87,16 @@ final class Engine implements EngineOutput
     synchronized void advance(final long limitNs)
     {
         long nextNs = limitNs;
-        for (int kind = 1; kind < Timers.COUNT; kind++)
+        for (final Shard shard : shards)
         {
-            final long deadlineNs = venue().timers().deadlineNs(kind);
-            nextNs = deadlineNs == 0 ? nextNs : Math.min(nextNs, deadlineNs);
+            nextNs = Math.min(nextNs, shard.nextTimerNs());
         }
         nowNs = Math.max(nowNs, nextNs);
-        enter(() -> {});
+        shards.forEach((shard) -> enter(shard, () -> {}));
     }
 
     // As on a node, nothing is executed after an entry that failed halfway.
-    private void enter(final Runnable entry)
+    private void enter(final Shard shard, final Runnable entry)
     {
         checkRunning();
         try
@@ -125,7 +105,7 @@ final class Engine implements EngineOutput
             boolean isWorkLeft = true;
             while (isWorkLeft)
             {
-                isWorkLeft = fireTimers();
+                isWorkLeft = shard.fireTimers(nowNs);
             }
         }
         catch (final RuntimeException e)
@@ -133,39 +113,15 @@ final class Engine implements EngineOutput
             end = new IllegalStateException("the sandbox's engine has failed: " + e, e);
             throw end;
         }
-        while (!refused.isEmpty())
+        while (!shard.refused.isEmpty())
         {
-            close(refused.remove(0));
+            close(shard, shard.refused.remove(0));
         }
-        if (eventSeq != exchange.eventSeq())
+        if (shard.eventSeq != shard.exchange.eventSeq())
         {
-            eventSeq = exchange.eventSeq();
+            shard.eventSeq = shard.exchange.eventSeq();
             eventListeners.forEach(Runnable::run);
         }
-    }
-
-    // Work in slices pauses for a millisecond, which a held clock never gives it. So those timers come early.
-    private boolean fireTimers()
-    {
-        final Timers timers = venue().timers();
-        boolean isWorkLeft = false;
-        for (int kind = 1; kind < Timers.COUNT; kind++)
-        {
-            final long deadlineNs = timers.deadlineNs(kind);
-            final boolean isDue = deadlineNs <= nowNs;
-            if (deadlineNs != 0 && (isDue || kind != Timers.CALENDAR && deadlineNs == nowNs + Timers.SLICE_PAUSE_NS))
-            {
-                final long seqBefore = exchange.eventSeq();
-                exchange.onTimer(timers.id(kind), nowNs);
-                isWorkLeft |= isDue || isOnlyForSlices(kind) || exchange.eventSeq() != seqBefore;
-            }
-        }
-        return isWorkLeft;
-    }
-
-    private static boolean isOnlyForSlices(final int kind)
-    {
-        return kind == Timers.MASS_CANCELS || kind == Timers.GROUP_STEPS || kind == Timers.CORPORATE_ACTION;
     }
 
     /** Why it executes nothing any more; null while it does. */
@@ -187,20 +143,45 @@ final class Engine implements EngineOutput
         end = end != null ? end : new IllegalStateException("the sandbox is closed");
     }
 
-    /** The state, to read while holding the monitor. */
+    /** The state of shard 0, to read while holding the monitor. It has all reference data. */
     Venue venue()
     {
-        return exchange.venue();
+        return shard(0).venue();
+    }
+
+    Shard shard(final int shardId)
+    {
+        if (shardId < 0 || shardId >= shards.size())
+        {
+            throw new IllegalArgumentException("shard " + shardId + ": expected 0 to " + (shards.size() - 1));
+        }
+        return shards.get(shardId);
+    }
+
+    synchronized long venueId(final int shardId)
+    {
+        return shard(shardId).venue().lineage().venueId();
+    }
+
+    int shardCount()
+    {
+        return shards.size();
+    }
+
+    /** The shard that takes an asset's deposits, and lists the instruments that trade it. */
+    synchronized Shard home(final int assetId)
+    {
+        return shard(venue().shards().homeOf(assetId));
     }
 
     synchronized boolean canDeposit(final int assetId, final long amountMinor)
     {
-        return venue().accounts().balances().canDeposit(assetId, amountMinor);
+        return home(assetId).venue().accounts().balances().canDeposit(assetId, amountMinor);
     }
 
     synchronized long businessHash()
     {
-        return exchange.businessHash();
+        return shards.stream().mapToLong((shard) -> shard.exchange.businessHash()).sum();
     }
 
     long nowNs()
@@ -208,62 +189,13 @@ final class Engine implements EngineOutput
         return nowNs;
     }
 
-    long eventSeq()
+    long messageCount()
     {
-        return eventSeq;
-    }
-
-    Logons logons()
-    {
-        return logons;
-    }
-
-    List<byte[]> events()
-    {
-        return events;
+        return messageCount;
     }
 
     void onEvents(final Runnable listener)
     {
         eventListeners.add(listener);
-    }
-
-    @Override
-    public void onEventBatch(
-        final long firstEventSeq, final long lastEventSeq, final DirectBuffer buffer, final int offset,
-        final int length)
-    {
-        events.add(copy(buffer, offset, length));
-    }
-
-    @Override
-    public void onSessionMessage(final long sessionId, final DirectBuffer buffer, final int offset, final int length)
-    {
-        final Consumer<byte[]> receiver = sessions.get(sessionId);
-        if (receiver != null)
-        {
-            receiver.accept(copy(buffer, offset, length));
-        }
-    }
-
-    @Override
-    public void onCredential(final ParticipantCredential credential)
-    {
-        final Participants participants = venue().participants();
-        final int id = credential.participantId();
-        logons.put(credential, participants.isLockedOut(id) ? null : participants.get(id).role());
-    }
-
-    @Override
-    public void onSessionRefused(final long sessionId)
-    {
-        refused.add(sessionId);
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 }

@@ -7,12 +7,12 @@ import io.gavel.gateway.projection.Projection;
 import io.gavel.venue.Sleeper;
 
 /** A sandbox's events for one gateway. The clock waits for each stream while it is open. */
-record FollowedEvents(Sandbox sandbox, String follower) implements EventSource
+record FollowedEvents(Sandbox sandbox, int shardId, String follower) implements EventSource
 {
     @Override
     public Projection.Stream apply(final Checkpoint from, final EventListener listener)
     {
-        return new AwaitedStream(this, sandbox.events().apply(from, listener));
+        return new AwaitedStream(this, sandbox.events(shardId).apply(from, listener));
     }
 
     @Override
@@ -30,7 +30,7 @@ record FollowedEvents(Sandbox sandbox, String follower) implements EventSource
         AwaitedStream(final FollowedEvents events, final Projection.Stream stream)
         {
             this.stream = stream;
-            endOfWaiting = events.sandbox.clock().waitFor(events.follower, () -> eventSeq);
+            endOfWaiting = events.sandbox.clock().waitFor(events.follower, events.shardId, () -> eventSeq);
         }
 
         @Override

@@ -49,53 +49,61 @@ final class HouseTrader
         {
             join();
         }
+        final Shard shard = engine.home(instrument.baseAssetId());
         final long worthMinor = instrument.notionalMinor(priceTicks, lots);
         if (side == Side.BUY)
         {
-            fund(instrument.quoteAssetId(), worthMinor + worthMinor / FEE_DIVISOR + lots);
+            fund(shard, instrument.quoteAssetId(), worthMinor + worthMinor / FEE_DIVISOR + lots);
         }
         else
         {
-            fund(instrument.baseAssetId(), lots * instrument.lotSize());
+            fund(shard, instrument.baseAssetId(), lots * instrument.lotSize());
         }
         final NewOrderSingleEncoder order = message(new NewOrderSingleEncoder()).accountId(accountId)
             .priceTicks(priceTicks).quantityLots(lots).instrumentId(instrument.instrumentId()).side(side)
             .ordType(OrdType.LIMIT).timeInForce(time);
         Message.endFields(order, NewOrderSingleEncoder.stopPriceTicksEncodingOffset());
-        session.execute("place an order of " + name, order.clOrdId(Long.toString(++orderCount)));
+        session.execute(shard, "place an order of " + name, order.clOrdId(Long.toString(++orderCount)));
     }
 
     void cancelAll(final Instrument instrument)
     {
         if (session != null)
         {
-            session.execute("cancel the orders of " + name, message(new MassCancelRequestEncoder())
+            session.execute(engine.home(instrument.baseAssetId()), "cancel the orders of " + name,
+                message(new MassCancelRequestEncoder())
                 .instrumentId(instrument.instrumentId()).side(Side.NULL_VAL));
         }
     }
 
-    private void join()
+    void join()
     {
         final ScramSha256.Verifier verifier = Logons.verifier(Sandbox.PASSWORD.toCharArray());
-        final int participantId = (int)operator.execute("add " + name, message(new AddParticipantEncoder())
+        final int participantId =
+            (int)operator.execute(engine.shard(0), "add " + name, message(new AddParticipantEncoder())
             .iterations(verifier.iterations()).role(Role.TRADER).name(name).why(WHY)
             .ofParticipantId(AddParticipantEncoder.ofParticipantIdNullValue())
             .putSalt(verifier.salt(), 0, verifier.salt().length)
             .putStoredKey(verifier.storedKey(), 0, verifier.storedKey().length)
             .putServerKey(verifier.serverKey(), 0, verifier.serverKey().length));
-        accountId = (int)operator.execute("open an account for " + name,
+        accountId = (int)operator.execute(engine.shard(0), "open an account for " + name,
             message(new AddAccountEncoder()).participantId(participantId).status(AccountStatus.VERIFIED).why(WHY));
         session = new InnerSession(engine, participantId);
     }
 
-    private void fund(final int assetId, final long neededMinor)
+    private void fund(final Shard shard, final int assetId, final long neededMinor)
     {
-        final Ledger ledger = engine.venue().accounts().balances();
+        final Ledger ledger = shard.venue().accounts().balances();
         final long missingMinor = neededMinor - ledger.available(ledger.find(accountId, assetId));
         if (missingMinor > 0)
         {
-            operator.execute("fund " + name, message(new AdjustBalanceEncoder())
+            final Shard home = engine.home(assetId);
+            operator.execute(home, "fund " + name, message(new AdjustBalanceEncoder())
                 .accountId(accountId).assetId(assetId).deltaMinor(missingMinor).why(WHY));
+            if (home != shard)
+            {
+                operator.carry(accountId, assetId, missingMinor, home, shard);
+            }
         }
     }
 }

@@ -32,6 +32,7 @@ final class Ingress
     private final InboundMessage frame = new InboundMessage();
     private final Set<Long> filledBeforeCancel = new HashSet<>();
     private final Engine engine;
+    private final Shard shard;
     private final Venue venue;
     private final Outcomes outcomes;
     private final InnerSession operator;
@@ -40,13 +41,20 @@ final class Ingress
     private DirectBuffer message;
     private Link link;
 
-    Ingress(final Engine engine, final Outcomes outcomes, final InnerSession operator)
+    Ingress(final Engine engine, final Shard shard, final Outcomes outcomes, final InnerSession operator,
+        final HouseTrader trader)
     {
         this.engine = engine;
+        this.shard = shard;
         this.outcomes = outcomes;
         this.operator = operator;
-        venue = engine.venue();
-        counterparty = new Counterparty(venue, new HouseTrader(engine, operator, "sandbox-counterparty"));
+        venue = shard.venue();
+        counterparty = new Counterparty(venue, trader);
+    }
+
+    Shard shard()
+    {
+        return shard;
     }
 
     void onMessage(final Link from, final DirectBuffer bytes)
@@ -72,7 +80,7 @@ final class Ingress
     // A command that is sent again has had its outcome.
     private boolean isNewCommandOnOrders()
     {
-        final OutcomeWindow answers = engine.answers(link.sessionId());
+        final OutcomeWindow answers = shard.answers(link.sessionId());
         return frame.kind() == InboundMessage.Kind.ORDER && frame.reason() == RejectReason.NONE && answers != null &&
             frame.firstField() == answers.last() + 1;
     }
@@ -81,7 +89,7 @@ final class Ingress
     {
         if (message != null)
         {
-            engine.execute(link.sessionId(), message);
+            engine.execute(shard, link.sessionId(), message);
             message = null;
         }
     }
@@ -89,7 +97,7 @@ final class Ingress
     /** Executes a new order. Gives its id, or 0 where it is rejected. */
     private long enter()
     {
-        final OutcomeWindow answers = engine.answers(link.sessionId());
+        final OutcomeWindow answers = shard.answers(link.sessionId());
         execute();
         return answers.resultId(answers.last());
     }
@@ -113,9 +121,16 @@ final class Ingress
         if (instrument != null && outcomes.mayMeet(link.participant()) && !isRepeated(command, owner))
         {
             final ArrivingOrder order = ArrivingOrder.of(command, owner.participantId(), instrument);
-            outcomes.take(owner.participantId(), (each) -> fits(each, order))
+            outcomes.take(owner.participantId(), (each) -> !comesAgain(order) && fits(each, order))
                 .ifPresent((each) -> bringAbout(each, order));
         }
+    }
+
+    // An order that lacks funds on this shard is sent again when its client has fetched them.
+    private boolean comesAgain(final ArrivingOrder order)
+    {
+        return venue.shards().isSharded() && !frame.isFunded() && !order.isFunded(venue) &&
+            venue.shards().usesAllShards(venue.sessions().get(link.sessionId()).connection());
     }
 
     private boolean isRepeated(final NewOrderSingleDecoder command, final Participant owner)
@@ -159,7 +174,7 @@ final class Ingress
             case REJECTION -> reject(order);
             case PARTIAL_FILL -> fillPartly(order, order.lotsOf(outcome.share()));
             case FILL_BEFORE_CANCEL -> markForFill(enter());
-            case HALT -> operator.execute("halt the instrument",
+            case HALT -> operator.execute(shard, "halt the instrument",
                 message(new HaltEncoder()).instrumentId(order.instrument().instrumentId()).why(HouseTrader.WHY));
             case TOO_MANY_REQUESTS -> throttle(order.participantId());
             default -> disturb(outcome);
@@ -170,7 +185,7 @@ final class Ingress
     {
         if (isFromGateways())
         {
-            outcomes.courier().onOutcome(frame.firstField(), outcome);
+            outcomes.courier().onOutcome(shard.id, frame.firstField(), outcome);
         }
         else if (outcome.kind() == Outcome.Kind.LATE_ANSWER)
         {
@@ -196,9 +211,9 @@ final class Ingress
                 before.value(value).burst(burst);
             }
         });
-        operator.execute("limit the rate", orderRate(participantId).value(0).burst(1).why(HouseTrader.WHY));
+        operator.execute(shard, "limit the rate", orderRate(participantId).value(0).burst(1).why(HouseTrader.WHY));
         execute();
-        operator.execute("restore the rate", before.why(HouseTrader.WHY));
+        operator.execute(shard, "restore the rate", before.why(HouseTrader.WHY));
     }
 
     private static SetLimitEncoder orderRate(final int participantId)
@@ -227,7 +242,7 @@ final class Ingress
 
     private void restrict(final ArrivingOrder order, final long value)
     {
-        operator.execute("restrict the instrument", message(new SetLimitEncoder()).value(value)
+        operator.execute(shard, "restrict the instrument", message(new SetLimitEncoder()).value(value)
             .ownerId(order.participantId()).instrumentId(order.instrument().instrumentId()).scope(Scope.PARTICIPANT)
             .limitType(LimitType.RESTRICTED).why(HouseTrader.WHY));
     }

@@ -1,10 +1,14 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.transport.Message;
+import io.gavel.engine.account.Funds;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.ReceiveFundsEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeEncoder;
+import io.gavel.schema.SendFundsEncoder;
+import io.gavel.venue.FundsTotal;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -33,24 +37,19 @@ final class InnerSession
 
     private final Engine engine;
     private final int participantId;
-    private long sessionId;
+    private final long[] sessionIds;
 
     InnerSession(final Engine engine, final int participantId)
     {
         this.engine = engine;
         this.participantId = participantId;
+        sessionIds = new long[engine.shardCount()];
     }
 
     /** Gives the id of what the command made. */
-    long execute(final String what, final MessageEncoderFlyweight command)
+    long execute(final Shard shard, final String what, final MessageEncoderFlyweight command)
     {
-        if (!engine.isOpen(sessionId))
-        {
-            sessionId = engine.open(participantId, (message) -> {});
-            engine.execute(sessionId,
-                Message.bytes(message(new ResumeEncoder()).correlationId(1).connectionId(CONNECTION_ID)));
-        }
-        final OutcomeWindow answers = engine.answers(sessionId);
+        final OutcomeWindow answers = shard.answers(sessionId(shard));
         if (answers == null)
         {
             throw new Refusal(what, "participant " + participantId + " is disabled, or another client has its " +
@@ -59,12 +58,36 @@ final class InnerSession
         final long clientSeq = answers.last() + 1;
         final UnsafeBuffer bytes = Message.bytes(command);
         bytes.putLong(MessageHeaderEncoder.ENCODED_LENGTH, clientSeq, ByteOrder.LITTLE_ENDIAN);
-        engine.execute(sessionId, bytes);
+        engine.execute(shard, sessionIds[shard.id], bytes);
         final RejectReason reason = RejectReason.get(answers.reason(clientSeq));
         if (reason != RejectReason.NONE)
         {
             throw new Refusal(what, reason);
         }
         return answers.resultId(clientSeq);
+    }
+
+    /** Moves funds as an operator and a courier would, but at once. What a shard refuses stays where it is. */
+    void carry(final int accountId, final int assetId, final long amountMinor, final Shard source, final Shard target)
+    {
+        engine.execute(source, sessionId(source), Message.bytes(message(new SendFundsEncoder()).accountId(accountId)
+            .assetId(assetId).targetShardId(target.id).amountMinor(amountMinor)));
+        final Funds funds = source.venue().accounts().funds();
+        final FundsTotal total = funds.sent(funds.find(accountId, assetId, target.id));
+        final ReceiveFundsEncoder delivery = message(new ReceiveFundsEncoder()).sourceShardId(source.id);
+        delivery.rowsCount(1).next().accountId(accountId).assetId(assetId).totalHigh(total.high())
+            .totalLow(total.low());
+        engine.execute(target, sessionId(target), Message.bytes(delivery));
+    }
+
+    private long sessionId(final Shard shard)
+    {
+        if (!shard.isOpen(sessionIds[shard.id]))
+        {
+            sessionIds[shard.id] = engine.open(shard, participantId, (message) -> {});
+            engine.execute(shard, sessionIds[shard.id],
+                Message.bytes(message(new ResumeEncoder()).correlationId(1).connectionId(CONNECTION_ID)));
+        }
+        return sessionIds[shard.id];
     }
 }

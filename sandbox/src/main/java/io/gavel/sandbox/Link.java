@@ -22,6 +22,7 @@ final class Link implements Transport
     private static final long NO_SESSION = 0;
 
     private final Engine engine;
+    private final Shard shard;
     private final Ingress ingress;
     private final ClientSettings settings;
     private final Queue<byte[]> inbox = new ArrayDeque<>();
@@ -39,6 +40,7 @@ final class Link implements Transport
     {
         this.engine = engine;
         this.ingress = ingress;
+        shard = ingress.shard();
         this.settings = settings;
     }
 
@@ -72,7 +74,7 @@ final class Link implements Transport
 
     private void logOn(final TransportListener listener)
     {
-        final ParticipantCredential credential = engine.logons().check(settings.participant(), settings.password());
+        final ParticipantCredential credential = shard.logons.check(settings.participant(), settings.password());
         if (credential == null)
         {
             listener.onLogonRefused(new IllegalArgumentException("the sandbox knows no such name and password"));
@@ -81,7 +83,7 @@ final class Link implements Transport
         synchronized (engine)
         {
             participantId = credential.participantId();
-            sessionId = engine.open(participantId, this::receive);
+            sessionId = engine.open(shard, participantId, this::receive);
         }
         listener.onSessionOpened(0);
     }
@@ -111,11 +113,11 @@ final class Link implements Transport
     {
         synchronized (engine)
         {
-            if (!inbox.isEmpty() || !isCut && engine.isOpen(sessionId))
+            if (!inbox.isEmpty() || !isCut && shard.isOpen(sessionId))
             {
                 return false;
             }
-            engine.close(sessionId);
+            engine.close(shard, sessionId);
             sessionId = NO_SESSION;
             isCut = false;
             wake();
@@ -129,7 +131,7 @@ final class Link implements Transport
         synchronized (engine)
         {
             wake();
-            if (!isCut && engine.end() == null && engine.isOpen(sessionId))
+            if (!isCut && engine.end() == null && shard.isOpen(sessionId))
             {
                 ingress.onMessage(this, new UnsafeBuffer(buffer, offset, length));
             }
@@ -168,7 +170,7 @@ final class Link implements Transport
     @Override
     public void close()
     {
-        engine.close(sessionId);
+        engine.close(shard, sessionId);
         isClosed = true;
     }
 

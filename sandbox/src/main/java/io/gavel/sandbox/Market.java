@@ -36,6 +36,8 @@ public final class Market
     BigDecimal spread;
     BigDecimal depth = BigDecimal.valueOf(100);
     int levels = LEVELS;
+    // 0 leaves the base asset where it is.
+    int shardId;
 
     private Market(final String symbol)
     {
@@ -134,6 +136,15 @@ public final class Market
         return copy;
     }
 
+    /** Lists it on a shard of {@link Sandbox#startWithShards}, to which its base asset moves. */
+    public Market shard(final int id)
+    {
+        check(id >= 0, "shard " + id + ": expected 0 or more");
+        final Market copy = copy();
+        copy.shardId = id;
+        return copy;
+    }
+
     public String symbol()
     {
         return symbol;
@@ -156,6 +167,7 @@ public final class Market
         copy.spread = spread;
         copy.depth = depth;
         copy.levels = levels;
+        copy.shardId = shardId;
         return copy;
     }
 

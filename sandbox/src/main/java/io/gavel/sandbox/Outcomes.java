@@ -29,7 +29,7 @@ public final class Outcomes
     interface Courier
     {
         /** Comes just before the gateway's command of this number is executed. It must not block. */
-        void onOutcome(long clientSeq, Outcome outcome);
+        void onOutcome(int shardId, long clientSeq, Outcome outcome);
     }
 
     // The engine's monitor guards all of these.
@@ -74,6 +74,8 @@ public final class Outcomes
     private void add(final List<Rule> rules, final Rule rule)
     {
         check(rule.outcome() != null, "the outcome is missing");
+        check(engine.shardCount() == 1 || rule.outcome().kind() != Outcome.Kind.TOO_MANY_REQUESTS,
+            "a sandbox with shards can't limit the rate for one order: set the limit ORDER_RATE instead");
         synchronized (engine)
         {
             check(rule.trader() == null || engine.venue().participants().hasName(rule.trader()),

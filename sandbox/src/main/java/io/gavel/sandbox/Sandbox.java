@@ -2,15 +2,18 @@ package io.gavel.sandbox;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.shard.Courier;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Limits;
 import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
 import io.gavel.venue.Listing;
+import org.agrona.CloseHelper;
 
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A venue in this JVM: the real state machine and SDK, without Aeron, files or ports. The same seed and calls give the
@@ -24,6 +27,7 @@ public final class Sandbox implements AutoCloseable
     public static final Instant START = Instant.parse("2026-01-05T14:00:00Z");
 
     private static final int BEHAVIOUR_MIN = 7;
+    private static final int SHARDS_MAX = 8;
     // Nothing connects to it: a client's journal wants a venue's name.
     private static final String MEMBERS = "127.0.0.1:20000";
     // The last one, which leaves the usual ones to whoever else logs on as the operator.
@@ -37,16 +41,29 @@ public final class Sandbox implements AutoCloseable
     private final GavelClient operator;
     private final HouseTrader maker;
     private final Setup setup;
+    // Null without shards.
+    private Courier courier;
 
-    private Sandbox(final Instant time, final long seed, final int behaviour)
+    private Sandbox(final Instant time, final long seed, final int behaviour, final int shardCount)
     {
         this.seed = seed;
-        engine = new Engine(VenueClock.nanos(time), behaviour);
+        engine = new Engine(VenueClock.nanos(time), behaviour, shardCount);
         final InnerSession house = new InnerSession(engine, Limits.FIRST_OPERATOR_ID);
         maker = new HouseTrader(engine, house, "sandbox-maker");
+        final HouseTrader counterparty = new HouseTrader(engine, house, "sandbox-counterparty");
         outcomes = new Outcomes(engine, seed);
-        clients = new Clients(engine, new Ingress(engine, outcomes, house));
-        clock = new VenueClock(engine, clients);
+        clients = new Clients(engine, IntStream.range(0, shardCount)
+            .mapToObj((id) -> new Ingress(engine, engine.shard(id), outcomes, house, counterparty)).toList());
+        clock = new VenueClock(engine, clients, this::merge);
+        if (shardCount > 1)
+        {
+            // At their first order they could not wait for the courier to tell the other shards of them.
+            synchronized (engine)
+            {
+                maker.join();
+                counterparty.join();
+            }
+        }
         operator = GavelClient.connect(context(Limits.FIRST_OPERATOR_NAME).connectionId(OPERATOR_CONNECTION));
         setup = new Setup(this, engine, operator);
     }
@@ -72,7 +89,58 @@ public final class Sandbox implements AutoCloseable
                 "behaviour " + behaviour + ": expected " + BEHAVIOUR_MIN + " to " + NodeBuild.newestBehaviour());
         }
         GavelClient.checkJvm();
-        return new Sandbox(time, seed, behaviour);
+        return new Sandbox(time, seed, behaviour, 1);
+    }
+
+    /**
+     * An empty venue of 2 to 8 shards on one clock, with a courier. {@link Market#shard} says where an instrument is
+     * listed, and {@link #context} leads to all shards. Funds move on other threads, so two runs may differ.
+     */
+    public static Sandbox startWithShards(final Instant time, final long seed, final int shardCount)
+    {
+        if (shardCount < 2 || shardCount > SHARDS_MAX)
+        {
+            throw new IllegalArgumentException(shardCount + " shards: expected 2 to " + SHARDS_MAX);
+        }
+        GavelClient.checkJvm();
+        final Sandbox sandbox = new Sandbox(time, seed, NodeBuild.newestBehaviour(), shardCount);
+        try
+        {
+            sandbox.courier = sandbox.operator.shards().courier(Sandbox::onCourier);
+            sandbox.setup.addShards();
+        }
+        catch (final RuntimeException e)
+        {
+            sandbox.close();
+            throw e;
+        }
+        return sandbox;
+    }
+
+    private static void onCourier(final String task, final Throwable failure)
+    {
+        if (failure != null)
+        {
+            System.getLogger(Sandbox.class.getName())
+                .log(System.Logger.Level.WARNING, "the courier fails at " + task + ": " + failure.getMessage());
+        }
+    }
+
+    // The courier would do it too, but only some times a second.
+    private void merge()
+    {
+        IntStream.range(1, shardCount()).forEach(operator.shards()::merge);
+    }
+
+    int shardOf(final Listing instrument)
+    {
+        return engine.home(instrument.base().assetId()).id;
+    }
+
+    /** 1 unless it was started with shards. */
+    public int shardCount()
+    {
+        return engine.shardCount();
     }
 
     /** Adds a market's assets where they are new, lists it, and fills its book. Money has eight decimals. */
@@ -95,7 +163,8 @@ public final class Sandbox implements AutoCloseable
         {
             synchronized (engine)
             {
-                ladder.quote(maker, engine.venue().instruments().get(listing.instrumentId()));
+                ladder.quote(
+                    maker, engine.home(listing.base().assetId()).venue().instruments().get(listing.instrumentId()));
             }
         }
         catch (final InnerSession.Refusal e)
@@ -136,7 +205,9 @@ public final class Sandbox implements AutoCloseable
     /** What {@link GavelClient#connect} needs to reach this venue, with {@link #PASSWORD}. */
     public GavelClient.Context context(final String participant)
     {
-        return clients.context().members(MEMBERS).participant(participant).password(PASSWORD.toCharArray());
+        final GavelClient.Context context =
+            clients.context().members(MEMBERS).participant(participant).password(PASSWORD.toCharArray());
+        return shardCount() > 1 ? context.allShards() : context;
     }
 
     public VenueClock clock()
@@ -152,13 +223,19 @@ public final class Sandbox implements AutoCloseable
     /** All events from the first on. Past 32 MiB the older half is forgotten. */
     public EventSource events()
     {
-        return new MemoryEvents(engine.events());
+        return events(0);
+    }
+
+    /** The events of one shard. {@link #events()} and {@link #eventSeq()} are those of shard 0. */
+    public EventSource events(final int shardId)
+    {
+        return new MemoryEvents(engine.shard(shardId).events);
     }
 
     /** The number of the last event. */
     public long eventSeq()
     {
-        return engine.eventSeq();
+        return engine.shard(0).eventSeq;
     }
 
     /** Calls back when there are new events. The venue waits meanwhile, so it should only wake a thread. */
@@ -184,6 +261,7 @@ public final class Sandbox implements AutoCloseable
         }
         finally
         {
+            CloseHelper.close(courier);
             operator.close();
             engine.stop();
             clients.awaitEnd();

@@ -2,6 +2,7 @@ package io.gavel.sandbox;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.CommandRejectedException;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.Participant;
 import io.gavel.client.Report;
 import io.gavel.events.EventSource;
@@ -15,9 +16,9 @@ import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
-import io.gavel.trading.v1.TraderReports;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.v1.TraderReports;
 import io.gavel.venue.ProcessDirectory;
 import org.agrona.CloseHelper;
 
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,10 +61,15 @@ public final class SandboxGateways implements AutoCloseable
     // Of late answers. One that outlived the gateways would keep them in memory.
     private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
     // Of orders whose answer is on its way from the venue, and is to be lost or late.
-    private final Map<Long, Outcome> outcomesByClientSeq = new ConcurrentHashMap<>();
-    private Gateway marketData;
+    private final Map<Sent, Outcome> outcomes = new ConcurrentHashMap<>();
+    // One for each shard.
+    private final List<Gateway> marketData = new ArrayList<>();
     private volatile ClientGateway trading;
     private boolean isClosed;
+
+    private record Sent(int shardId, long clientSeq)
+    {
+    }
 
     /** How the gateways listen. */
     public static final class Settings
@@ -87,10 +94,14 @@ public final class SandboxGateways implements AutoCloseable
         fixDirectory = settings.fixDirectory == null ? directory.path().resolve("fix") : settings.fixDirectory;
         try
         {
-            marketData = launchMarketData();
+            for (int id = 0; id < sandbox.shardCount(); id++)
+            {
+                marketData.add(launchMarketData(id));
+            }
             trading = launchTrading();
             sandbox.outcomes().courier(this::onOutcome);
-            Waiting.until(() -> marketData.isReady() ? null : "the market data gateway to start");
+            Waiting.until(
+                () -> marketData.stream().allMatch(Gateway::isReady) ? null : "the market data gateway to start");
         }
         catch (final IOException | RuntimeException e)
         {
@@ -122,11 +133,11 @@ public final class SandboxGateways implements AutoCloseable
         }
     }
 
-    private Gateway launchMarketData()
+    private Gateway launchMarketData(final int shardId)
     {
         return Gateway.launch(new GatewayContext()
-            .events(new FollowedEvents(sandbox, "the market data gateway"))
-            .set(GatewayContext.DATA_DIR, directory.path().resolve("market-data").toString())
+            .events(new FollowedEvents(sandbox, shardId, "the market data gateway"))
+            .set(GatewayContext.DATA_DIR, directory.path().resolve("market-data-" + shardId).toString())
             .set(GatewayContext.REQUESTS_PER_SECOND, "0")
             .set(GatewayContext.MESSAGES_PER_SECOND, "0")
             .conclude());
@@ -143,7 +154,7 @@ public final class SandboxGateways implements AutoCloseable
         gateway.logon = sandbox.context(PARTICIPANT);
         gateway.directory = directory.path().resolve("trading");
         gateway.masterKey = MASTER_KEY;
-        gateway.marketData = URI.create(marketData.url());
+        gateway.marketData = URI.create(marketData.get(0).url());
         gateway.reports = settings.reports;
         gateway.port = settings.port;
         gateway.requestsPerSecond = 0;
@@ -228,7 +239,7 @@ public final class SandboxGateways implements AutoCloseable
     public void closeExcept(final SocketAddress client)
     {
         trading.closeExcept(client);
-        marketData.close();
+        CloseHelper.closeAll(marketData);
     }
 
     /** Ends both, and removes their files. */
@@ -238,11 +249,11 @@ public final class SandboxGateways implements AutoCloseable
         if (!isClosed)
         {
             isClosed = true;
-            CloseHelper.closeAll(trading, marketData, this::endTimers, directory);
+            CloseHelper.closeAll(trading, () -> CloseHelper.closeAll(marketData), this::endTimers, directory);
         }
     }
 
-    private void onOutcome(final long clientSeq, final Outcome outcome)
+    private void onOutcome(final int shardId, final long clientSeq, final Outcome outcome)
     {
         if (outcome.kind() == Outcome.Kind.DROPPED_STREAM)
         {
@@ -250,7 +261,7 @@ public final class SandboxGateways implements AutoCloseable
         }
         else
         {
-            outcomesByClientSeq.put(clientSeq, outcome);
+            outcomes.put(new Sent(shardId, clientSeq), outcome);
         }
     }
 
@@ -267,7 +278,12 @@ public final class SandboxGateways implements AutoCloseable
         @Override
         public EventSource events()
         {
-            return new FollowedEvents(sandbox, "the client gateway");
+            return events(0);
+        }
+
+        public EventSource events(final int shardId)
+        {
+            return new FollowedEvents(sandbox, shardId, "the client gateway");
         }
 
         @Override
@@ -285,7 +301,9 @@ public final class SandboxGateways implements AutoCloseable
         @Override
         public <T extends Report> CompletableFuture<T> onAnswer(final T answer)
         {
-            final Outcome outcome = outcomesByClientSeq.remove(answer.clientSeq());
+            final int shardId = answer instanceof ExecutionReport order && order.instrument() != null ?
+                sandbox.shardOf(order.instrument()) : 0;
+            final Outcome outcome = outcomes.remove(new Sent(shardId, answer.clientSeq()));
             return outcome == null ? CompletableFuture.completedFuture(answer) :
                 outcome.kind() == Outcome.Kind.LATE_ANSWER ? late(answer, outcome.delay()) :
                 CompletableFuture.failedFuture(new TimeoutException("the sandbox was asked to lose the answer"));

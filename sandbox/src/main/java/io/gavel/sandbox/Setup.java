@@ -23,6 +23,8 @@ import static java.util.Objects.requireNonNullElse;
 /** Lists instruments and adds traders, as an operator would. It checks what it can before the first command. */
 final class Setup
 {
+    private static final int FIRST_PORT = 20_000;
+    private static final int PORTS_PER_SHARD = 100;
     private static final int MONEY_DECIMALS = 8;
     private static final BigDecimal MONEY = BigDecimal.valueOf(1_000_000);
     private static final BigDecimal SHARES = BigDecimal.valueOf(10_000);
@@ -43,6 +45,7 @@ final class Setup
 
     synchronized void list(final Market market)
     {
+        final Shard shard = engine.shard(market.shardId);
         final List<Asset> assets = client.assets().join();
         final int lotDecimals = Math.max(0, market.lot.stripTrailingZeros().scale());
         final AssetUses uses = new AssetUses(client.listings().join().stream().map(ListingStatus::listing));
@@ -66,8 +69,32 @@ final class Setup
         {
             done("identify " + base.symbol(), operator.setOutsideId(base.symbol(), market.outsideId));
         }
+        if (shard.id > 0 && shard != engine.home(asset(client.assets().join(), base.symbol(), 0).assetId()))
+        {
+            done("move " + base.symbol(), client.shards().move(base.symbol(), shard.id));
+            settle();
+        }
         done("list " + market.symbol,
             operator.addInstrument(market.symbol, base.symbol(), quote.symbol(), market.tick, market.lot));
+    }
+
+    /** Makes the engine's further state machines shards of the first. A courier must run. */
+    void addShards()
+    {
+        for (int id = 1; id < engine.shardCount(); id++)
+        {
+            // Nothing connects to these members.
+            done("add shard " + id,
+                client.shards().add(engine.venueId(id), "127.0.0.1:" + (FIRST_PORT + id * PORTS_PER_SHARD), 1));
+            settle();
+        }
+    }
+
+    private void settle()
+    {
+        final CompletableFuture<Void> settled = client.shards().settled();
+        Waiting.until(() -> settled.isDone() ? null : "the shards to settle");
+        settled.join();
     }
 
     private boolean lacksOutsideId(final List<Asset> assets, final Asset base, final String id)

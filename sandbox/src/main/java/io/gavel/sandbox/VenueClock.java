@@ -33,6 +33,10 @@ public final class VenueClock implements InstantSource
     // Followers must not get so far behind that the events which they need are forgotten.
     private static final long LAG_EVENTS_MAX = 20_000;
 
+    private record Follower(String name, Shard shard)
+    {
+    }
+
     private record Turn(long timeNs, long number, Actor actor)
     {
     }
@@ -40,18 +44,21 @@ public final class VenueClock implements InstantSource
     private final ReentrantLock moving = new ReentrantLock(true);
     private final Queue<Turn> turns =
         new PriorityQueue<>(Comparator.comparingLong(Turn::timeNs).thenComparingLong(Turn::number));
-    private final Map<LongSupplier, String> followers = new ConcurrentHashMap<>();
+    private final Map<LongSupplier, Follower> followers = new ConcurrentHashMap<>();
     private final Engine engine;
     private final Clients clients;
+    private final Runnable merge;
     private long turnCount;
     private volatile double speed;
     private volatile Throwable failure;
     private Thread runner;
 
-    VenueClock(final Engine engine, final Clients clients)
+    /** @param merge begins to put all shards' events into the one sequence, which the client gateway reads. */
+    VenueClock(final Engine engine, final Clients clients, final Runnable merge)
     {
         this.engine = engine;
         this.clients = clients;
+        this.merge = merge;
     }
 
     static long nanos(final Instant time)
@@ -122,7 +129,12 @@ public final class VenueClock implements InstantSource
     {
         checkFailure();
         clients.flush();
-        awaitFollowers(engine.eventSeq());
+        if (engine.shardCount() > 1)
+        {
+            merge.run();
+            clients.flush();
+        }
+        awaitFollowers(0);
     }
 
     private void move(final Runnable movement)
@@ -150,7 +162,7 @@ public final class VenueClock implements InstantSource
                 act(turns.remove().actor(), isRunning ? nowNs() : timeNs);
                 clients.awaitIdle();
             }
-            awaitFollowers(engine.eventSeq() - LAG_EVENTS_MAX);
+            awaitFollowers(LAG_EVENTS_MAX);
         }
         while (nowNs() < timeNs && !(isRunning && isRunInterrupted()));
     }
@@ -190,11 +202,14 @@ public final class VenueClock implements InstantSource
         engine.commandGapNs(speed > 0 ? COMMAND_GAP_NS : 0);
     }
 
-    private void awaitFollowers(final long eventSeq)
+    private void awaitFollowers(final long lagEvents)
     {
-        followers.forEach((reached, name) -> Waiting.until(() ->
-            !followers.containsKey(reached) || reached.getAsLong() >= eventSeq ? null :
-            name + ", which is at event " + reached.getAsLong() + " of " + eventSeq));
+        followers.forEach((reached, follower) ->
+        {
+            final long eventSeq = follower.shard.eventSeq - lagEvents;
+            Waiting.until(() -> !followers.containsKey(reached) || reached.getAsLong() >= eventSeq ? null :
+                follower.name + ", which is at event " + reached.getAsLong() + " of " + eventSeq);
+        });
     }
 
     /** Gives an actor its first turn now, and the others when it asks for them. */
@@ -211,7 +226,12 @@ public final class VenueClock implements InstantSource
      */
     public Runnable waitFor(final String name, final LongSupplier eventSeq)
     {
-        followers.put(eventSeq, name);
+        return waitFor(name, 0, eventSeq);
+    }
+
+    Runnable waitFor(final String name, final int shardId, final LongSupplier eventSeq)
+    {
+        followers.put(eventSeq, new Follower(name, engine.shard(shardId)));
         return () -> followers.remove(eventSeq);
     }
 
