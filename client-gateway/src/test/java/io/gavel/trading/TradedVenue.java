@@ -4,6 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.shard.Courier;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
@@ -20,6 +21,7 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,13 +35,16 @@ public final class TradedVenue implements AutoCloseable
 {
     public static final MasterKey MASTER_KEY = new MasterKey("the master key of the tests, and no other");
 
+    private static final int COURIER_CONNECTION = 13;
+
     private final Core core;
     private final AtomicInteger traders = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final GavelClient operator;
     private final GavelClient desk;
     private final ClientGateway gateway;
-    private Gateway marketData;
+    // One for each shard.
+    private final List<Gateway> marketData = new ArrayList<>();
 
     /**
      * A participant with an account of 1,000,000 USD, 10,000 AAPL and 100 BTC.
@@ -59,8 +64,8 @@ public final class TradedVenue implements AutoCloseable
         /** How a participant logs on; the first operator too. */
         GavelClient.Context context(String participant);
 
-        /** Tells a market data gateway where the events are. */
-        GatewayContext feed(GatewayContext marketData);
+        /** Tells a market data gateway where the events of its shard are. */
+        GatewayContext feed(GatewayContext marketData, int shardId);
 
         /** Null where the venue is a cluster. */
         EmbeddedVenue embedded();
@@ -72,8 +77,36 @@ public final class TradedVenue implements AutoCloseable
         void close();
     }
 
-    private record Nodes(TestCluster cluster) implements Core
+    private static final class Nodes implements Core
     {
+        private final List<TestCluster> shards = new ArrayList<>();
+        private final TestCluster cluster;
+        private GavelClient couriers;
+        private Courier courier;
+
+        Nodes(final TestCluster cluster)
+        {
+            this.cluster = cluster;
+            shards.add(cluster);
+            if (OnTwoShards.isOn())
+            {
+                addShard();
+            }
+        }
+
+        private void addShard()
+        {
+            final TestCluster added = TestCluster.launch(1);
+            shards.add(added);
+            couriers = GavelClient.connect(context("operator").connectionId(COURIER_CONNECTION));
+            courier = couriers.shards().courier((task, failure) -> System.out.println(task + ": " + failure));
+            try (GavelClient own = GavelClient.connect(context("operator").members(added.membersText())))
+            {
+                done(couriers.shards().add(own.epochs().join().venueId(), added.membersText(), 2));
+            }
+            couriers.shards().settled().orTimeout(60, TimeUnit.SECONDS).join();
+        }
+
         @Override
         public char[] password()
         {
@@ -83,15 +116,17 @@ public final class TradedVenue implements AutoCloseable
         @Override
         public GavelClient.Context context(final String participant)
         {
-            return new GavelClient.Context().members(cluster.membersText()).participant(participant)
+            final GavelClient.Context context =
+                new GavelClient.Context().members(cluster.membersText()).participant(participant)
                 .password("operator".equals(participant) ? cluster.operatorPassword() : password())
                 .connectTimeout(Duration.ofSeconds(60));
+            return shards.size() > 1 ? context.allShards() : context;
         }
 
         @Override
-        public GatewayContext feed(final GatewayContext marketData)
+        public GatewayContext feed(final GatewayContext marketData, final int shardId)
         {
-            return marketData.set(GatewayContext.MEMBERS, cluster.membersText())
+            return marketData.set(GatewayContext.MEMBERS, shards.get(shardId).membersText())
                 .set(GatewayContext.FOLLOWER_KEY, TestCluster.FOLLOWER_KEY);
         }
 
@@ -110,7 +145,7 @@ public final class TradedVenue implements AutoCloseable
         @Override
         public void close()
         {
-            cluster.close();
+            CloseHelper.closeAll(courier, couriers, () -> CloseHelper.closeAll(shards));
         }
     }
 
@@ -133,6 +168,10 @@ public final class TradedVenue implements AutoCloseable
         done(operator().addAsset("USD", 4));
         done(operator().addAsset("AAPL", 0));
         done(operator().addAsset("BTC", 8));
+        if (OnTwoShards.isOn())
+        {
+            done(operator.shards().move("AAPL", 1));
+        }
         done(operator().addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
         done(operator().addInstrument("BTC/USD", "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001")));
         done(operator().ledger().setFeeAccount(done(operator().addAccount(0))));
@@ -140,29 +179,36 @@ public final class TradedVenue implements AutoCloseable
         done(operator().addParticipant("web", core.password(), Role.GATEWAY));
         done(operator().addParticipant("desk", core.password(), Role.GATEWAY));
         desk = GavelClient.connect(context("desk"));
-        marketData = launchMarketData(0);
+        marketData.add(launchMarketData(0, 0));
+        if (OnTwoShards.isOn())
+        {
+            marketData.add(launchMarketData(1, 0));
+        }
         gateway = launch(settings -> {});
     }
 
-    private Gateway launchMarketData(final int port)
+    private Gateway launchMarketData(final int shardId, final int port)
     {
-        return Gateway.launch(core.feed(new GatewayContext())
+        return Gateway.launch(core.feed(new GatewayContext(), shardId)
             .set(GatewayContext.HTTP_PORT, Integer.toString(port)).set(GatewayContext.REQUESTS_PER_SECOND, "0")
-            .set(GatewayContext.DATA_DIR, directory().resolve("market-data").toString()).conclude());
+            .set(GatewayContext.DATA_DIR, directory().resolve("market-data-" + shardId).toString()).conclude());
     }
 
-    /** Ends the market data gateway, runs something, and starts it again at the same address. */
+    /** Ends the market data gateways, runs something, and starts them again at the same addresses. */
     public void withoutMarketData(final Runnable meanwhile)
     {
-        final int port = URI.create(marketData.url()).getPort();
-        marketData.close();
+        final List<Integer> ports = marketData.stream().map(each -> URI.create(each.url()).getPort()).toList();
+        CloseHelper.closeAll(marketData);
         try
         {
             meanwhile.run();
         }
         finally
         {
-            marketData = launchMarketData(port);
+            for (int id = 0; id < ports.size(); id++)
+            {
+                marketData.set(id, launchMarketData(id, ports.get(id)));
+            }
         }
     }
 
@@ -175,7 +221,11 @@ public final class TradedVenue implements AutoCloseable
         settings.embedded = core.embedded();
         settings.directory = directory().resolve("client-gateway-" + connection);
         settings.masterKey = MASTER_KEY;
-        settings.marketData = URI.create(marketData.url());
+        settings.marketData = URI.create(marketData.get(0).url());
+        for (int id = 1; id < marketData.size(); id++)
+        {
+            settings.shardMarketData.put(id, URI.create(marketData.get(id).url()));
+        }
         settings.requestsPerSecond = 0;
         settings.patience = Duration.ofSeconds(30);
         changes.accept(settings);
@@ -245,12 +295,12 @@ public final class TradedVenue implements AutoCloseable
     /** Only of a venue on nodes. */
     public TestCluster cluster()
     {
-        return ((Nodes)core).cluster();
+        return ((Nodes)core).cluster;
     }
 
     @Override
     public void close()
     {
-        CloseHelper.closeAll(gateway, marketData, desk, operator, core);
+        CloseHelper.closeAll(gateway, () -> CloseHelper.closeAll(marketData), desk, operator, core);
     }
 }

@@ -155,6 +155,10 @@ public final class SandboxGateways implements AutoCloseable
         gateway.directory = directory.path().resolve("trading");
         gateway.masterKey = MASTER_KEY;
         gateway.marketData = URI.create(marketData.get(0).url());
+        for (int id = 1; id < marketData.size(); id++)
+        {
+            gateway.shardMarketData.put(id, URI.create(marketData.get(id).url()));
+        }
         gateway.reports = settings.reports;
         gateway.port = settings.port;
         gateway.requestsPerSecond = 0;

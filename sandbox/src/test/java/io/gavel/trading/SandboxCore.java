@@ -30,7 +30,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 public final class SandboxCore implements TradedVenue.Core, EmbeddedVenue
 {
     private final Path directory = assertDoesNotThrow(() -> Files.createTempDirectory("gavel-traded-"));
-    private final Sandbox sandbox = Sandbox.start(Instant.now(), 0);
+    private final Sandbox sandbox =
+        Integer.getInteger("tests.shards", 1) > 1 ? Sandbox.startWithShards(Instant.now(), 0, 2) :
+        Sandbox.start(Instant.now(), 0);
 
     public SandboxCore()
     {
@@ -54,10 +56,14 @@ public final class SandboxCore implements TradedVenue.Core, EmbeddedVenue
         return sandbox.context(participant);
     }
 
-    @Override
     public GatewayContext feed(final GatewayContext marketData)
     {
-        return marketData.events(events());
+        return feed(marketData, 0);
+    }
+
+    public GatewayContext feed(final GatewayContext marketData, final int shardId)
+    {
+        return marketData.events(events(shardId));
     }
 
     @Override
@@ -75,12 +81,17 @@ public final class SandboxCore implements TradedVenue.Core, EmbeddedVenue
     @Override
     public EventSource events()
     {
+        return events(0);
+    }
+
+    public EventSource events(final int shardId)
+    {
         return new EventSource()
         {
             @Override
             public Projection.Stream apply(final Checkpoint from, final EventListener listener)
             {
-                return sandbox.events().apply(from, listener);
+                return sandbox.events(shardId).apply(from, listener);
             }
 
             @Override
