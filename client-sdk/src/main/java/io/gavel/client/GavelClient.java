@@ -144,6 +144,12 @@ public final class GavelClient implements AutoCloseable
         return new Route(first, new ShardRouter(cores, context.mergesShards), ShardRouter.ANY);
     }
 
+    /** Whether the venue has shards, and this client uses all of them. It never waits. */
+    public boolean isSharded()
+    {
+        return route.router() != null && route.router().cores.placement().map().isSharded();
+    }
+
     /** The shards of the venue. It needs a client that was connected with {@link Context#allShards()}. */
     public ShardDesk shards()
     {

@@ -23,6 +23,7 @@ public final class ShardFigures
     // Null until the state has been looked at.
     private volatile Figures figures;
     private volatile long courierSeenNs = System.nanoTime();
+    private volatile boolean hasSeenCourier;
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
@@ -38,6 +39,7 @@ public final class ShardFigures
         {
             courierCalls = shards.courierCalls;
             courierSeenNs = System.nanoTime();
+            hasSeenCourier = true;
         }
         figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
@@ -74,7 +76,7 @@ public final class ShardFigures
                 .append(",\"movingAsset\":").append(LogFormat.quote(now.movingAsset))
                 .append(",\"assetsOwed\":").append(now.assetsOwed)
                 .append(",\"sent\":").append(now.sentSeqs).append(",\"received\":").append(now.receivedSeqs)
-                .append(",\"courierSilenceMs\":").append(courierSilenceMs()).append('}');
+                .append(",\"courierSilenceMs\":").append(hasSeenCourier ? courierSilenceMs() : -1).append('}');
         }
     }
 

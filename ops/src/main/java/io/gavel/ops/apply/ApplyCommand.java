@@ -6,6 +6,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Reason;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
@@ -79,6 +80,7 @@ public final class ApplyCommand extends VenueCommand
             {
                 reason.announce(output, venue, "The plan's " + plan.summary() + " will be made.");
                 plan.run(reason.of(client.operator()));
+                ShardCalls.tellLagging(client, output);
             }
             output.print(document(plan), plan.size() == 0 ? "nothing to do" :
                 isDryRun ? plan.summary() + " planned, and none made" : plan.summary() + " made");

@@ -8,11 +8,13 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
@@ -36,6 +38,9 @@ public final class ConsumerCommand extends CommandGroup
     @Command(name = "list", description = "Show each consumer, how far it is behind, and what it holds back.")
     static final class ListCommand extends VenueCommand
     {
+        @Mixin
+        private ShardOption cluster;
+
         @Override
         public Integer call() throws IOException, InterruptedException
         {
@@ -51,6 +56,9 @@ public final class ConsumerCommand extends CommandGroup
         footer = {"", "A consumer that still runs is back within seconds. A node that is down learns from its peers."})
     static final class ForgetCommand extends VenueCommand
     {
+        @Mixin
+        private ShardOption cluster;
+
         @Parameters(paramLabel = "NAME", converter = ConsumerOption.Name.class, description = "As list shows it.")
         private String name;
 

@@ -7,6 +7,7 @@ import io.gavel.cluster.backup.NodeArchives;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
@@ -14,6 +15,7 @@ import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -33,6 +35,9 @@ import java.util.List;
     })
 public final class PurgeCommand extends VenueCommand
 {
+    @Mixin
+    private ShardOption cluster;
+
     @Option(names = "--keep-snapshots", defaultValue = "2", paramLabel = "N",
         description = "How many snapshots can still be started from, with the log behind them " +
         "(default: ${DEFAULT-VALUE}).")

@@ -11,11 +11,13 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
@@ -52,6 +54,9 @@ public final class CapacityCommand extends CommandGroup
     @Command(name = "show", description = "Show the capacity, what each table takes, and the heaviest participant.")
     static final class Show extends VenueCommand
     {
+        @Mixin
+        private ShardOption cluster;
+
         @Override
         public Integer call() throws IOException, InterruptedException
         {
@@ -79,6 +84,9 @@ public final class CapacityCommand extends CommandGroup
     static final class Set extends OperatorCommand
     {
         private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,6}) ?([mg])(ib)?");
+
+        @Mixin
+        private ShardOption cluster;
 
         @Parameters(index = "0", paramLabel = "SIZE",
             description = "Such as 800m or 6g; auto gives what a new venue would get on the smallest node.")

@@ -10,6 +10,7 @@ import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
@@ -18,6 +19,10 @@ import io.gavel.schema.KeyRights;
 import io.gavel.text.TextFile;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.EnumNames;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,9 +34,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The API keys by which client gateways know a trader's programs. */
 @Command(
@@ -239,6 +241,7 @@ public final class KeyCommand extends CommandGroup
                         "the participant has no key " + keyId + ": see ./gavel key list, or name its owner by --for"));
                 AdminReports.resultOf(client.revokeApiKey(keyId));
                 output.print(document(key).put("revoked", true), "revoked " + keyId);
+                ShardCalls.tellLagging(client, output);
                 return 0;
             }
         }

@@ -1,11 +1,13 @@
 package io.gavel.ops.explain;
 
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,6 +29,9 @@ import java.util.TreeMap;
 public final class ExplainCommand extends VenueCommand
 {
     private static final Duration LONGEST = Duration.ofMinutes(10);
+    @Mixin
+    private ShardOption cluster;
+
     // Starting a recording stops a JVM for a moment, and has it compile anew.
     private static final Duration SETTLING = Duration.ofSeconds(2);
 

@@ -8,10 +8,12 @@ import io.gavel.itch.receiver.ItchReceiver.State;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.HttpAnswer;
 import io.gavel.ops.venue.Patience;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,6 +37,9 @@ final class ListenCommand extends VenueCommand
     private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final Duration REDRAW = Duration.ofMillis(100);
     private static final Duration COMPLAINT = Duration.ofSeconds(3);
+
+    @Mixin
+    private ShardOption cluster;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "SYMBOL", description = "Only this symbol (default: all).")
     private String symbol;

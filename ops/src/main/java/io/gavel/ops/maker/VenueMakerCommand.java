@@ -35,7 +35,7 @@ public final class VenueMakerCommand extends MakerCommand
     {
         venue.allowGateways();
         final GavelClient.Context logon =
-            venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID));
+            venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID)).allShards();
         return trust == null ? logon : logon.trust(trust);
     }
 

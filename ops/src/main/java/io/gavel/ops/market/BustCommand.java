@@ -4,6 +4,7 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.MarketChanges;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes a trade void. */
@@ -13,9 +14,13 @@ public final class BustCommand extends ChangeCommand
     @Parameters(index = "0", paramLabel = "MATCH_ID", description = "Of the trade.")
     private long matchId;
 
+    @Option(names = "--symbol", paramLabel = "SYMBOL",
+        description = "Of the trade's instrument. A venue with shards needs it, as each counts its own trades.")
+    private String symbol;
+
     @Override
     protected Change change()
     {
-        return MarketChanges.bust(matchId);
+        return MarketChanges.bust(matchId, symbol);
     }
 }

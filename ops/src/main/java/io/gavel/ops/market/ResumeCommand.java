@@ -1,18 +1,19 @@
 package io.gavel.ops.market;
 
 import io.gavel.ops.action.Change;
-import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.MarketChanges;
-import java.time.Duration;
+import io.gavel.ops.action.UrgentCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.time.Duration;
 
 /** Ends a halt. */
 @Command(
     name = "resume",
     description = "End the halt of an instrument or the market, with an auction first or at once.")
-public final class ResumeCommand extends ChangeCommand
+public final class ResumeCommand extends UrgentCommand
 {
     @Mixin
     private Target target;
@@ -20,6 +21,12 @@ public final class ResumeCommand extends ChangeCommand
     @Option(names = "--auction", paramLabel = "DURATION",
         description = "How long an auction lasts before continuous trading, such as 60s (default: none).")
     private Duration auction;
+
+    @Override
+    protected boolean isForEveryShard()
+    {
+        return target.symbol() == null;
+    }
 
     @Override
     protected Change change()

@@ -11,6 +11,7 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardPage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -92,6 +93,8 @@ public final class MembersCommand extends CommandGroup
         {
             final boolean hasDroppedTunnels = writeLists(members, standby);
             forgetCopies(members);
+            ShardPage.ask(members).filter(map -> map.ownId() > 0).ifPresent(map -> output.progress("this cluster is " +
+                "shard " + map.ownId() + ": tell the venue its members by ./gavel shard add " + members));
             output.print(document.put("members", members.toString()).put("standby", standby.toString()), text +
                 (hosts == null ? "\nWrite the new list into your configurations, before the old nodes are all gone." :
                 hasDroppedTunnels ? "\nLoad each folder's gavel0.conf anew, to shut out hosts that have left." : ""));

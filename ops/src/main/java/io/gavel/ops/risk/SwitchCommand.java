@@ -1,12 +1,12 @@
 package io.gavel.ops.risk;
 
-import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
+import io.gavel.ops.action.UrgentCommand;
 import io.gavel.schema.Scope;
 import picocli.CommandLine.Parameters;
 
 /** Turns a kill switch. */
-abstract class SwitchCommand extends ChangeCommand
+abstract class SwitchCommand extends UrgentCommand
 {
     /** Whose switch. */
     enum Target

@@ -4,7 +4,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;
@@ -21,7 +20,7 @@ public final class ShardCommand extends CommandGroup
     /** Refuses an argument that names no shard of the venue. */
     static void check(final GavelClient client, final int shardId, final String argument, final Output output)
     {
-        if (!ShardCalls.isSharded(client))
+        if (!client.isSharded())
         {
             throw new CommandFailure("this venue has no shards: ./gavel shard add gives it one");
         }

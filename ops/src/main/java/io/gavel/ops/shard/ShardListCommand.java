@@ -31,7 +31,7 @@ final class ShardListCommand extends QueryCommand
     {
         final ObjectNode document = Output.object();
         final ArrayNode rows = document.putArray("shards");
-        if (!ShardCalls.isSharded(client))
+        if (!client.isSharded())
         {
             output.print(document, "this venue has no shards: ./gavel shard add gives it one");
             return;

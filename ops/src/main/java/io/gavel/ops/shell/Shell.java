@@ -29,7 +29,8 @@ record Shell(Caller caller, PrintWriter out, PrintWriter err, boolean isJson)
 {
     /** These need a process of their own: the launcher gives each its memory, and a signal ends it. */
     private static final Pattern OWN_PROCESS = Pattern.compile(
-        "(demo|node|gateway|console|backup|shell|replay-itch|kafka-export|client-gateway serve|drop-copy serve)( .*)?");
+        "(demo|node|gateway|console|backup|courier|shell|replay-itch|kafka-export|" +
+        "client-gateway serve|drop-copy serve)( .*)?");
     private static final Set<String> ENDS = Set.of("exit", "quit");
 
     /** Executes a script up to its first failure, and gives that one's exit status. */

@@ -9,18 +9,21 @@ import io.gavel.cluster.storage.SnapshotSummary;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Lists the snapshots that nodes have. */
 @Command(
@@ -29,6 +32,9 @@ import picocli.CommandLine.Option;
         "whole.")
 public final class SnapshotsCommand extends VenueCommand
 {
+    @Mixin
+    private ShardOption cluster;
+
     @Option(names = "--data", paramLabel = "DIR", arity = "1..*",
         description = "Data directories of stopped nodes, instead of a running venue.")
     private List<Path> directories;

@@ -11,6 +11,7 @@ import io.gavel.ops.action.CorporateChanges;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.CorporateActionType;
@@ -23,6 +24,8 @@ import picocli.CommandLine.Parameters;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Splits, dividends and changes of symbol. */
@@ -138,11 +141,23 @@ public final class CorporateActionCommand extends CommandGroup
         @Option(names = "--after", paramLabel = "ID", description = "Only actions with a greater id.")
         private long afterId;
 
+        @Mixin
+        private ShardOption shard;
+
+        private record Found(int shardId, CorporateActionNotice action)
+        {
+        }
+
         @Override
         protected void run(final GavelClient client) throws InterruptedException
         {
             output.checkRange("--after", afterId, 0, Long.MAX_VALUE);
-            final List<CorporateActionNotice> actions = VenueOptions.await(client.corporateActions(afterId));
+            final int shards = client.isSharded() && !shard.isGiven() ? client.shards().placement().map().count() : 1;
+            if (shards > 1 && afterId > 0)
+            {
+                throw output.wrongArgument("each shard counts its own actions: give --shard with --after");
+            }
+            final List<Found> actions = actions(client, shards);
             final List<Asset> assets = VenueOptions.await(client.assets());
             if (symbol != null && assets.stream().noneMatch(asset -> asset.symbol().equals(symbol)))
             {
@@ -151,9 +166,29 @@ public final class CorporateActionCommand extends CommandGroup
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("corporateActions");
             final Table table = new Table(">ID", "TIME", "ASSET", "THEN", "ACTION");
-            actions.stream().filter(each -> symbol == null || symbol.equals(symbol(assets, each.assetId())))
-                .forEach(each -> add(each, assets, rows.addObject(), table));
+            actions.stream().filter(each -> symbol == null || symbol.equals(symbol(assets, each.action.assetId())))
+                .forEach(each -> add(each.action, assets,
+                shards > 1 ? rows.addObject().put("shardId", each.shardId) : rows.addObject(), table));
             output.print(document, rows.isEmpty() ? "no corporate actions" : table.toString());
+        }
+
+        // Every shard executes a change of symbol, and shard 0 has them all.
+        private List<Found> actions(final GavelClient client, final int shards) throws InterruptedException
+        {
+            final List<Found> all = new ArrayList<>();
+            for (int id = 0; id < shards; id++)
+            {
+                for (final CorporateActionNotice action :
+                    VenueOptions.await(client.shard(id).corporateActions(afterId)))
+                {
+                    if (id == 0 || action.type() != CorporateActionType.SYMBOL_CHANGE)
+                    {
+                        all.add(new Found(id, action));
+                    }
+                }
+            }
+            all.sort(Comparator.comparingLong(each -> each.action.timeNs()));
+            return all;
         }
 
         private static String symbol(final List<Asset> assets, final int assetId)
@@ -185,7 +220,8 @@ public final class CorporateActionCommand extends CommandGroup
                 case SYMBOL_CHANGE -> "rename to " + action.newSymbol();
                 default -> "dividend of " + cash;
             };
-            table.row(action.actionId(), time.truncatedTo(ChronoUnit.SECONDS), asset, action.symbol(),
+            table.row(action.actionId() + (row.has("shardId") ? " of shard " + row.get("shardId") : ""),
+                time.truncatedTo(ChronoUnit.SECONDS), asset, action.symbol(),
                 terms + (action.endSeq() == 0 ? " (under way)" : ""));
         }
     }

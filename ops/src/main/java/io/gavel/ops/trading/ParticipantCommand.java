@@ -16,22 +16,24 @@ import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.venue.EnumNames;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Who may log on. */
 @Command(
@@ -95,6 +97,7 @@ public final class ParticipantCommand extends CommandGroup
                 output.print(Output.object().put("participantId", participantId).put("name", name)
                     .put("role", role.name()).put("ofParticipantId", of == null ? null : ofParticipantId),
                     "participant " + participantId + " " + name + " may log on");
+                ShardCalls.tellLagging(client, output);
                 return 0;
             }
             finally
@@ -158,6 +161,7 @@ public final class ParticipantCommand extends CommandGroup
                 final Party who = isOwn ? new Party(Scope.PARTICIPANT, whose, GavelClient::participantId) :
                     Party.participant(name, output, "NAME");
                 AccessChanges.password(who, password).run(client, reason.of(client.operator()), output);
+                ShardCalls.tellLagging(client, output);
                 return 0;
             }
             finally

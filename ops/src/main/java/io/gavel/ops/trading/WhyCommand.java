@@ -8,6 +8,8 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,6 +18,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 
 /** Tells an order's life from the recorded events. */
 @Command(name = "why", description = "Tell an order's whole life: who sent it, each change, the money that moved.")
@@ -38,13 +43,7 @@ public final class WhyCommand extends VenueCommand
         {
             throw output.wrongArgument("name an ORDER, or an --account");
         }
-        final OrderSearch search;
-        try (GavelClient client = venue.connectOperator(output))
-        {
-            search = new OrderSearch(
-                client, venue.members(output), venue.operatorCredentials(output), Duration.ofMinutes(2));
-        }
-        final OrderSearch.Found found = search.find(new OrderSearch.Wanted(0, order, accountId, 0, from));
+        final OrderSearch.Found found = find();
         if (found.orders().isEmpty())
         {
             throw new CommandFailure(("the venue's events have no such order. " + found.caveat()).strip());
@@ -55,6 +54,39 @@ public final class WhyCommand extends VenueCommand
         found.orders().forEach(life -> text.append(describe(life, orders.addObject())).append("\n\n"));
         output.print(document, (text + found.caveat()).strip());
         return 0;
+    }
+
+    private OrderSearch.Found find() throws IOException, InterruptedException
+    {
+        final List<OrderSearch> searches = new ArrayList<>();
+        final List<String> caveats = new ArrayList<>();
+        try (GavelClient client = venue.connectOperator(output))
+        {
+            final ShardMap map = client.isSharded() ? client.shards().placement().map() : ShardMap.NONE;
+            for (int id = 0; id < map.count(); id++)
+            {
+                if (id > 0 && !client.shards().isConnected(id))
+                {
+                    caveats.add("Shard " + id + " does not answer, and was not searched.");
+                    continue;
+                }
+                searches.add(new OrderSearch(client.shard(id), id == 0 ? venue.members(output) :
+                    Members.parse(map.shards().get(id).members()), venue.operatorCredentials(output),
+                    Duration.ofMinutes(2)));
+            }
+        }
+        final List<OrderLife> orders = new ArrayList<>();
+        for (final OrderSearch search : searches)
+        {
+            final OrderSearch.Found found = search.find(new OrderSearch.Wanted(0, order, accountId, 0, from));
+            orders.addAll(found.orders());
+            caveats.add(found.caveat());
+        }
+        if (searches.size() > 1)
+        {
+            orders.sort(Comparator.comparingLong(life -> life.first().timeNs()));
+        }
+        return new OrderSearch.Found(orders, String.join(" ", caveats).strip());
     }
 
     private static String describe(final OrderLife life, final ObjectNode document)

@@ -10,21 +10,27 @@ import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
-import java.io.IOException;
-import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.time.Duration;
 
 /** Puts the rules of a newer build into force, once every node runs one that has them. */
 @Command(name = "activate", description = "Put a newer build's rules into force, for good, once every node runs one.")
 public final class ActivateCommand extends OperatorCommand
 {
     private static final long POLL_MS = 100;
+
+    @Mixin
+    private ShardOption cluster;
 
     @Parameters(index = "0", paramLabel = "VERSION",
         description = "A behaviour version above the one that ./gavel status shows.")

@@ -4,11 +4,14 @@ import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.VenueStatus;
-import java.io.IOException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
 
 /** Makes a venue strict, or takes that back. */
 @Command(name = "strict", description = "Refuse callers that do not prove who they are, or serve them again.")
@@ -22,6 +25,9 @@ public final class StrictCommand extends ChangeCommand
     @Parameters(index = "0", paramLabel = "on|off",
         description = "On cuts off the clients and gateways of release 113992e2; ./gavel status names them.")
     private Position position;
+
+    @Mixin
+    private ShardOption cluster;
 
     @Override
     protected Change change() throws IOException, InterruptedException

@@ -5,16 +5,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
 import java.io.IOException;
 import java.time.Duration;
-import picocli.CommandLine.Command;
 
 /** Shows that the nodes hold the same state. */
 @Command(name = "hash", description = "Have every node hash its state at one log position, and compare.")
 public final class HashCommand extends VenueCommand
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    @Mixin
+    private ShardOption cluster;
 
     @Override
     public Integer call() throws IOException, InterruptedException

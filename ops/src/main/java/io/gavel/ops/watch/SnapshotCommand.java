@@ -6,10 +6,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -22,6 +24,9 @@ import java.util.stream.Collectors;
 @Command(name = "snapshot", description = "Take a snapshot, and check that every node took it at one log position.")
 public final class SnapshotCommand extends VenueCommand
 {
+    @Mixin
+    private ShardOption cluster;
+
     @Option(names = "--timeout", defaultValue = "60s", paramLabel = "DURATION",
         description = "For all nodes to have taken it (default: ${DEFAULT-VALUE}).")
     private Duration timeout;

@@ -16,6 +16,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Shows how every part of a venue is. */
 @Command(
@@ -50,14 +53,19 @@ public final class StatusCommand extends VenueCommand
         final Sample sample = watch.poll();
         final LiveScreen.Frame frame = frame(sample);
         output.print(frame.document(), frame.text());
-        final VenueStatus status = sample.status();
-        if (status.leader().isEmpty())
+        int exitStatus = 0;
+        for (int id = 0; id <= sample.shards().size(); id++)
         {
-            output.progress("gavel status: no node leads" + (status.unreachable().isEmpty() ? "" :
-                ", and there is no answer from " + String.join(", ", status.unreachable())));
-            return Errors.FAILED;
+            final VenueStatus status = sample.clusters().get(id).status();
+            if (status.leader().isEmpty())
+            {
+                output.progress("gavel status: no node leads" + (sample.shards().isEmpty() ? "" : " shard " + id) +
+                    (status.unreachable().isEmpty() ? "" :
+                    ", and there is no answer from " + String.join(", ", status.unreachable())));
+                exitStatus = Errors.FAILED;
+            }
         }
-        return 0;
+        return exitStatus;
     }
 
     private LiveScreen.Frame frame(final Sample sample) throws InterruptedException
@@ -72,8 +80,16 @@ public final class StatusCommand extends VenueCommand
                 .append(askClientGateway(other, gateways.withArrayProperty("otherClientGateways").addObject()));
         }
         return new LiveScreen.Frame(output.json() ? sample.document().setAll(gateways) : null,
-            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + lines +
-            sample.status().retentionText());
+            text(sample.verdict(), output.caller()) + "\n\n" + ofEachShard(sample, shard ->
+            shard.status().text() + (shard == sample ? lines : "") + shard.status().retentionText()));
+    }
+
+    /** A text about each cluster. Where there are several, each has its shard above it. */
+    static String ofEachShard(final Sample sample, final Function<Sample, String> text)
+    {
+        final List<Sample> shards = sample.clusters();
+        return shards.size() == 1 ? text.apply(sample) : IntStream.range(0, shards.size())
+            .mapToObj(id -> "shard " + id + "\n" + text.apply(shards.get(id))).collect(Collectors.joining("\n\n"));
     }
 
     /** Fills the document, and returns the same as a line. */

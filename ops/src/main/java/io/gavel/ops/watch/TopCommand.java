@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,34 +42,43 @@ public final class TopCommand extends VenueCommand
         final VenueWatch watch = new VenueWatch(file);
         // Rates take two looks.
         watch.poll();
-        screen.show(output, venue.name(output), () -> frame(watch, file.gateway()));
+        screen.show(output, venue.name(output), () -> frame(watch, Stream.concat(Stream.of(file.gateway()),
+            file.shards().values().stream().map(VenueFile.Shard::gateway)).filter(Objects::nonNull).toList()));
         return 0;
     }
 
-    private LiveScreen.Frame frame(final VenueWatch watch, final URI gateway) throws InterruptedException
+    private LiveScreen.Frame frame(final VenueWatch watch, final List<URI> gateways) throws InterruptedException
     {
-        final Question quotes = new Question(gateway, "/v1/quotes?statistics=1");
-        final Question instruments = new Question(gateway, "/v1/instruments");
+        final List<Question> quotes =
+            gateways.stream().map(url -> new Question(url, "/v1/quotes?statistics=1")).toList();
+        final List<Question> instruments = gateways.stream().map(url -> new Question(url, "/v1/instruments")).toList();
         final Sample sample = watch.poll();
-        final Optional<JsonNode> quoted = quotes.answer();
-        final List<ObjectNode> markets =
-            busiest(quoted.orElseGet(Output::object), instruments.answer().orElseGet(Output::object));
+        final List<ObjectNode> all = new ArrayList<>();
+        int answers = 0;
+        for (int i = 0; i < gateways.size(); i++)
+        {
+            answers += quotes.get(i).answer().isPresent() ? 1 : 0;
+            all.addAll(withPhases(quotes.get(i).answer().orElseGet(Output::object),
+                instruments.get(i).answer().orElseGet(Output::object)));
+        }
+        all.sort(Comparator.comparingLong(market -> -market.at("/statistics/trades").asLong()));
+        final List<ObjectNode> markets = all.subList(0, Math.min(marketsMax, all.size()));
         final ObjectNode document = sample.document();
         document.putArray("markets").addAll(markets);
-        return new LiveScreen.Frame(document, String.join("\n\n",
-            StatusCommand.text(sample.verdict(), output.caller()), load(sample), nodes(sample),
-            quoted.isPresent() ? markets(markets) : "The markets are not known without a market data gateway."));
+        return new LiveScreen.Frame(document, String.join("\n\n", StatusCommand.text(sample.verdict(), output.caller()),
+            StatusCommand.ofEachShard(sample, shard -> load(shard) + "\n\n" + nodes(shard)),
+            answers == 0 ? "The markets are not known without a market data gateway." : markets(markets) +
+            (answers > sample.shards().size() ? "" : "\nThe markets of shards without a gateway are not known.")));
     }
 
-    private List<ObjectNode> busiest(final JsonNode quotes, final JsonNode instruments)
+    private static List<ObjectNode> withPhases(final JsonNode quotes, final JsonNode instruments)
     {
         final Map<JsonNode, JsonNode> phases = new HashMap<>();
         instruments.path("instruments").forEach(each -> phases.put(each.get("symbol"), each.get("phase")));
         final List<ObjectNode> markets = new ArrayList<>();
         quotes.path("quotes").forEach(
             each -> markets.add(((ObjectNode)each).set("phase", phases.get(each.get("symbol")))));
-        markets.sort(Comparator.comparingLong(market -> -market.at("/statistics/trades").asLong()));
-        return markets.subList(0, Math.min(marketsMax, markets.size()));
+        return markets;
     }
 
     private static String load(final Sample sample)

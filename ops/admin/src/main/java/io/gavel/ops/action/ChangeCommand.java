@@ -20,8 +20,13 @@ public abstract class ChangeCommand extends OperatorCommand
         change = change();
     }
 
+    final Change checkedChange()
+    {
+        return change;
+    }
+
     @Override
-    protected final String plan()
+    protected String plan()
     {
         return (change.sentence() + " " + String.join(" ", change.reach())).strip();
     }

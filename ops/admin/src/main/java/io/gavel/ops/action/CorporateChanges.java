@@ -43,14 +43,14 @@ public final class CorporateChanges
         final String cash = newShares % oldShares == 0 ? "No fractions arise, so no cash is paid." :
             "Account " + fractions.payerAccountId() + " pays for fractions at " +
             (fractions.amount() == null ? "the adjusted price" : amount(fractions)) + ".";
-        return change("Holders of " + asset + " will get " + newShares + " for every " + oldShares + ".",
+        return change(asset, "Holders of " + asset + " will get " + newShares + " for every " + oldShares + ".",
             List.of(cash, "Prices adjust, and earlier trades can no longer be busted.", CANCELS),
             desk -> desk.split(asset, newShares, oldShares, fractions, key));
     }
 
     public static Change dividend(final String asset, final Payment dividend, final long key)
     {
-        return change(
+        return change(asset,
             "Account " + dividend.payerAccountId() + " will pay " + amount(dividend) + " for each " + asset + ".",
             List.of("The last and the reference price fall by that.", CANCELS),
             desk -> desk.payDividend(asset, dividend, key));
@@ -58,7 +58,7 @@ public final class CorporateChanges
 
     public static Change rename(final String asset, final String symbol, final long key)
     {
-        return change(asset + " will be called " + symbol + ".",
+        return change(null, asset + " will be called " + symbol + ".",
             List.of("So will the instruments that are named after it.", "Its open orders are cancelled."),
             desk -> desk.changeSymbol(asset, symbol, key));
     }
@@ -68,12 +68,23 @@ public final class CorporateChanges
         return payment.amount() + (payment.asset() == null ? "" : " " + payment.asset());
     }
 
-    private static Change change(
-        final String sentence, final List<String> reach,
+    /** The action runs on the home of an asset, or for null on shard 0. */
+    private static Change change(final String asset, final String sentence, final List<String> reach,
         final Function<CorporateActionDesk, CompletableFuture<AdminReport>> command)
     {
-        return new Change(sentence, reach,
-            actor -> awaitEnd(actor.client(), actor.send(operator -> command.apply(operator.corporateActions()))));
+        return new Change(sentence, reach, actor ->
+        {
+            final long actionId = actor.send(operator -> command.apply(operator.corporateActions()));
+            return awaitEnd(home(actor.client(), asset), actionId);
+        });
+    }
+
+    // Each shard counts its own actions.
+    private static GavelClient home(final GavelClient client, final String symbol) throws InterruptedException
+    {
+        return !client.isSharded() ? client : client.shard(VenueOptions.await(client.assets()).stream()
+            .filter(asset -> asset.symbol().equals(symbol)).findAny()
+            .map(asset -> client.shards().placement().home(asset.assetId()).shardId()).orElse(0));
     }
 
     private static Outcome awaitEnd(final GavelClient client, final long actionId) throws InterruptedException

@@ -279,8 +279,15 @@ public final class MarketChanges
 
     public static Change bust(final long matchId)
     {
+        return bust(matchId, null);
+    }
+
+    /** The symbol says which shard has the trade. It may be null on a venue without shards. */
+    public static Change bust(final long matchId, final String symbol)
+    {
         return Change.of("Trade " + matchId + " will be reversed, fees included. This can't be undone.", List.of(),
-            operator -> operator.ledger().bustTrade(matchId),
+            operator -> symbol == null ? operator.ledger().bustTrade(matchId) :
+            operator.ledger().bustTrade(matchId, symbol),
             new Outcome(Output.object().put("matchId", matchId).put("state", "BUSTED"),
                 "trade " + matchId + " is void"));
     }

@@ -26,11 +26,24 @@ public abstract class OperatorCommand extends VenueCommand
             throw output.wrongArgument(e.getMessage());
         }
         reason.announce(output, venue, plan());
+        logOnAndRun();
+        return 0;
+    }
+
+    /** All that follows the checks and the reason. */
+    protected void logOnAndRun() throws IOException, InterruptedException
+    {
         try (GavelClient client = venue.connectOperator(output))
         {
-            run(client, reason.of(client.operator()));
-            return 0;
+            run(client, operator(client));
+            ShardCalls.tellLagging(client, output);
         }
+    }
+
+    /** The operator's calls, with the reason that was given. */
+    protected final GavelOperator operator(final GavelClient client)
+    {
+        return reason.of(client.operator());
     }
 
     /** What the command will do, for a person who may still cancel it: its description, unless it can say more. */

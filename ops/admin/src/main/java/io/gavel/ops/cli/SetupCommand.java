@@ -19,6 +19,7 @@ public abstract class SetupCommand extends VenueCommand
         try (GavelClient client = venue.connectOperator(output))
         {
             run(client, reason.of(client.operator()));
+            ShardCalls.tellLagging(client, output);
             return 0;
         }
     }

@@ -4,6 +4,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
 import io.gavel.client.shard.Courier;
 import io.gavel.client.shard.ShardStatus;
+import io.gavel.ops.venue.Patience;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,14 +22,11 @@ import java.util.stream.IntStream;
 public final class ShardCalls
 {
     private static final long STATUS_SECONDS = 3;
+    private static final Duration COPY_WAIT = Duration.ofMillis(500);
+    private static final long POLL_MS = 50;
 
     private ShardCalls()
     {
-    }
-
-    public static boolean isSharded(final GavelClient client)
-    {
-        return client.shards().placement().map().isSharded();
     }
 
     /** The status of each shard by its id, or nothing for one that does not answer within some seconds. */
@@ -61,17 +60,25 @@ public final class ShardCalls
     }
 
     /** Says on standard error which shards lack changes of reference data, or may. */
-    public static void tellLagging(final GavelClient client, final Output output)
+    public static void tellLagging(final GavelClient client, final Output output) throws InterruptedException
     {
-        final List<Optional<ShardStatus>> all = isSharded(client) ? statuses(client) : List.of();
-        for (int id = 1; id < all.size() && all.get(0).isPresent(); id++)
+        final Optional<ShardStatus> first = client.isSharded() ? statuses(client).get(0) : Optional.empty();
+        if (first.isEmpty())
         {
-            final long newest = all.get(0).get().copyCursor();
+            return;
+        }
+        // Somebody else's change may be on its way just now.
+        final Predicate<Optional<ShardStatus>> lags =
+            (shard) -> shard.filter((it) -> it.copyCursor() < first.get().copyCursor()).isPresent();
+        final List<Optional<ShardStatus>> all =
+            new Patience(COPY_WAIT, POLL_MS).poll(() -> statuses(client), (now) -> now.stream().noneMatch(lags));
+        for (int id = 1; id < all.size(); id++)
+        {
             if (all.get(id).isEmpty())
             {
                 output.progress("shard " + id + " does not answer: it gets changes of reference data when it is back");
             }
-            else if (all.get(id).get().copyCursor() < newest)
+            else if (lags.test(all.get(id)))
             {
                 output.progress("shard " + id + " lacks changes of reference data: it gets them from ./gavel courier");
             }

@@ -6,12 +6,15 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.client.transport.Gateways;
+import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import io.gavel.venue.ShardPage;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -20,11 +23,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -77,10 +82,14 @@ public final class VenueOptions
     private Integer connectionId;
 
     private final Connector connector;
-    private final Map<String, List<String>> readingsByName = new HashMap<>();
+    private final Map<String, List<String>> readingsByName = new ConcurrentHashMap<>();
     private VenueFile file;
     private boolean mayBeGateways;
     private Path trust;
+    // Null where the venue is named without a file.
+    private Path source;
+    private Integer shardId;
+    private boolean hasNamedCluster;
 
     /** Logs a client on. */
     @FunctionalInterface
@@ -106,8 +115,72 @@ public final class VenueOptions
         if (file == null)
         {
             file = find(output);
+            if (shardId != null)
+            {
+                file = cluster(output);
+            }
+            else if (!file.shards().isEmpty())
+            {
+                nameCluster(output);
+            }
         }
         return file;
+    }
+
+    /** Has the venue's file stand for one of its shards alone. Call it first. */
+    void narrowTo(final int id)
+    {
+        shardId = id;
+    }
+
+    private VenueFile cluster(final Output output) throws IOException
+    {
+        if (shardId == 0)
+        {
+            return file.withShards(Map.of());
+        }
+        final List<String> shards = shardMembers(output);
+        if (shardId < 0 || shardId >= shards.size())
+        {
+            throw output.wrongArgument(
+                ShardOption.NAME + " " + shardId + ": no such shard is known at " + file.members() +
+                "; see ./gavel shard list, or name the shard's own --members");
+        }
+        return file.ofCluster(shards.get(shardId), gateway != null ? gateway :
+            Optional.ofNullable(file.shards().get(shardId)).map(VenueFile.Shard::gateway).orElse(null));
+    }
+
+    // Who leaves the option out must not take what a command does for the whole venue.
+    private void nameCluster(final Output output)
+    {
+        if (shardId == null && !hasNamedCluster && output.spec().mixins().containsKey("cluster"))
+        {
+            hasNamedCluster = true;
+            output.progress("this is about shard 0 alone: " + ShardOption.NAME + " ID names another");
+        }
+    }
+
+    /**
+     * The members of each shard by its id, without a logon: as shard 0's nodes say, or else as the file does. A venue
+     * without shards has its own alone.
+     */
+    public List<String> shardMembers(final Output output) throws IOException
+    {
+        final List<String> all = new ArrayList<>(List.of(venue(output).members()));
+        final Optional<ShardMap> map = ShardPage.ask(members(output));
+        map.filter(told -> told.ownId() == 0)
+            .ifPresent(told -> told.shards().stream().skip(1).forEach(each -> all.add(each.members())));
+        while (map.isEmpty() && file.shards().containsKey(all.size()))
+        {
+            all.add(file.shards().get(all.size()).members());
+        }
+        return all;
+    }
+
+    /** The file that the venue was read from, once it has been found. */
+    public Optional<Path> source()
+    {
+        return Optional.ofNullable(source);
     }
 
     /** The venue that is meant, for a command that does without. One that an option names has to be there. */
@@ -149,7 +222,7 @@ public final class VenueOptions
             isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
         return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
             participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports(),
-            known.otherGroups(), known.shardReports());
+            known.otherGroups(), known.shardReports(), known.shards());
     }
 
     /** Whether the call itself names a participant or a password. */
@@ -247,6 +320,7 @@ public final class VenueOptions
         try
         {
             read = VenueFile.read(path);
+            source = path;
             trust = Optional.ofNullable(TextFile.properties(path).getProperty(TRUST))
                 .map(file -> path.resolveSibling(TextFile.strip(file))).orElse(null);
         }
@@ -264,7 +338,7 @@ public final class VenueOptions
         }
         return check(gateway == null ? read :
             new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports()),
+            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports(), read.shards()),
             name, output);
     }
 
@@ -308,6 +382,21 @@ public final class VenueOptions
             throw output.wrongArgument("--gateway " + uri + ": expected http://host:port/");
         }
         return uri;
+    }
+
+    /** The gateway that lists a symbol. Each shard has its own. */
+    public URI gateway(final Output output, final String symbol) throws IOException, InterruptedException
+    {
+        for (final VenueFile.Shard shard : gateway != null ? List.<VenueFile.Shard>of() :
+            venue(output).shards().values())
+        {
+            if (shard.gateway() != null && NodeStatus.json(shard.gateway().resolve("/v1/instruments"))
+                .filter(told -> told.findValuesAsText("symbol").contains(symbol)).isPresent())
+            {
+                return shard.gateway();
+            }
+        }
+        return gateway(output);
     }
 
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
@@ -391,7 +480,13 @@ public final class VenueOptions
     private GavelClient connect(final Output output, final String name, final ExecutionListener listener)
         throws IOException
     {
-        return connect(output, name, context(output, name, CONNECTION_ID).executionListener(listener).allShards());
+        final GavelClient client =
+            connect(output, name, context(output, name, CONNECTION_ID).executionListener(listener).allShards());
+        if (client.isSharded())
+        {
+            nameCluster(output);
+        }
+        return client;
     }
 
     /** Logs on as an operator to one cluster alone, which need not be of this venue. */

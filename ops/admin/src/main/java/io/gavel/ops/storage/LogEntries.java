@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The last entry of the log that was read, in words; a batch has a line for each command. Knows by the entries before
@@ -26,6 +27,8 @@ import java.util.Map;
 final class LogEntries implements LogConsumer, SnapshotConsumer
 {
     private static final int HEADER_LENGTH = 8;
+    // They are answered as queries are, but change balances or reference data.
+    private static final Set<String> DELIVERIES = Set.of("SendFunds", "ReceiveFunds", "ApplyCopies");
 
     private final MessageSchema orderEntry = MessageSchema.load("order-entry.xml");
     private final MessageSchema admin = MessageSchema.load("admin.xml");
@@ -177,7 +180,8 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     /** Whether it only asks something: a query, or the Resume that an idle client repeats. */
     boolean isQuestion()
     {
-        return entries.stream().allMatch(entry -> entry.has("correlationId"));
+        return entries.stream()
+            .allMatch(entry -> entry.has("correlationId") && !DELIVERIES.contains(entry.path("entry").asText()));
     }
 
     /** When it was sequenced: log time. */

@@ -13,6 +13,7 @@ import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
@@ -155,6 +156,11 @@ public final class OrderSearch
                 return;
             }
             report.wrapAndApplyHeader(buffer, offset, header);
+            // The same command follows, once its funds have been fetched from another shard.
+            if (report.rejectReasonRaw() == RejectReason.NEEDS_FUNDS.value())
+            {
+                return;
+            }
             // A rejected order has no id, and this report is its whole life.
             final long key = report.orderId() == 0 ? -eventSeq : report.orderId();
             if (orders.containsKey(key) || isWanted() && makeRoom())

@@ -135,6 +135,6 @@ public final class Restarts
 
     private Sample look() throws InterruptedException
     {
-        return new VenueWatch(nodes).poll();
+        return new VenueWatch(nodes).pollCluster();
     }
 }

@@ -3,10 +3,13 @@ package io.gavel.ops.venue;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,11 +35,18 @@ import java.util.stream.Stream;
  * @param reports            the reporter's directory or JDBC URL, or null. A relative directory starts beside the file.
  * @param otherGroups        addresses of the client gateways of further groups, one of each.
  * @param shardReports       the same as {@code reports} for each shard from 1 on, by its id.
+ * @param shards             the shards from 1 on, by their ids. Shard 0 has the map: these serve while it is down.
  */
 public record VenueFile(
     String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
-    Path fixDirectory, String reports, List<URI> otherGroups, Map<Integer, String> shardReports)
+    Path fixDirectory, String reports, List<URI> otherGroups, Map<Integer, String> shardReports,
+    Map<Integer, Shard> shards)
 {
+    /** The members of a further shard, and its market data gateway or null. */
+    public record Shard(String members, URI gateway)
+    {
+    }
+
     /** The name of the participant that is there from the start. */
     public static final String OPERATOR = "operator";
 
@@ -65,6 +76,7 @@ public record VenueFile(
         passwords = Map.copyOf(passwords);
         otherGroups = List.copyOf(otherGroups);
         shardReports = Map.copyOf(shardReports);
+        shards = Map.copyOf(shards);
     }
 
     /** Without the reporters of further shards. */
@@ -73,14 +85,36 @@ public record VenueFile(
         final String defaultParticipant, final Path fixDirectory, final String reports, final List<URI> otherGroups)
     {
         this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups,
-            Map.of());
+            Map.of(), Map.of());
     }
 
     /** The same with the reporters of the shards from 1 on. */
     public VenueFile withShardReports(final Map<Integer, String> places)
     {
-        return new VenueFile(
-            members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups, places);
+        return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports,
+            otherGroups, places, shards);
+    }
+
+    /** The same with the shards from 1 on, as {@code gavel.members.ID} and {@code gavel.gateway.url.ID}. */
+    public VenueFile withShards(final Map<Integer, Shard> further)
+    {
+        return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports,
+            otherGroups, shardReports, further);
+    }
+
+    /** The file of one of the venue's clusters by itself. The gateway may be null. */
+    public VenueFile ofCluster(final String nodes, final URI itsGateway)
+    {
+        return new VenueFile(nodes, itsGateway, null, passwords, defaultParticipant);
+    }
+
+    /** Notes a shard's members in a file, and leaves its other lines as they are. */
+    public static void addShard(final Path file, final int shardId, final String nodes) throws IOException
+    {
+        final String key = MEMBERS + "." + shardId;
+        final String others =
+            Files.readString(file).replaceAll("(?m)^\\s*" + Pattern.quote(key) + "\\s*[=:].*\\R?", "");
+        Secrets.write(file.toRealPath(), others + (others.endsWith("\n") ? "" : "\n") + key + "=" + nodes + "\n");
     }
 
     /** With one group of client gateways, or none. */
@@ -147,7 +181,14 @@ public record VenueFile(
             file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)),
             place(file, stripped(properties, REPORTS)),
             Stream.of(properties.getProperty(OTHER_GROUPS, "").split("[,\\s]+")).filter(text -> !text.isEmpty())
-                .map(text -> uri(OTHER_GROUPS, text)).toList(), shardReports);
+                .map(text -> uri(OTHER_GROUPS, text)).toList(), shardReports, shards(properties));
+    }
+
+    private static Map<Integer, Shard> shards(final Properties properties)
+    {
+        return IntStream.range(1, ShardMap.SHARDS_MAX).filter(id -> properties.containsKey(MEMBERS + "." + id)).boxed()
+            .collect(Collectors.toMap(id -> id, id -> new Shard(
+            Members.parse(stripped(properties, MEMBERS + "." + id)).toString(), uri(properties, GATEWAY + "." + id))));
     }
 
     private static String place(final Path file, final String text)
@@ -196,6 +237,8 @@ public record VenueFile(
         setIfKnown.accept(FIX_DIRECTORY, fixDirectory);
         setIfKnown.accept(REPORTS, reports);
         shardReports.forEach((shardId, place) -> properties.setProperty(REPORTS + "." + shardId, place));
+        shards.forEach((shardId, shard) -> properties.setProperty(MEMBERS + "." + shardId, shard.members));
+        shards.forEach((shardId, shard) -> setIfKnown.accept(GATEWAY + "." + shardId, shard.gateway));
         setIfKnown.accept(PARTICIPANT, defaultParticipant);
         for (final Map.Entry<String, String> entry : passwords.entrySet())
         {

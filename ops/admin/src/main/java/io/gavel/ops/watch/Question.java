@@ -5,6 +5,7 @@ import io.gavel.ops.venue.NodeStatus;
 
 import java.net.URI;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -25,11 +26,22 @@ final class Question
     /** Asks at once, unless the server is null. */
     Question(final URI server, final String path)
     {
-        answer = new FutureTask<>(() -> server == null ? Optional.empty() : NodeStatus.json(server.resolve(path)));
-        THREADS.execute(answer);
+        answer = begin(() -> server == null ? Optional.empty() : NodeStatus.json(server.resolve(path)));
+    }
+
+    static <T> FutureTask<T> begin(final Callable<T> asking)
+    {
+        final FutureTask<T> task = new FutureTask<>(asking);
+        THREADS.execute(task);
+        return task;
     }
 
     Optional<JsonNode> answer() throws InterruptedException
+    {
+        return await(answer);
+    }
+
+    static <T> T await(final FutureTask<T> answer) throws InterruptedException
     {
         try
         {

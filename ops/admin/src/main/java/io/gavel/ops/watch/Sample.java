@@ -6,6 +6,7 @@ import io.gavel.ops.venue.NodeStatus;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One look at a venue, with what follows from the looks before it.
@@ -14,8 +15,11 @@ import java.util.Optional;
  * @param status   as the nodes and the market data gateway told it.
  * @param nodes    by node id.
  * @param gateways those that the venue's file names.
+ * @param shards   the looks at the shards from 1 on. All else is about the first cluster.
+ * @param overdue  a sentence on each kind of change or transfer that does not reach its shard.
  */
-public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gateway> gateways, Rates rates)
+public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gateway> gateways, Rates rates,
+    List<Sample> shards, List<String> overdue)
 {
     private static final long LAG_MS_MAX = 3_000;
 
@@ -105,6 +109,19 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
     {
     }
 
+    /** Of one cluster. */
+    public Sample(final long timeMs, final VenueStatus status, final List<Node> nodes, final List<Gateway> gateways,
+        final Rates rates)
+    {
+        this(timeMs, status, nodes, gateways, rates, List.of(), List.of());
+    }
+
+    /** This look, and those at the further shards: by their ids. */
+    public List<Sample> clusters()
+    {
+        return Stream.concat(Stream.of(this), shards.stream()).toList();
+    }
+
     /** What it all means. */
     public Verdict verdict()
     {
@@ -148,6 +165,10 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
             ((ObjectNode)document.get("nodes").get(node.nodeId())).put("caughtUp", hasCaughtUp(node))
                 .put("lagBytes", node.lagBytes()).put("lagMs", node.lagMs())
                 .put("diskFullInMs", node.diskFullInMs()).put("newErrors", node.newErrors());
+        }
+        for (int id = 1; id <= shards.size(); id++)
+        {
+            document.withArrayProperty("shards").add(shards.get(id - 1).document().put("shardId", id));
         }
         return document;
     }

@@ -5,6 +5,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,8 +13,10 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +32,8 @@ public final class VenueWatch
 
     private final VenueFile venue;
     private Members members;
+    // From shard 1 on.
+    private List<VenueWatch> shards = List.of();
     private final Deque<Sample> past = new ArrayDeque<>();
     private final long startMs = System.currentTimeMillis();
     private final long startNs = System.nanoTime();
@@ -38,10 +43,52 @@ public final class VenueWatch
     {
         this.venue = venue;
         members = Members.parse(venue.members());
+        watchShards(IntStream.iterate(1, venue.shards()::containsKey, id -> id + 1)
+            .mapToObj(id -> venue.shards().get(id).members()).toList());
     }
 
-    /** Asks all parts at once, so it takes about two seconds however many of them are silent. */
+    /** Asks all parts at once, so it takes about two seconds however many are silent; with shards, up to six. */
     public Sample poll() throws InterruptedException
+    {
+        final Sample first = pollCluster();
+        followMap(first.status());
+        if (shards.isEmpty())
+        {
+            return first;
+        }
+        final List<FutureTask<Sample>> asked =
+            shards.stream().map(shard -> Question.begin(shard::pollCluster)).toList();
+        final List<Sample> all = new ArrayList<>(List.of(first));
+        for (final FutureTask<Sample> each : asked)
+        {
+            all.add(Question.await(each));
+        }
+        return new Sample(first.timeMs(), first.status(), first.nodes(), first.gateways(), first.rates(),
+            all.subList(1, all.size()), ShardFindings.overdue(all));
+    }
+
+    // While no node of shard 0 tells the map, the last one holds. The first is that of the file.
+    private void followMap(final VenueStatus status)
+    {
+        final Optional<ShardMap> told = ShardFindings.map(status);
+        if (told.isPresent() || status.leader().isPresent())
+        {
+            watchShards(told.filter(map -> map.ownId() == 0).orElse(ShardMap.NONE).shards().stream().skip(1)
+                .map(ShardMap.Shard::members).toList());
+        }
+    }
+
+    private void watchShards(final List<String> lists)
+    {
+        final List<VenueWatch> before = shards;
+        shards = IntStream.range(0, lists.size()).mapToObj(i ->
+            i < before.size() && before.get(i).venue.members().equals(lists.get(i)) ? before.get(i) :
+            new VenueWatch(venue.ofCluster(lists.get(i),
+            Optional.ofNullable(venue.shards().get(i + 1)).map(VenueFile.Shard::gateway).orElse(null)))).toList();
+    }
+
+    /** Looks at the nodes and gateways of the first cluster, and at no further shard. */
+    public Sample pollCluster() throws InterruptedException
     {
         final List<Health> asked = Stream.concat(Stream.ofNullable(venue.clientGateway()), venue.otherGroups().stream())
             .map(url -> new Health(new Question(url, "/v1/health"), new Question(url, "/v1/time"))).toList();

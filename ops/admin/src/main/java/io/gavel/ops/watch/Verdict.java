@@ -3,9 +3,12 @@ package io.gavel.ops.watch;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +55,29 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     }
 
     static Verdict of(final Sample sample)
+    {
+        if (sample.shards().isEmpty())
+        {
+            return ofCluster(sample);
+        }
+        final List<Sample> shards = sample.clusters();
+        final List<Verdict> findings = Stream.concat(
+            IntStream.range(0, shards.size()).mapToObj(id -> ofCluster(shards.get(id)).ofShard(id)),
+            ShardFindings.of(sample))
+            .filter(found -> found.level != Level.OK).sorted(Comparator.comparing(Verdict::level).reversed()).toList();
+        return !findings.isEmpty() ? worstOf(findings) : new Verdict(Level.OK, "The venue is healthy.",
+            List.of("All " + shards.size() + " shards have a leader, and a courier runs."), "Nothing needs doing.");
+    }
+
+    private Verdict ofShard(final int shardId)
+    {
+        final UnaryOperator<String> worded =
+            text -> "Shard " + shardId + ": " + text.replaceAll("([Tt]he) venue", "$1 shard");
+        return new Verdict(
+            level, worded.apply(sentence), reasons.stream().map(worded).toList(), worded.apply(nextStep));
+    }
+
+    private static Verdict ofCluster(final Sample sample)
     {
         if (!sample.status().answers().isEmpty() && reachable(sample).findAny().isEmpty())
         {

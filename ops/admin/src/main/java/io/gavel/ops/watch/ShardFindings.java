@@ -1,0 +1,168 @@
+package io.gavel.ops.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.Patience;
+import io.gavel.venue.ShardMap;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What is wrong between the shards of a venue, by the field {@code shard} of their leaders' status. */
+final class ShardFindings
+{
+    // A courier asks each shard every three seconds.
+    private static final long COURIER_SILENCE_MS_MAX = 10_000;
+    private static final Duration DELIVERY_MAX = Duration.ofSeconds(2);
+    private static final long POLL_MS = 100;
+
+    private ShardFindings()
+    {
+    }
+
+    /** The map as the leader has it, or else the one with most shards. Nothing where no node tells of shards. */
+    static Optional<ShardMap> map(final VenueStatus status)
+    {
+        return status.leader().map((id) -> status.nodes().get(id).stream()).orElseGet(() -> status.answers().stream())
+            .filter((node) -> node.document().has("shard"))
+            .map((node) -> ShardMap.parse(node.document().at("/shard/map").asText()))
+            .max(Comparator.comparingInt(ShardMap::count));
+    }
+
+    private static JsonNode figures(final Sample shard)
+    {
+        return shard.leader().map(NodeStatus::document).orElseGet(Output::object).path("shard");
+    }
+
+    /**
+     * Says what was on its way between shards and does not arrive. One look can't tell that from what a courier is
+     * carrying just then, so it asks the leaders again, for two seconds at most.
+     */
+    static List<String> overdue(final List<Sample> shards) throws InterruptedException
+    {
+        final List<JsonNode> before = shards.stream().map(ShardFindings::figures).toList();
+        return missing(before, before).isEmpty() ? List.of() : new Patience(DELIVERY_MAX, POLL_MS).poll(() ->
+        {
+            final List<JsonNode> now = new ArrayList<>(before);
+            for (int id = 0; id < shards.size(); id++)
+            {
+                final VenueStatus status = shards.get(id).status();
+                if (status.leader().isPresent())
+                {
+                    now.set(id, NodeStatus.of(status.members().nodes().get(status.leader().get()))
+                        .map((node) -> node.document().path("shard")).orElse(before.get(id)));
+                }
+            }
+            return missing(before, now);
+        }, List::isEmpty);
+    }
+
+    private static List<String> missing(final List<JsonNode> sources, final List<JsonNode> targets)
+    {
+        final List<String> found = new ArrayList<>();
+        for (int to = 0; to < targets.size(); to++)
+        {
+            final JsonNode target = targets.get(to);
+            if (target.path("copies").asLong(-1) < 0)
+            {
+                continue;
+            }
+            final long changes = sources.get(0).path("copies").asLong() - target.path("copies").asLong();
+            if (changes > 0)
+            {
+                found.add("Shard " + to + " lacks changes of reference data: " + changes + ".");
+            }
+            for (int from = 0; from < sources.size(); from++)
+            {
+                final long sendings =
+                    sources.get(from).path("sent").path(to).asLong() - target.path("received").path(from).asLong();
+                if (sendings > 0)
+                {
+                    found.add("Transfers of funds from shard " + from + " to shard " + to + " in transit: " + sendings +
+                        ".");
+                }
+            }
+        }
+        return found;
+    }
+
+    /** In the order of their urgency. */
+    static Stream<Verdict> of(final Sample venue)
+    {
+        final Optional<ShardMap> map = map(venue.status());
+        final List<Sample> shards = venue.clusters();
+        final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
+        return Stream.of(
+            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), couriers(led, shards.size()),
+            venue.overdue().isEmpty() ? Stream.<Verdict>empty() : Stream.of(new Verdict(Verdict.Level.WARNING,
+                "Changes or funds do not reach a shard.", venue.overdue(),
+                "Read the courier's log: it names what waits.")),
+            map.stream().flatMap(ShardFindings::joining), moves(led), debts(led)).flatMap((found) -> found);
+    }
+
+    private static Stream<Verdict> strangers(final ShardMap map, final List<Sample> shards)
+    {
+        return map.shards().stream()
+            .filter((each) -> map.ownId() == 0 && !each.isJoining() && each.shardId() < shards.size())
+            .filter((each) -> shards.get(each.shardId()).leader().isPresent() &&
+                map(shards.get(each.shardId()).status()).filter((its) -> its.ownId() == each.shardId() &&
+                    its.ownId() < its.shards().size() && its.shards().get(its.ownId()).venueId() == each.venueId())
+                    .isEmpty())
+            .map((each) -> new Verdict(Verdict.Level.CRITICAL, "Shard " + each.shardId() + " is not at its members.",
+                List.of("The cluster at " + each.members() + " is empty, or is another one."),
+                "Restore the shard there from its backup. If it has moved, name its members by ./gavel shard add."));
+    }
+
+    private static Stream<Verdict> restored(final List<JsonNode> led)
+    {
+        return led.stream().filter((each) -> each.path("restored").asBoolean()).map((each) -> new Verdict(
+            Verdict.Level.CRITICAL, "Shard " + each.path("id") + " refuses orders and payments since a restore.",
+            List.of("Shard " + each.path("id") + " has begun a new epoch, and is not reconciled."),
+            "Start all shards, then run ./gavel shard reconcile."));
+    }
+
+    // A courier that waits for one shard may have nothing to ask of the others.
+    private static Stream<Verdict> couriers(final List<JsonNode> led, final int count)
+    {
+        final boolean isSeen = led.stream().map((each) -> each.path("courierSilenceMs").asLong(-1))
+            .anyMatch((ms) -> ms >= 0 && ms <= COURIER_SILENCE_MS_MAX);
+        return isSeen || led.size() < count ? Stream.empty() : Stream.of(warning(
+            "No courier runs, so funds and reference data stay on their shards.",
+            "No courier has asked a shard in the last " + COURIER_SILENCE_MS_MAX / 1000 + " s.",
+            "Start ./gavel courier."));
+    }
+
+    private static Stream<Verdict> joining(final ShardMap map)
+    {
+        return map.shards().stream().filter(ShardMap.Shard::isJoining).map((each) -> warning(
+            "Shard " + each.shardId() + " is being filled, and reference data can't change.",
+            "Shard " + each.shardId() + " at " + each.members() + " has not got all reference data yet.",
+            "Let a courier finish, or take the shard back by ./gavel shard add --cancel."));
+    }
+
+    private static Stream<Verdict> moves(final List<JsonNode> led)
+    {
+        return led.stream().map((each) -> each.path("movingAsset").asText()).filter((asset) -> !asset.isEmpty())
+            .distinct()
+            .map((asset) -> warning(asset + " is moving to another shard, and does not trade.",
+                "The move of " + asset + " has not ended.", "Let a courier finish, or repeat ./gavel shard move."));
+    }
+
+    private static Stream<Verdict> debts(final List<JsonNode> led)
+    {
+        return led.stream().filter((each) -> each.path("assetsOwed").asLong() > 0).map((each) -> warning(
+            "Accounts have debts since a restore.",
+            "Shard " + each.path("id") + " has lent what accounts could not pay.",
+            "List the debts by ./gavel shard reconcile, and collect each by ./gavel shard settle."));
+    }
+
+    private static Verdict warning(final String sentence, final String reason, final String nextStep)
+    {
+        return new Verdict(Verdict.Level.WARNING, sentence, List.of(reason), nextStep);
+    }
+}
