@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
+import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -21,6 +23,10 @@ public final class PlanCommand extends GavelCommand
     private static final double WIRE_FACTOR = 1.15;
     private static final int REPORT_BYTES = 170;
 
+    @Option(names = "--shards", paramLabel = "N", defaultValue = "1",
+        description = "Clusters that divide the instruments among them, 1 to 16 (default: ${DEFAULT-VALUE}).")
+    private int shards;
+
     @Mixin
     private DemandOptions options;
 
@@ -31,21 +37,32 @@ public final class PlanCommand extends GavelCommand
     public Integer call()
     {
         final Demand demand = options.demand(output);
-        final NodePlan node = new NodePlan(demand);
+        output.checkRange("--shards", shards, 1, Math.min(ShardMap.SHARDS_MAX, demand.symbols()));
+        final Demand ofShard = demand.ofShard(shards);
+        final NodePlan node = new NodePlan(ofShard);
         final GatewayPlan gateways = new GatewayPlan(demand);
         count("ordersPerSecond", "orders a second", demand.ordersPerSecond(), "on average while the market is open");
         count("peakOrdersPerSecond", "  at the peak", demand.peakOrdersPerSecond(), "five times that");
+        document.put("shards", shards).put("shardsNeeded", gateways.shards());
+        if (shards > 1)
+        {
+            count("shards", "shards", shards, "each has its own nodes, backup, market data gateways and reporter");
+            count("shardPeakOrdersPerSecond", "  peak of each", ofShard.peakOrdersPerSecond(),
+                "if the instruments divide the orders evenly");
+            count("couriers", "couriers", 2, "one of them spare");
+        }
         addNode(node);
-        addBandwidth(demand);
-        addGateways(gateways);
-        addReporter(new ReporterPlan(demand));
+        addBandwidth(ofShard);
+        addMarketData(new GatewayPlan(ofShard));
+        addClientGateways(gateways);
+        addReporter(new ReporterPlan(ofShard));
 
         document.putObject("assumed").put("tradingDayMinutes", demand.tradingDay().toMinutes())
             .put("openOrders", demand.openOrders()).put("positions", demand.positions())
             .put("randomIds", demand.randomIds()).put("connections", demand.connections());
         final ObjectNode settings = document.putObject("nodeSettings");
         node.settings().forEach((setting, value) -> settings.put(setting.key(), value));
-        gateways.warnings().forEach(document.putArray("warnings")::add);
+        gateways.warnings(shards).forEach(document.putArray("warnings")::add);
         output.print(document, table + String.format(Locale.ROOT, "%n%nIt assumes a trading day of %d minutes, %,d " +
             "open orders, %,d positions, %,d random ids a day, %d connections, and a trade for every tenth order." +
             "%n%nThe nodes' settings for it, which ./gavel init writes if it gets the same flags:%n",
@@ -53,7 +70,7 @@ public final class PlanCommand extends GavelCommand
             demand.connections()) +
             settings.properties().stream().map(each -> "  " + each.getKey() + "=" + each.getValue().asText())
             .collect(Collectors.joining("\n")) +
-            gateways.warnings().stream().map(warning -> "\n\n" + warning).collect(Collectors.joining()));
+            gateways.warnings(shards).stream().map(warning -> "\n\n" + warning).collect(Collectors.joining()));
         return 0;
     }
 
@@ -77,12 +94,17 @@ public final class PlanCommand extends GavelCommand
             "at the peak, from each node that a gateway or backup follows");
     }
 
-    private void addGateways(final GatewayPlan gateways)
+    private void addMarketData(final GatewayPlan gateways)
     {
-        count("marketDataGateways", "market data gateways", gateways.marketData(), "with a stream for each user");
+        count("marketDataGateways", "market data gateways", gateways.marketData(),
+            (shards > 1 ? "for each shard, " : "") + "with a stream for each user");
         bytes("gatewayHeapBytes", "  heap of each", gateways.heapBytes(),
             "-Xmx" + NodePlan.setting(gateways.heapBytes()));
         bytes("historyBytes", "  disk of each", gateways.historyBytes(), "trades and candles");
+        }
+
+    private void addClientGateways(final GatewayPlan gateways)
+    {
         count("gatewayGroups", "groups of client gateways", gateways.groups(), "each records some participants");
         count("restGateways", "client gateways", gateways.rest(), "if the whole peak comes by REST, with spares");
         count("fixGateways", "  or", gateways.fix(), "if it comes by FIX; the SDK needs none");

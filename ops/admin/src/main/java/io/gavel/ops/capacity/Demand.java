@@ -33,6 +33,18 @@ public record Demand(
         return PEAK_FACTOR * ordersPerSecond();
     }
 
+    /** What one of so many shards carries if the instruments divide it evenly. Users and connections are on each. */
+    public Demand ofShard(final int shards)
+    {
+        return new Demand(share(ordersPerDay, shards), tradingDay, (int)share(symbols, shards), users, keep,
+            share(openOrders, shards), share(positions, shards), share(randomIds, shards), connections);
+    }
+
+    private static long share(final long whole, final int shards)
+    {
+        return (whole + shards - 1) / shards;
+    }
+
     double keepDays()
     {
         return keep.toSeconds() / (double)Duration.ofDays(1).toSeconds();

@@ -1,5 +1,7 @@
 package io.gavel.ops.capacity;
 
+import io.gavel.venue.ShardMap;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -102,14 +104,30 @@ public record GatewayPlan(Demand demand)
             (long)(demand.ordersPerDay() * REPORTS_PER_ORDER * REPORT_ROW_BYTES * demand.keepDays() / groups);
     }
 
+    /** Shards that keep each one's peak within what was measured, as far as the venue can have them. */
+    public int shards()
+    {
+        return (int)Math.max(1, Math.min(Math.min(ShardMap.SHARDS_MAX, demand.symbols()),
+            Math.ceil(demand.peakOrdersPerSecond() / NODE_ORDERS_PER_SECOND)));
+    }
+
     /** Where the demand is beyond what was measured, and more gateways do not help. */
     public List<String> warnings()
     {
+        return warnings(1);
+    }
+
+    /** The same for a venue of so many shards. */
+    public List<String> warnings(final int shards)
+    {
         final List<String> warnings = new ArrayList<>();
-        if (demand.peakOrdersPerSecond() > NODE_ORDERS_PER_SECOND)
+        if (demand.peakOrdersPerSecond() / shards > NODE_ORDERS_PER_SECOND)
         {
-            warnings.add(String.format(Locale.ROOT, "The peak is above the %,d orders a second that three nodes " +
-                "took on two shared cores. Run ./gavel bench cluster on your machines.", NODE_ORDERS_PER_SECOND));
+            warnings.add(String.format(Locale.ROOT, "%s peak is above the %,d orders a second that three nodes " +
+                "took on two shared cores. Run ./gavel bench cluster on your machines.",
+                shards == 1 ? "The" : "A shard's", NODE_ORDERS_PER_SECOND) + (shards() <= shards ? "" :
+                " If they are no faster, divide the instruments among " + shards() + " shards: see --shards " +
+                shards() + "."));
         }
         if (groups() > 1)
         {

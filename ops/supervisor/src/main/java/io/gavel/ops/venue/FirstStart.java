@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
+import io.gavel.client.shard.Courier;
 import io.gavel.format.SyncedFiles;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.apply.Plan;
@@ -47,7 +48,8 @@ final class FirstStart
     }
 
     /** Applies the folder's file. On a machine without one, waits until the machine that has it has done so. */
-    void run(final FolderVenue venue, final Consumer<String> progress) throws IOException, InterruptedException
+    void run(final FolderVenue venue, final FolderShards shards, final Consumer<String> progress)
+        throws IOException, InterruptedException
     {
         if (Files.exists(done))
         {
@@ -56,7 +58,7 @@ final class FirstStart
         }
         if (Files.exists(market))
         {
-            apply(venue, progress);
+            apply(venue, shards, progress);
         }
         else
         {
@@ -67,7 +69,7 @@ final class FirstStart
         folder.forgetFirstStart();
     }
 
-    private void apply(final FolderVenue venue, final Consumer<String> progress)
+    private void apply(final FolderVenue venue, final FolderShards shards, final Consumer<String> progress)
         throws IOException, InterruptedException
     {
         final String password = Files.exists(folder.firstPassword()) ?
@@ -76,12 +78,20 @@ final class FirstStart
         {
             throw new CommandFailure("the first start needs gavel.operator.password in " + folder.venueFile());
         }
-        try (GavelClient client = connect(venue, VenueFile.OPERATOR, password.toCharArray(), NewVenue.CONNECTION_MAX))
+        final boolean isSharded = !shards.venues().isEmpty();
+        final GavelClient.Context logon = operator(venue.file(), password.toCharArray());
+        try (GavelClient client = GavelClient.connect(isSharded ? logon.allShards() : logon);
+            Courier courier = isSharded ? shards.courier(client) : null)
         {
             if (!Files.exists(begun) && !isBlank(client))
             {
                 progress.accept("the venue is not blank, so " + market + " was not applied");
                 return;
+            }
+            if (isSharded)
+            {
+                SyncedFiles.replace(begun, new byte[0]);
+                shards.join(client, courier);
             }
             final Plan plan = Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
             SyncedFiles.replace(begun, new byte[0]);
@@ -90,11 +100,16 @@ final class FirstStart
         }
     }
 
-    private static GavelClient connect(
-        final FolderVenue venue, final String name, final char[] password, final int connectionId)
+    static GavelClient.Context operator(final VenueFile venue, final char[] password)
     {
-        return GavelClient.connect(new GavelClient.Context().members(venue.file().members()).participant(name)
-            .password(password).connectTimeout(TIMEOUT).connectionId(connectionId));
+        return logon(venue, VenueFile.OPERATOR, password, NewVenue.CONNECTION_MAX);
+    }
+
+    private static GavelClient.Context logon(
+        final VenueFile venue, final String name, final char[] password, final int connectionId)
+    {
+        return new GavelClient.Context().members(venue.members()).participant(name).password(password)
+            .connectTimeout(TIMEOUT).connectionId(connectionId);
     }
 
     private static boolean isBlank(final GavelClient client) throws InterruptedException
@@ -126,9 +141,9 @@ final class FirstStart
     {
         try
         {
-            connect(venue, service.option("--participant"),
+            GavelClient.connect(logon(venue.file(), service.option("--participant"),
                 Secrets.fromFile(folder.path().resolve(service.option("--password-file"))),
-                Integer.parseInt(service.option("--connection"))).close();
+                Integer.parseInt(service.option("--connection")))).close();
             return true;
         }
         catch (final LogonRefusedException notYet)

@@ -51,6 +51,12 @@ final class FolderVenue implements AutoCloseable
     /** Reads and checks the folder's files, and starts nothing. */
     FolderVenue(final VenueFolder folder, final Consumer<String> progress) throws IOException
     {
+        this(folder, null, progress);
+    }
+
+    /** The same, where a folder without nodes has the follower key from another node's configuration. */
+    FolderVenue(final VenueFolder folder, final Path otherNode, final Consumer<String> progress) throws IOException
+    {
         this.folder = folder;
         this.progress = progress;
         file = VenueFile.read(folder.venueFile());
@@ -60,7 +66,7 @@ final class FolderVenue implements AutoCloseable
         {
             Secrets.directory(file.fixDirectory());
         }
-        Path nodeConfig = null;
+        Path nodeConfig = otherNode;
         for (final FolderProcess node : processes.stream().filter(each -> each.is(FolderProcess.NODE)).toList())
         {
             final Path config = folder.path().resolve(node.option("--config"));
@@ -130,14 +136,32 @@ final class FolderVenue implements AutoCloseable
     }
 
     // The nodes' settings may change, so the room that a reporter leaves them is worked out at each start.
-    private List<String> command(final FolderProcess service)
+    private List<String> command(final FolderProcess service) throws IOException
     {
         final List<String> command = new ArrayList<>(service.command());
         if (service.is(FolderProcess.REPORTER) && service.option("--space-min") == null && !children.nodes().isEmpty())
         {
             command.add("--space-min=" + NodePlan.setting(children.reporterSpaceMinBytes()));
         }
+        for (final Map.Entry<Integer, VenueFolder> shard : folder.shards().entrySet())
+        {
+            final VenueFile named = VenueFile.read(shard.getValue().venueFile());
+            addOfShard(command, service, "market-data", shard.getKey(), named.gateway());
+            addOfShard(command, service, "reports", shard.getKey(), named.reports());
+        }
         return command;
+    }
+
+    // A client gateway gets of each shard what it has of shard 0, unless the operator names the places himself.
+    private static void addOfShard(
+        final List<String> command, final FolderProcess service, final String what, final int shardId,
+        final Object place)
+    {
+        if (service.is(FolderProcess.CLIENT_GATEWAY) && place != null && service.option("--" + what) != null &&
+            service.option("--shard-" + what) == null)
+        {
+            command.add("--shard-" + what + "=" + shardId + "=" + place);
+        }
     }
 
     // Another venue on these ports would be taken for this one.
@@ -206,18 +230,22 @@ final class FolderVenue implements AutoCloseable
         return List.copyOf(services.keySet());
     }
 
-    /**
-     * Starts the nodes, and waits until the venue has a leader and one of them has joined it.
-     *
-     * @param timeout null to wait as long as it takes, as other machines may start much later.
-     */
-    void startNodes(final Duration timeout) throws IOException, InterruptedException
+    void startNodes() throws IOException
     {
-        final List<ChildProcess> nodes = children.nodes();
-        for (final ChildProcess node : nodes)
+        for (final ChildProcess node : children.nodes())
         {
             keeper.start(node);
         }
+    }
+
+    /**
+     * Waits until the venue has a leader and one of the nodes here has joined it.
+     *
+     * @param timeout null to wait as long as it takes, as other machines may start much later.
+     */
+    void awaitNodes(final Duration timeout) throws InterruptedException
+    {
+        final List<ChildProcess> nodes = children.nodes();
         progress.accept("waiting for the nodes to elect a leader");
         final Patience patience = timeout == null ? null : new Patience(timeout, POLL_MS);
         final Patience reminder = new Patience(REMINDER, POLL_MS);
@@ -254,7 +282,7 @@ final class FolderVenue implements AutoCloseable
         }
     }
 
-    private VenueStatus ask() throws InterruptedException
+    VenueStatus ask() throws InterruptedException
     {
         return VenueStatus.askOnly(Members.parse(file.members()));
     }
@@ -274,14 +302,19 @@ final class FolderVenue implements AutoCloseable
             own(status).anyMatch(node -> node.role().matches("LEADER|FOLLOWER")));
     }
 
-    /** Starts the other processes, and waits until each serves or has failed. One that fails stops no other. */
-    void startServices() throws IOException, InterruptedException
+    /** Starts the other processes. One that fails stops no other. */
+    void startServices() throws IOException
     {
         for (final ChildProcess child : services.values())
         {
             progress.accept("starting " + child.name());
             keeper.start(child);
         }
+        }
+
+    /** Waits until each of them serves or has failed. */
+    void awaitServices() throws InterruptedException
+    {
         for (final Map.Entry<FolderProcess, ChildProcess> service : services.entrySet())
         {
             new Patience(SERVICE_TIMEOUT, POLL_MS)
@@ -311,7 +344,8 @@ final class FolderVenue implements AutoCloseable
         {
             return file.gateway() == null || NodeStatus.json(file.gateway().resolve("/v1/status")).isPresent();
         }
-        if (service.is(FolderProcess.REPORTER) && service.option("--metrics-port") != null)
+        if ((service.is(FolderProcess.REPORTER) || service.is(NewShards.COURIER)) &&
+            service.option("--metrics-port") != null)
         {
             return NodeStatus.json(URI.create("http://" + service.address("--metrics-port") + "/health/live"))
                 .isPresent();

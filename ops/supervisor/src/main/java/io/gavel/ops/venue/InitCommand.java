@@ -12,6 +12,7 @@ import io.gavel.ops.capacity.ReporterPlan;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -33,7 +35,8 @@ public final class InitCommand extends GavelCommand
     private static final List<Integer> NODE_COUNTS = List.of(1, 3, 5, 7);
     private static final int GROUPS_MAX = 32;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "A folder that is empty, or not there yet.")
+    @Parameters(index = "0", paramLabel = "DIR", description = 
+        "A folder that is empty, or not there yet. With --shards also a venue's, which gets those that it lacks.")
     private Path directory;
 
     @Option(names = "--hosts", split = ",", paramLabel = "HOST",
@@ -64,13 +67,30 @@ public final class InitCommand extends GavelCommand
         "gateway of each (default: as many as ./gavel plan says for these flags).")
     private Integer groups;
 
+    @Option(names = "--shards", paramLabel = "N",
+        description = "Clusters that divide the instruments among them, 1 to 16 (default: 1).")
+    private Integer shards;
+
+    @Option(names = "--shard-hosts", paramLabel = "HOST,...",
+        description = "Once for each new shard: the 1, 3, 5 or 7 machines of its nodes (default: those of shard 0).")
+    private List<String> shardHosts = List.of();
+
     @Mixin
     private DemandOptions demandOptions;
 
     @Override
     public Integer call() throws IOException
     {
+        if (shards != null)
+        {
+            output.checkRange("--shards", shards, 1, ShardMap.SHARDS_MAX);
+            if (Files.isDirectory(directory) && !new VenueFolder(directory).machines().isEmpty())
+            {
+                return extend();
+            }
+        }
         check();
+        final List<List<String>> ofShards = shardHosts(shardCount() - 1, hosts.isEmpty());
         final NewVenue.Settings settings = settings();
         final NewVenue.Ports ports = ports(settings.groups);
         final boolean wasThere = Files.exists(directory);
@@ -79,8 +99,12 @@ public final class InitCommand extends GavelCommand
         {
             final NewVenue venue = new NewVenue(settings, ports, VenueSecrets.random(settings.groups),
                 Authority.create(directory.resolve(NewVenue.AUTHORITY)));
-            final List<Path> folders =
+            final List<Path> first =
                 hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : writeMachines(venue);
+            final List<Path> folders = ofShards.isEmpty() ? first : Stream.concat(first.stream(),
+                new NewShards(directory).add(ofShards,
+                port == null ? null : port + NewVenue.Ports.count(nodesHere(), settings.groups), output::progress)
+                .stream()).distinct().toList();
             SyncedFiles.syncTree(directory);
             print(folders);
             return 0;
@@ -93,6 +117,72 @@ public final class InitCommand extends GavelCommand
             }
             throw e;
         }
+    }
+
+    private int shardCount()
+    {
+        return shards == null ? 1 : shards;
+    }
+
+    private int extend() throws IOException
+    {
+        if (!hosts.isEmpty() || !standby.isEmpty() || tunnelNetwork != null || nodes != null || groups != null ||
+            demandOptions.isGiven())
+        {
+            throw output.wrongArgument(
+                directory + " is a venue already: only --shards, --shard-hosts and --port can add to it");
+        }
+        final NewShards venue = new NewShards(directory);
+        if (shards <= venue.count())
+        {
+            throw output.wrongArgument(
+                "--shards " + shards + ": expected more than the " + venue.count() + " that " + directory + " has");
+        }
+        final List<List<String>> added = shardHosts(shards - venue.count(), venue.isOneMachine());
+        if (port != null)
+        {
+            output.checkRange(
+                "--port", port, 1_024, 65_536 - NewShards.portCount(added.size(), Collections.max(NODE_COUNTS)));
+        }
+        final List<Path> folders = venue.add(added, port, output::progress);
+        for (final Path folder : folders)
+        {
+            SyncedFiles.syncTree(folder.resolve(VenueFolder.SHARDS));
+        }
+        final ObjectNode document = Output.object().put("directory", directory.toString()).put("shards", shards);
+        folders.stream().map(Path::toString).forEach(document.putArray("folders")::add);
+        output.print(document, directory + " has " + shards + " shards now. The venue takes in the new ones at its " +
+            "next start.\n" + (venue.isOneMachine() ? "End it if it runs, and start it again:\n" :
+            "Copy what has changed in each folder to its machine, and start it again there, one at a time:\n") +
+            folders.stream().map(folder -> "  ./gavel up " + folder + "\n").collect(Collectors.joining()) +
+            "Then give them instruments by ./gavel shard move.");
+        return 0;
+    }
+
+    /** For each new shard its machines; none for those of shard 0. */
+    private List<List<String>> shardHosts(final int count, final boolean isOneMachine)
+    {
+        if (shardHosts.isEmpty())
+        {
+            return Collections.nCopies(count, List.of());
+        }
+        if (isOneMachine || shardHosts.size() != count)
+        {
+            throw output.wrongArgument(
+                isOneMachine ? "--shard-hosts is for a venue on several machines, as --hosts writes it" :
+                "expected --shard-hosts once for each new shard, which is " + count + " times");
+        }
+        final List<List<String>> all = shardHosts.stream().map(list -> List.of(list.split(",", -1))).toList();
+        for (final List<String> list : all)
+        {
+            if (!NODE_COUNTS.contains(list.size()) || !list.stream().allMatch(VenueHosts::isHostName) ||
+                list.stream().map(host -> host.toLowerCase(Locale.ROOT)).distinct().count() < list.size())
+            {
+                throw output.wrongArgument("--shard-hosts " + String.join(",", list) +
+                    ": expected the names or IPv4 addresses of 1, 3, 5 or 7 different machines, without ports");
+            }
+        }
+        return all;
     }
 
     private List<Path> writeMachines(final NewVenue venue) throws IOException
@@ -120,22 +210,24 @@ public final class InitCommand extends GavelCommand
         if (demandOptions.isGiven())
         {
             final Demand demand = demandOptions.demand(output);
-            final NodePlan node = new NodePlan(demand);
+            final Demand ofShard = demand.ofShard(shardCount());
+            final NodePlan node = new NodePlan(ofShard);
             final GatewayPlan gateways = new GatewayPlan(demand);
             settings.groups = groups == null ? Math.min(GROUPS_MAX, gateways.groups()) : groups;
             settings.nodeHeap = NodePlan.setting(node.heapBytes());
-            settings.gatewayHeap = NodePlan.setting(gateways.heapBytes());
+            settings.gatewayHeap = NodePlan.setting(new GatewayPlan(ofShard).heapBytes());
             node.settings().forEach((setting, value) -> settings.node.put(setting.key(), value));
             // The age is what was asked for. The sizes are a guard, well above what is expected.
             final String days = Long.toString((demand.keep().toHours() + 23) / 24);
             settings.gateway.put(GatewayContext.HISTORY_DAYS, days);
-            settings.gateway.put(GatewayContext.HISTORY_SIZE, NodePlan.setting(2 * gateways.historyBytes()));
+            settings.gateway.put(
+                GatewayContext.HISTORY_SIZE, NodePlan.setting(2 * new GatewayPlan(ofShard).historyBytes()));
             settings.clientGateway.put("--records-days", days);
             settings.clientGateway.put(
                 "--records-size", NodePlan.setting(2 * gateways.recordsBytes(settings.groups)));
             settings.reporter.put("--events-days", days);
-            settings.reporter.put("--events-size", NodePlan.setting(2 * new ReporterPlan(demand).eventBytes()));
-            gateways.warnings().forEach(output::progress);
+            settings.reporter.put("--events-size", NodePlan.setting(2 * new ReporterPlan(ofShard).eventBytes()));
+            gateways.warnings(shardCount()).forEach(output::progress);
         }
         return settings;
     }
@@ -169,6 +261,10 @@ public final class InitCommand extends GavelCommand
         if (hosts.isEmpty() && (!standby.isEmpty() || tunnelNetwork != null))
         {
             throw output.wrongArgument("expected --standby and --wireguard together with --hosts");
+        }
+        if (!standby.isEmpty() && shardCount() > 1)
+        {
+            throw output.wrongArgument("a standby region copies one cluster: leave out --standby or --shards");
         }
         if (!List.of(0, 1, 3, 5).contains(standby.size()))
         {
@@ -212,7 +308,8 @@ public final class InitCommand extends GavelCommand
         final int count = NewVenue.Ports.count(nodesHere(), groupCount);
         if (port != null)
         {
-            output.checkRange("--port", port, 1_024, 65_536 - count);
+            output.checkRange(
+                "--port", port, 1_024, 65_536 - count - NewShards.portCount(shardCount() - 1, nodesHere()));
             return NewVenue.Ports.from(port, nodesHere());
         }
         return !hosts.isEmpty() || NewVenue.Ports.USUAL.areFree(nodesHere(), groupCount) ? NewVenue.Ports.USUAL :

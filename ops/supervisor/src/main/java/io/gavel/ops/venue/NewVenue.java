@@ -30,7 +30,7 @@ public final class NewVenue
     static final String AUTHORITY = "authority";
     /** Connections 13 to 15 are those of the console, of servers and of commands. Each host takes one below them. */
     static final int CONNECTION_MAX = 12;
-    private static final String LOOPBACK = "127.0.0.1";
+    static final String LOOPBACK = "127.0.0.1";
     private static final String REPORTS = "data/reporter";
     private static final String TLS = "--tls-certificate secrets/tls.pem --tls-key secrets/tls.key";
     private static final String GROUPS = "gateway-groups.txt";
@@ -210,7 +210,8 @@ public final class NewVenue
         {
             Secrets.write(folder.path().resolve("node" + node.nodeId() + ".properties"), node(machine, node));
         }
-        Files.writeString(folder.path().resolve("gateway.properties"), gateway(machine.members, local(machine)));
+        Files.writeString(folder.path().resolve("gateway.properties"), 
+            gateway(machine.members, local(machine), ports.gateway, ports.metrics, settings));
         venueFile(machine, Map.of()).write(folder.venueFile());
         Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(machine, region.isEmpty()));
     }
@@ -258,14 +259,15 @@ public final class NewVenue
         return properties(keys);
     }
 
-    private String gateway(final Members members, final String local)
+    static String gateway(
+        final Members members, final String local, final int port, final int metricsPort, final Settings settings)
     {
         final Map<String, String> keys = new LinkedHashMap<>();
         keys.put(GatewayContext.MEMBERS, members.toString());
         keys.put(GatewayContext.HTTP_HOST, local);
-        keys.put(GatewayContext.HTTP_PORT, Integer.toString(ports.gateway));
+        keys.put(GatewayContext.HTTP_PORT, Integer.toString(port));
         keys.put(GatewayContext.METRICS_HOST, local);
-        keys.put(GatewayContext.METRICS_PORT, Integer.toString(ports.metrics));
+        keys.put(GatewayContext.METRICS_PORT, Integer.toString(metricsPort));
         keys.put(GatewayContext.DATA_DIR, "data/gateway");
         keys.putAll(settings.gateway);
         return properties(keys) + """
@@ -276,7 +278,7 @@ public final class NewVenue
             """;
     }
 
-    private static String properties(final Map<String, String> keys)
+    static String properties(final Map<String, String> keys)
     {
         return keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue() + "\n")
             .collect(Collectors.joining("", "# docs/reference/configuration.md lists all keys.\n", ""));
@@ -296,9 +298,6 @@ public final class NewVenue
             final String name = "node" + node.nodeId();
             text.append(process(name, settings.nodeHeap, List.of("node --config " + name + ".properties")));
         }
-        final List<String> reporter = new ArrayList<>(
-            List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, ports.reporter)));
-        settings.reporter.forEach((option, value) -> reporter.add(option + " " + value));
         final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
             "--host " + machine.host + " --port " + ports.console + (isAlone ? "" : " " + TLS),
             metrics(local, ports.metrics + 2));
@@ -307,8 +306,16 @@ public final class NewVenue
             ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(machine, local, group))));
         return text
             .append(process("console", settings.consoleHeap, isAlone ? withNodeCommands(console) : console))
-            .append(process("reporter", settings.reporterHeap, reporter))
+            .append(reporter(local, ports.reporter, settings))
             .toString();
+    }
+
+    static String reporter(final String local, final int metricsPort, final Settings settings)
+    {
+        final List<String> lines = new ArrayList<>(
+            List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, metricsPort)));
+        settings.reporter.forEach((option, value) -> lines.add(option + " " + value));
+        return process("reporter", settings.reporterHeap, lines);
     }
 
     private List<String> clientGateway(final Machine machine, final String local, final int group)
@@ -358,17 +365,17 @@ public final class NewVenue
         return lines;
     }
 
-    private static String metrics(final String local, final int port)
+    static String metrics(final String local, final int port)
     {
         return "--metrics-host " + local + " --metrics-port " + port;
     }
 
-    private static String process(final String name, final String heap, final List<String> lines)
+    static String process(final String name, final String heap, final List<String> lines)
     {
         return "  - name: " + name + "\n    heap: " + heap + "\n    command: " + String.join("\n      ", lines) + "\n";
     }
 
-    private static URI url(final String host, final int port)
+    static URI url(final String host, final int port)
     {
         return URI.create("http://" + host + ":" + port + "/");
     }

@@ -1,11 +1,13 @@
 package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Contexts;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
+import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,8 +17,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs the venue of a folder, until Ctrl-C or for a time. */
 @Command(
@@ -40,13 +44,14 @@ public final class UpCommand extends GavelCommand
 
     private final Path pointer = VenuePointer.ofProject();
     private VenueFolder folder;
+    private FolderShards shards;
     private volatile boolean isEnding;
 
     @Override
     public Integer call() throws IOException, InterruptedException
     {
         folder = new VenueFolder(directory.toAbsolutePath().normalize());
-        if (!folder.exists())
+        if (!folder.exists() && folder.shards().isEmpty())
         {
             throw output.wrongArgument(directory + " has no " + VenueFolder.PROCESSES + ": write a venue by " +
                 "./gavel init, and after --hosts name one machine's folder");
@@ -59,12 +64,14 @@ public final class UpCommand extends GavelCommand
             }
             final FirstStart first = new FirstStart(folder);
             first.check();
-            final FolderVenue venue = new FolderVenue(folder, this::progress);
+            // Null on a machine that has only the nodes of further shards.
+            final FolderVenue venue = folder.exists() ? open() : null;
+            shards = new FolderShards(folder, leaderTimeout(), this::progress);
             final Thread hook = new Thread(() -> end(venue), "up-signal");
             Runtime.getRuntime().addShutdownHook(hook);
             try
             {
-                return run(venue, first);
+                return venue == null ? runShards() : run(venue, first);
             }
             finally
             {
@@ -79,18 +86,98 @@ public final class UpCommand extends GavelCommand
         }
     }
 
+    private FolderVenue open() throws IOException
+    {
+        if (!folder.shards().isEmpty())
+        {
+            folder.nameShardReports();
+        }
+        return new FolderVenue(folder, this::progress);
+    }
+
+    private Duration leaderTimeout()
+    {
+        return duration == null ? null : LEADER_TIMEOUT;
+    }
+
+    private int runShards() throws IOException, InterruptedException
+    {
+        for (final FolderVenue shard : shards.venues().values())
+        {
+            shard.startNodes();
+        }
+        final ObjectNode document = Output.object().put("directory", folder.path().toString());
+        final StringBuilder text = new StringBuilder("The nodes run.\n");
+        for (final FolderVenue shard : shards.venues().values())
+        {
+            shard.awaitNodes(leaderTimeout());
+        }
+        addShards(document, text);
+        output.print(document, text + lastLine());
+        return stay(null);
+    }
+
+    private void addShards(final ObjectNode document, final StringBuilder text)
+    {
+        shards.venues().forEach((id, shard) ->
+        {
+            document.withObjectProperty("shards").put(id.toString(), shard.file().members());
+            text.append("  %-16s %s, with its logs in %s%n".formatted(
+                "shard " + id, shard.file().members(), folder.shard(id).logs()));
+        });
+    }
+
+    private String lastLine()
+    {
+        return duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s.";
+    }
+
+    private List<String> problems(final FolderVenue venue) throws InterruptedException
+    {
+        final List<String> problems = new ArrayList<>(venue == null ? List.of() : venue.problems());
+        problems.addAll(shards.problems());
+        return problems;
+    }
+
+    // A shard that is down, or can't be added, must not keep the rest of the venue closed.
     private int run(final FolderVenue venue, final FirstStart first) throws IOException, InterruptedException
     {
-        venue.startNodes(duration == null ? null : LEADER_TIMEOUT);
-        first.run(venue, this::progress);
+        final List<FolderVenue> all = Stream.concat(Stream.of(venue), shards.venues().values().stream()).toList();
+        for (final FolderVenue each : all)
+        {
+            each.startNodes();
+        }
+        venue.awaitNodes(leaderTimeout());
+        first.run(venue, shards, this::progress);
         venue.startServices();
-        final List<String> atStart = venue.problems();
+        try
+        {
+            shards.join(venue.file());
+        }
+        catch (final CommandFailure | GavelException e)
+        {
+            progress("cannot add a shard: " + Errors.describe(e));
+        }
+        for (final FolderVenue shard : shards.venues().values())
+        {
+            shard.startServices();
+        }
+        for (final FolderVenue each : all)
+        {
+            each.awaitServices();
+        }
+        final List<String> atStart = problems(venue);
         if (!isEnding)
         {
             introduce(venue, takePointer(), atStart);
         }
+        return stay(venue);
+    }
+
+    private int stay(final FolderVenue venue) throws InterruptedException
+    {
         Thread.sleep(duration == null ? Long.MAX_VALUE : duration.toMillis());
-        final List<String> problems = venue.problems();
+        final List<String> problems = problems(venue);
         if (!problems.isEmpty())
         {
             throw new CommandFailure(String.join("; ", problems) + "; the logs are in " + folder.logs());
@@ -161,6 +248,7 @@ public final class UpCommand extends GavelCommand
             addresses.add("consoleUrl", "console", service.is(FolderProcess.CONSOLE) ? service.url() : null);
         }
         addresses.add("members", "nodes", venue.file().members());
+        addShards(document, text);
         addresses.add("venueFile", "passwords", folder.venueFile());
         addresses.add("certificates", "certificates", folder.path().resolve(VenueFolder.CERTIFICATES));
         addresses.add("reports", "reports", venue.file().reports());
@@ -173,7 +261,7 @@ public final class UpCommand extends GavelCommand
         output.print(document, text + "Try, in another terminal:\n  ./gavel status" + aim +
             "\n  ./gavel instrument list" + aim + "\n" +
             (venue.file().reports() == null ? "" : "  ./gavel report statement" + aim + "\n") +
-            (duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s."));
+            lastLine());
     }
 
     /** Takes an address for both forms of the output, unless it is null. */
@@ -193,7 +281,7 @@ public final class UpCommand extends GavelCommand
     private void end(final FolderVenue venue)
     {
         isEnding = true;
-        venue.close();
+        CloseHelper.closeAll(venue, shards);
         try
         {
             VenuePointer.remove(pointer, folder.venueFile());

@@ -4,6 +4,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -20,6 +21,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The folder that {@code init} writes and {@code up} runs: a whole venue, or one machine's part of it. */
@@ -27,6 +29,7 @@ public record VenueFolder(Path path)
 {
     static final String PROCESSES = "processes.yaml";
     static final String MARKET = "market.yaml";
+    static final String SHARDS = "shards";
     static final String CERTIFICATES = "certificates.pem";
 
     /** This folder and those in it, as far as they are a machine's. */
@@ -37,6 +40,47 @@ public record VenueFolder(Path path)
             return Stream.concat(Stream.of(path), inside.sorted()).map(VenueFolder::new).filter(VenueFolder::exists)
                 .toList();
         }
+    }
+
+    /** This machine's part of a further shard, which may not exist. */
+    VenueFolder shard(final int shardId)
+    {
+        return new VenueFolder(path.resolve(SHARDS).resolve(Integer.toString(shardId)));
+    }
+
+    /** Those that exist, by id. */
+    Map<Integer, VenueFolder> shards()
+    {
+        final Map<Integer, VenueFolder> shards = new TreeMap<>();
+        IntStream.range(1, ShardMap.SHARDS_MAX).filter(id -> shard(id).exists())
+            .forEach(id -> shards.put(id, shard(id)));
+        return shards;
+    }
+
+    /** Lets commands and the console on this machine find the reports of its shards. */
+    void nameShardReports() throws IOException
+    {
+        final VenueFile own = VenueFile.read(venueFile());
+        for (final Map.Entry<Integer, VenueFolder> shard : shards().entrySet())
+        {
+            final String place = VenueFile.read(shard.getValue().venueFile()).reports();
+            if (place != null && own.reports() != null && !own.shardReports().containsKey(shard.getKey()))
+            {
+                rewrite(venueFile(), Map.of("gavel.reports." + shard.getKey(), place.replace(path + "/", "")));
+            }
+        }
+    }
+
+    void setSdkPort(final int port) throws IOException
+    {
+        final Path file = path.resolve(PROCESSES);
+        Files.writeString(file, Files.readString(file).replaceAll("(--sdk-port[\\s=,]+)\\d+", "$1" + port));
+    }
+
+    /** In the folder of shard 1. */
+    Path courierPassword()
+    {
+        return secrets().resolve(NewShards.COURIER + ".password");
     }
 
     Path venueFile()
@@ -71,7 +115,7 @@ public record VenueFolder(Path path)
             .map(node -> path.resolve(node.option("--config"))).toList();
     }
 
-    /** On the first of several hosts, until the first start: the operator's password. */
+    /** On the first of several hosts, until the first start or until its shard is added: the operator's password. */
     Path firstPassword()
     {
         return secrets().resolve(VenueFile.OPERATOR + ".password");

@@ -50,7 +50,7 @@ public final class VenueHosts
     public static boolean isHostName(final String host)
     {
         return host.matches("\\p{Alnum}[\\p{Alnum}.-]{0,252}") && URI.create("http://" + host).getHost() != null &&
-            !Set.of(NewVenue.AUTHORITY, "secrets", "data", "logs").contains(host);
+            !Set.of(NewVenue.AUTHORITY, "secrets", "data", "logs", VenueFolder.SHARDS).contains(host);
     }
 
     private List<VenueFolder> folders() throws IOException
@@ -123,6 +123,7 @@ public final class VenueHosts
         venue.write(folder, new NewVenue.Machine(host, List.of(node), connection, members, copiesFrom, Members.NONE),
             List.of(host));
         Files.writeString(folder.path().resolve(VenueFolder.CERTIFICATES), certificates);
+        NewShards.follow(folder, model);
         if (tunnels != null)
         {
             tunnels.renewKey(host);
@@ -172,7 +173,7 @@ public final class VenueHosts
         return authority;
     }
 
-    private static NewVenue.Settings settingsOf(final VenueFolder model, final List<FolderProcess> processes)
+    static NewVenue.Settings settingsOf(final VenueFolder model, final List<FolderProcess> processes)
         throws IOException
     {
         final NewVenue.Settings settings = new NewVenue.Settings();
@@ -221,6 +222,10 @@ public final class VenueHosts
         for (final VenueFolder folder : folders())
         {
             folder.processes().forEach(process -> taken.add(process.option("--connection")));
+            if (folder.shard(1).exists())
+            {
+                folder.shard(1).processes().forEach(process -> taken.add(process.option("--connection")));
+            }
         }
         return IntStream.rangeClosed(0, NewVenue.CONNECTION_MAX).filter(id -> !taken.contains(Integer.toString(id)))
             .findFirst().orElseThrow(() -> new CommandFailure("a venue has room for the client gateways of " +
@@ -257,7 +262,7 @@ public final class VenueHosts
             {
                 final Path processes = folder.path().resolve(VenueFolder.PROCESSES);
                 Files.move(processes, Path.of(processes + ".removed"), StandardCopyOption.REPLACE_EXISTING);
-                if (tunnels != null && shutsOut)
+                if (tunnels != null && shutsOut && !hasShardNode(folder))
                 {
                     tunnels.remove(folder.path().getFileName().toString());
                     hasShutOut = true;
@@ -271,6 +276,18 @@ public final class VenueHosts
         }
         connect();
         return hasShutOut;
+    }
+
+    private static boolean hasShardNode(final VenueFolder folder) throws IOException
+    {
+        for (final VenueFolder shard : folder.shards().values())
+        {
+            if (!shard.nodeFiles().isEmpty())
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void setOperatorsFile(final Path file, final Members members) throws IOException

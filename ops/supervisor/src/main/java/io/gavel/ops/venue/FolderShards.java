@@ -1,0 +1,188 @@
+package io.gavel.ops.venue;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.shard.Courier;
+import io.gavel.engine.Behaviour;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.Role;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** The further shards of a machine's folder while it is up: their processes, and their way into the venue. */
+final class FolderShards implements AutoCloseable
+{
+    private static final Duration LEADER_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration FILL_TIMEOUT = Duration.ofMinutes(30);
+    private static final long POLL_MS = 100;
+
+    private final Map<Integer, VenueFolder> folders;
+    private final Map<Integer, FolderVenue> venues = new TreeMap<>();
+    private final Consumer<String> progress;
+    private final Duration leaderTimeout;
+
+    /**
+     * Reads and checks their files, and starts nothing.
+     *
+     * @param leaderTimeout for a shard that is to be added; null to wait as long as it takes.
+     */
+    FolderShards(final VenueFolder machine, final Duration leaderTimeout, final Consumer<String> progress)
+        throws IOException
+    {
+        this.progress = progress;
+        this.leaderTimeout = leaderTimeout;
+        folders = machine.shards();
+        final Path nodeOfMachine = machine.exists() ? machine.nodeFiles().stream().findFirst().orElse(null) : null;
+        try
+        {
+            for (final Map.Entry<Integer, VenueFolder> shard : folders.entrySet())
+            {
+                venues.put(shard.getKey(), new FolderVenue(
+                    shard.getValue(), nodeOfMachine, line -> progress.accept(of(shard.getKey(), line))));
+            }
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            close();
+            throw e;
+        }
+    }
+
+    private static String of(final int shardId, final String line)
+    {
+        return "shard " + shardId + ": " + line;
+    }
+
+    /** By id. */
+    Map<Integer, FolderVenue> venues()
+    {
+        return venues;
+    }
+
+    /** Adds the shards that wait for it, if there are any. A later start goes on where this one was ended. */
+    void join(final VenueFile venue) throws IOException, InterruptedException
+    {
+        final Optional<Path> password =
+            folders.values().stream().map(VenueFolder::firstPassword).filter(Files::exists).findFirst();
+        if (password.isPresent())
+        {
+            final char[] secret = Secrets.fromFile(password.get());
+            try (GavelClient client = GavelClient.connect(FirstStart.operator(venue, secret).allShards());
+                Courier courier = courier(client))
+                {
+                join(client, courier);
+            }
+        }
+    }
+
+    /** Only the operator can log on to an empty cluster, so the machine's own courier can't fill one. */
+    Courier courier(final GavelClient client)
+    {
+        return client.shards().courier(
+            (task, failure) -> progress.accept(task + ": " + (failure == null ? "goes on" : Errors.describe(failure))));
+    }
+
+    /** The same through an operator's client that uses all shards, and that runs a courier. */
+    void join(final GavelClient client, final Courier courier) throws IOException, InterruptedException
+    {
+        for (final Map.Entry<Integer, VenueFolder> shard : folders.entrySet())
+        {
+            final Path password = shard.getValue().firstPassword();
+            if (Files.exists(password))
+            {
+                add(client, shard.getKey(), Secrets.fromFile(password));
+                final CompletableFuture<Void> settled = client.shards().settled();
+                new Patience(FILL_TIMEOUT, POLL_MS).await(settled::isDone, () -> new CommandFailure(
+                    of(shard.getKey(),
+                    "not filled in " + FILL_TIMEOUT.toMinutes() + " minutes: " + courier.problems())));
+                VenueOptions.await(settled);
+                if (shard.getKey() == 1)
+                {
+                    addCourier(client, Secrets.fromFile(shard.getValue().courierPassword()));
+                }
+                Files.delete(password);
+                progress.accept("added shard " + shard.getKey());
+            }
+        }
+    }
+
+    private void add(final GavelClient client, final int shardId, final char[] password) throws InterruptedException
+    {
+        if (client.behaviourVersion() < Behaviour.NINTH)
+        {
+            throw new CommandFailure("the venue follows behaviour " + client.behaviourVersion() + ", and shards need " +
+                Behaviour.NINTH + ": see ./gavel activate");
+        }
+        final FolderVenue shard = venues.get(shardId);
+        shard.awaitNodes(leaderTimeout);
+        final ShardMap map = VenueOptions.await(client.shards().freshPlacement()).map();
+        if (map.count() > shardId &&
+            Members.parse(map.shards().get(shardId).members()).hasSameNodes(Members.parse(shard.file().members())))
+        {
+            return;
+        }
+        if (map.count() != shardId)
+        {
+            throw new CommandFailure(folders.get(shardId).path() + " can't become shard " + shardId +
+                ", as the venue's next shard is " + map.count() + ": see ./gavel shard list");
+        }
+        long venueId;
+        try (GavelClient empty = GavelClient.connect(FirstStart.operator(shard.file(), password)))
+        {
+            venueId = VenueOptions.await(empty.epochs()).venueId();
+        }
+        VenueOptions.done(client.operator().because("first start").shards()
+            .add(venueId, shard.file().members(), LocalVenue.slotRanges(1 + folders.size())));
+    }
+
+    private static void addCourier(final GavelClient client, final char[] password) throws InterruptedException
+    {
+        if (VenueOptions.await(client.operator().participants()).stream()
+            .noneMatch(each -> each.name().equals(NewShards.COURIER)))
+        {
+            VenueOptions.done(
+                client.operator().because("first start").addParticipant(NewShards.COURIER, password, Role.OPERATOR));
+        }
+    }
+
+    /** A line for each process that has ended or does not answer, and for each shard that lacks something. */
+    List<String> problems() throws InterruptedException
+    {
+        final List<String> problems = new ArrayList<>();
+        final Patience patience = new Patience(LEADER_PATIENCE, POLL_MS);
+        for (final Map.Entry<Integer, FolderVenue> shard : venues.entrySet())
+        {
+            if (!patience.await(() -> shard.getValue().ask().leader().isPresent()))
+            {
+                problems.add(of(shard.getKey(), "no leader"));
+            }
+            if (Files.exists(folders.get(shard.getKey()).firstPassword()))
+            {
+                problems.add(of(shard.getKey(), "not added to the venue; the next start tries again"));
+            }
+            shard.getValue().problems().forEach(problem -> problems.add(of(shard.getKey(), problem)));
+        }
+        return problems;
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(venues.values());
+    }
+}
