@@ -12,6 +12,7 @@ import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.relay.SdkRelay;
 import io.gavel.trading.relay.ShardRelays;
@@ -122,21 +123,23 @@ public final class ClientGateway implements Monitored, AutoCloseable
         SdkRelay relay = null;
         try
         {
+            final MarketGateways marketData =
+                service.listings().marketGateways(settings.marketData, settings.shardMarketData);
             if (settings.fix != null)
             {
                 settings.fix.clock = settings.clock;
-                fix = FixAcceptor.launch(settings.fix, service, settings.marketData);
+                fix = FixAcceptor.launchOnShards(settings.fix, service, marketData);
             }
             if (settings.sdkPort != null)
             {
                 relay = new SdkRelay(settings, settings.sdkPort, Members.parse(settings.logon.members()));
             }
-            final WebServer server = new WebServer(settings, service.keys()::find, requests ->
+            final WebServer server = new WebServer(settings, marketData, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 final List<Dialect> dialects = new ArrayList<>(List.of(
                     new TradingRoutes(service, requests, settings.reports), alpaca,
-                    new BinanceDialect(service, requests, settings.marketData, alpaca::onStream)));
+                    new BinanceDialect(marketData, service, requests, alpaca::onStream)));
                 if (settings.embedded != null)
                 {
                     dialects.addAll(settings.embedded.dialects(requests));

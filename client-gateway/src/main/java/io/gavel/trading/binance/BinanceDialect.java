@@ -6,6 +6,7 @@ import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
+import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -56,6 +57,13 @@ public final class BinanceDialect implements Dialect
      * @param alpacaStream takes over a connection to {@code /stream} whose first message has an {@code action}.
      */
     public BinanceDialect(final TradingService service, final Requests requests, final URI marketData,
+        final Function<Peer, Consumer<String>> alpacaStream)
+    {
+        this(MarketGateways.of(marketData), service, requests, alpacaStream);
+    }
+
+    /** The same for a venue that may have shards, each with its market data gateway. */
+    public BinanceDialect(final MarketGateways marketData, final TradingService service, final Requests requests,
         final Function<Peer, Consumer<String>> alpacaStream)
     {
         this.service = service;

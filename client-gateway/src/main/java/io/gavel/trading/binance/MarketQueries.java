@@ -1,17 +1,16 @@
 package io.gavel.trading.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.text.HttpBodies;
-import io.gavel.trading.market.Upstream;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.http.Errors;
+import io.gavel.trading.marketdata.MarketGateways;
+import io.gavel.trading.marketdata.MarketRequest;
+import io.gavel.trading.marketdata.ShardedQueries;
 import io.gavel.venue.Listing;
 
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,24 +30,15 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** Answers questions about the market by asking the market data gateway. It keeps no state. */
 final class MarketQueries
 {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
     final Clock clock;
 
-    private final URI gateway;
+    private final ShardedQueries queries;
     private final Symbols symbols;
 
-    /** Made at first use, as it loads all of TLS. Gateways share it, as Java 17 can't close one. */
-    private static final class Http
-    {
-        static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    }
-
-    /** The gateway's address is null where there is none. */
-    MarketQueries(final URI gateway, final Symbols symbols, final Clock clock)
+    MarketQueries(final MarketGateways gateways, final Symbols symbols, final Clock clock)
     {
         this.clock = clock;
-        this.gateway = gateway;
+        queries = new ShardedQueries(gateways);
         this.symbols = symbols;
     }
 
@@ -74,7 +64,7 @@ final class MarketQueries
         return pages(path, Long.toString(isForward ? afterId : Long.MAX_VALUE), "trades", isWanted,
             request.isTimed() ? limit + Parameters.LIMIT_MAX : limit)
             .thenApply(trades -> Wire.page(trades, limit, request.isTimed(), MarketAnswers::timeMs).stream()
-                .sorted(by("matchId")).map(translation).toList());
+                .sorted(by("timeNs").thenComparing(by("matchId"))).map(translation).toList());
     }
 
     CompletableFuture<?> klines(final Parameters request)
@@ -184,15 +174,21 @@ final class MarketQueries
 
     private CompletableFuture<JsonNode> get(final String path)
     {
-        final HttpRequest request = HttpRequest.newBuilder(Upstream.address(gateway, path)).timeout(TIMEOUT).build();
-        return Http.CLIENT.sendAsync(request, HttpBodies.handler()).handle((answer, failure) ->
+        return queries.get(MarketRequest.of(path, null)).handle((answer, failure) ->
         {
-            if (null != failure || 200 != answer.statusCode())
+            if (null != failure)
             {
-                throw unavailable("its gateway " +
-                    (null != failure ? "does not answer" : "answers " + answer.statusCode()) + ". Try again.");
+                final ApiException refusal = Errors.of(failure);
+                throw refusal.getMessage().startsWith("No market data") ? refusal : unavailable(
+                    502 == refusal.httpStatus() ? refusal.getMessage() + "." :
+                    "its gateway answers " + refusal.httpStatus() + ". Try again.");
             }
-            return Wire.parse(answer.body());
+            // Binance's answers cannot say that they lack something.
+            if (answer.has("missingShards"))
+            {
+                throw unavailable("the gateways of the shards " + answer.get("missingShards") + " do not answer.");
+            }
+            return answer;
         });
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.market.Upstream;
+import io.gavel.trading.marketdata.MarketGateways;
 
-import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,11 +31,11 @@ final class MarketStreams implements AutoCloseable
     private final Symbols symbols;
     private final Upstream upstream;
 
-    MarketStreams(final MarketQueries queries, final Symbols symbols, final URI marketData)
+    MarketStreams(final MarketQueries queries, final Symbols symbols, final MarketGateways marketData)
     {
         this.queries = queries;
         this.symbols = symbols;
-        upstream = new Upstream(marketData, "binance-streams");
+        upstream = new Upstream("binance-streams", marketData);
         thread = upstream.thread();
     }
 

@@ -7,6 +7,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
 import io.gavel.text.PemFile;
 import io.gavel.trading.market.Upstream;
+import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -117,11 +118,18 @@ public final class FixAcceptor implements AutoCloseable
     public static FixAcceptor launch(final Settings settings, final TradingService service, final URI marketData)
         throws IOException
     {
+        return launchOnShards(settings, service, MarketGateways.of(marketData));
+    }
+
+    /** The same for a venue that may have shards, each with its market data gateway. */
+    public static FixAcceptor launchOnShards(
+        final Settings settings, final TradingService service, final MarketGateways marketData) throws IOException
+    {
         // Sessions are added to a directory that exists.
         Files.createDirectories(settings.directory);
         final Logons logons = new Logons(service.keys()::find, settings.clock);
         final Semaphore commands = new Semaphore(COMMANDS_MAX);
-        final Upstream upstream = new Upstream(marketData, "fix-market-data");
+        final Upstream upstream = new Upstream("fix-market-data", marketData);
         return new FixAcceptor(settings, upstream,
             (link, logon) -> new BrokerSession(link, logons.check(link, logon), service, commands, upstream));
     }

@@ -1,6 +1,9 @@
 package io.gavel.trading.http;
 
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.marketdata.MarketGateways;
+import io.gavel.trading.marketdata.MarketRequest;
+import io.gavel.trading.marketdata.ShardedQueries;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -20,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Gives clients one address: forwards what the client gateway does not serve itself to a market data gateway. Only the
- * path and the query of a request say where it goes, so no other host can be reached through it.
+ * Gives clients one address: forwards what the client gateway does not serve itself to the market data gateway of its
+ * shard. A request only chooses among those gateways, so no other host can be reached through it.
  */
 public class MarketDataProxy extends Handler.Wrapper
 {
@@ -34,8 +37,11 @@ public class MarketDataProxy extends Handler.Wrapper
     private static final long IDLE_MS = 25_000;
     // Many times what one address may have: a slow reader holds one.
     private static final int CONNECTIONS_MAX = 16_384;
+    // The attribute of a request that has the id of the shard to which it goes.
+    private static final String SHARD = MarketDataProxy.class.getName() + ".shard";
 
-    private final URI marketData;
+    private final MarketGateways gateways;
+    private final ShardedQueries queries;
     private final Predicate<String> isOwn;
     private final Consumer<Request> admission;
     private final Forwarder forwarder = new Forwarder();
@@ -50,12 +56,14 @@ public class MarketDataProxy extends Handler.Wrapper
      */
     public MarketDataProxy(final URI marketData, final Predicate<String> isOwn, final Consumer<Request> admission)
     {
-        if (marketData.getHost() == null || !marketData.toString().matches("https?://[^/?#@]+/?"))
-        {
-            throw new IllegalArgumentException(
-                "market data gateway '" + marketData + "': expected http://host:port or https://host:port");
-        }
-        this.marketData = marketData;
+        this(MarketGateways.of(marketData), isOwn, admission);
+    }
+
+    MarketDataProxy(final MarketGateways gateways, final Predicate<String> isOwn, final Consumer<Request> admission)
+    {
+        MarketGateways.check(gateways.address(0));
+        this.gateways = gateways;
+        queries = new ShardedQueries(gateways);
         this.isOwn = isOwn;
         this.admission = admission;
         forwarder.setViaHost("gavel");
@@ -81,13 +89,28 @@ public class MarketDataProxy extends Handler.Wrapper
         try
         {
             admission.accept(request);
-            final URI target = target(request);
+            final URI first = target(request, 0);
+            final MarketRequest asked = !gateways.isSharded() ? null : MarketRequest.of(
+                request.getHttpURI().getPathQuery(), request.getHeaders().get(HttpHeader.AUTHORIZATION));
+            final int shardId = null == asked ? 0 : queries.shardOf(asked);
             if (STREAM.equals(path) && relay.isAskedFor(request))
             {
-                relay.open(target, request, response, callback);
+                if (null == asked || asked.parameters().containsKey("shard"))
+                {
+                    relay.open(at(first, shardId), request, response, callback);
+                }
+                else
+                {
+                    new JoinedStream(relay, gateways, id -> at(first, id)).open(request, response, callback);
+                }
                 return true;
             }
             response.getHeaders().put(TRADING, "/v1");
+            if (ShardedQueries.SEVERAL == shardId && JoinedAnswers.serve(queries, asked, request, response, callback))
+            {
+                return true;
+            }
+            request.setAttribute(SHARD, Math.max(0, shardId));
             return forwarder.handle(request, response, callback);
         }
         catch (final ApiException e)
@@ -106,7 +129,20 @@ public class MarketDataProxy extends Handler.Wrapper
         return relay.goAway(reason);
     }
 
-    private URI target(final Request request)
+    /** The same path and query at a shard's gateway. */
+    private URI at(final URI target, final int shardId)
+    {
+        return URI.create(origin(shardId) + target.getRawPath() +
+            (null == target.getRawQuery() ? "" : "?" + target.getRawQuery()));
+    }
+
+    private String origin(final int shardId)
+    {
+        final URI gateway = gateways.address(shardId);
+        return gateway.getScheme() + "://" + gateway.getRawAuthority();
+    }
+
+    private URI target(final Request request, final int shardId)
     {
         final String pathQuery = request.getHttpURI().getPathQuery();
         if ("CONNECT".equalsIgnoreCase(request.getMethod()) || pathQuery == null || !pathQuery.startsWith("/"))
@@ -115,7 +151,7 @@ public class MarketDataProxy extends Handler.Wrapper
         }
         try
         {
-            return URI.create(marketData.getScheme() + "://" + marketData.getRawAuthority() + pathQuery);
+            return URI.create(origin(shardId) + pathQuery);
         }
         catch (final IllegalArgumentException e)
         {
@@ -158,7 +194,7 @@ public class MarketDataProxy extends Handler.Wrapper
         @Override
         protected HttpURI rewriteHttpURI(final Request request)
         {
-            return HttpURI.from(target(request));
+            return HttpURI.from(target(request, (int)request.getAttribute(SHARD)));
         }
 
         @Override
@@ -173,7 +209,8 @@ public class MarketDataProxy extends Handler.Wrapper
             final org.eclipse.jetty.client.Request forwarded, final org.eclipse.jetty.client.Response answer,
             final Response response, final Callback callback, final Throwable failure)
         {
-            refuse(response, callback, away(failure));
+            LOGGER.log(System.Logger.Level.DEBUG, "a market data gateway did not answer", failure);
+            refuse(response, callback, gateways.away((int)request.getAttribute(SHARD)));
         }
     }
 }

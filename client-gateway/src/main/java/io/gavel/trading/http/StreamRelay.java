@@ -94,30 +94,83 @@ final class StreamRelay extends ContainerLifeCycle
     {
         final CompletableFuture<CoreSession> upstream = new CompletableFuture<>();
         final CompletableFuture<CoreSession> downstream = new CompletableFuture<>();
-        final CoreClientUpgradeRequest upgrade = CoreClientUpgradeRequest.from(
-            client, URI.create(target.toString().replaceFirst("http", "ws")), new End(upstream, downstream));
-        upgrade.setSubProtocols(request.getHeaders().getCSV(HttpHeader.SEC_WEBSOCKET_SUBPROTOCOL, false));
-        upgrade.timeout(OPENING_SECONDS, TimeUnit.SECONDS);
-        client.connect(upgrade).whenComplete((session, failure) ->
-        {
-            if (failure != null)
+        connect(target, request.getHeaders().getCSV(HttpHeader.SEC_WEBSOCKET_SUBPROTOCOL, false),
+            new End(upstream, downstream)).whenComplete((session, failure) ->
             {
-                MarketDataProxy.refuse(response, callback, MarketDataProxy.away(failure));
-                return;
-            }
-            // A client that has gone meanwhile is never opened.
-            downstream.orTimeout(OPENING_SECONDS, TimeUnit.SECONDS);
-            if (!accept(session.getNegotiatedSubProtocol(), new End(downstream, upstream), request, response, callback))
-            {
-                downstream.cancel(false);
-                MarketDataProxy.refuse(response, callback,
-                    new ApiException(400, "MALFORMED_REQUEST", "expected a WebSocket handshake as in RFC 6455"));
-            }
-        });
+                if (failure != null)
+                {
+                    MarketDataProxy.refuse(response, callback, MarketDataProxy.away(failure));
+                    return;
+                }
+                accept(session.getNegotiatedSubProtocol(), new End(downstream, upstream), downstream, request, response,
+                    callback);
+            });
     }
 
-    private boolean accept(
-        final String protocol, final End end, final Request request, final Response response, final Callback callback)
+    CompletableFuture<CoreSession> connect(final URI target, final List<String> protocols, final FrameHandler handler)
+        throws IOException
+    {
+        final CoreClientUpgradeRequest upgrade =
+            CoreClientUpgradeRequest.from(client, URI.create(target.toString().replaceFirst("http", "ws")), handler);
+        upgrade.setSubProtocols(protocols);
+        upgrade.timeout(OPENING_SECONDS, TimeUnit.SECONDS);
+        return client.connect(upgrade);
+    }
+
+    /** Answers a client's handshake. The handler completes the session, unless that has failed. */
+    void accept(final String protocol, final FrameHandler handler, final CompletableFuture<CoreSession> session,
+        final Request request, final Response response, final Callback callback)
+    {
+        // A client that has gone meanwhile is never opened.
+        session.orTimeout(OPENING_SECONDS, TimeUnit.SECONDS);
+        if (!upgrade(protocol, handler, request, response, callback))
+        {
+            session.cancel(false);
+            MarketDataProxy.refuse(response, callback,
+                new ApiException(400, "MALFORMED_REQUEST", "expected a WebSocket handshake as in RFC 6455"));
+        }
+    }
+
+    void onOpen(final CoreSession session)
+    {
+        session.setIdleTimeout(STALLED);
+        session.setInputBufferSize(BUFFER_BYTES);
+        sessions.add(session);
+    }
+
+    void onClosed(final CoreSession session)
+    {
+        sessions.remove(session);
+    }
+
+    /** Runs a task behind those that read frames now. */
+    void execute(final Runnable task)
+    {
+        client.getHttpClient().getExecutor().execute(task);
+    }
+
+    /** Jetty reads a socket for as long as it has data. A stream that never pauses has to let the others in. */
+    void readOn(final CoreSession session, final int framesRead)
+    {
+        if (0 == framesRead % FRAMES_PER_TURN)
+        {
+            execute(session::demand);
+        }
+        else
+        {
+            session.demand();
+        }
+    }
+
+    /** What the other side is told of a socket's end. */
+    static CloseStatus told(final CloseStatus status)
+    {
+        return CloseStatus.isTransmittableStatusCode(status.getCode()) ?
+            status : new CloseStatus(CloseStatus.SHUTDOWN, "the other side is gone");
+    }
+
+    private boolean upgrade(final String protocol, final FrameHandler end, final Request request,
+        final Response response, final Callback callback)
     {
         final WebSocketNegotiator negotiator = (asked, answer, done) ->
         {
@@ -186,25 +239,12 @@ final class StreamRelay extends ContainerLifeCycle
             other.join().sendFrame(unmasked, Callback.from(() ->
             {
                 callback.succeeded();
-                readOn();
+                readOn(own.join(), ++frames);
             }), true);
             // Jetty does not say when it has no more frames. This task waits behind the one that reads them.
             if (isFlushDue.compareAndSet(false, true))
             {
-                client.getHttpClient().getExecutor().execute(this::flush);
-            }
-        }
-
-        // Jetty reads a socket for as long as it has data. A stream that never pauses has to let the others in.
-        private void readOn()
-        {
-            if (0 == ++frames % FRAMES_PER_TURN)
-            {
-                client.getHttpClient().getExecutor().execute(own.join()::demand);
-            }
-            else
-            {
-                own.join().demand();
+                execute(this::flush);
             }
         }
 
@@ -225,8 +265,7 @@ final class StreamRelay extends ContainerLifeCycle
         public void onClosed(final CloseStatus status, final Callback callback)
         {
             own.thenAccept(sessions::remove);
-            final CloseStatus told = CloseStatus.isTransmittableStatusCode(status.getCode()) ?
-                status : new CloseStatus(CloseStatus.SHUTDOWN, "the other side is gone");
+            final CloseStatus told = told(status);
             other.thenAccept(session -> session.close(told.getCode(), told.getReason(), Callback.NOOP));
             callback.succeeded();
         }

@@ -11,6 +11,7 @@ import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Networks;
+import io.gavel.trading.marketdata.MarketGateways;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -71,6 +72,7 @@ public final class WebServer implements AutoCloseable
     private final OtherGroups groups;
     private final Requests requests;
     private final List<Dialect> dialects;
+    private final MarketGateways gateways;
     private GuardedConnector connector;
     // Null where it serves no market data.
     private MarketDataProxy marketData;
@@ -140,7 +142,15 @@ public final class WebServer implements AutoCloseable
     public WebServer(final Settings settings, final Function<String, Key> keys,
         final Function<Requests, List<Dialect>> dialects) throws IOException
     {
+        this(settings, MarketGateways.of(settings.marketData), keys, dialects);
+    }
+
+    /** The same for a venue that may have shards, each with its market data gateway. */
+    public WebServer(final Settings settings, final MarketGateways gateways, final Function<String, Key> keys,
+        final Function<Requests, List<Dialect>> dialects) throws IOException
+    {
         this.settings = settings;
+        this.gateways = gateways;
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
         groups = new OtherGroups(settings, keys);
@@ -218,7 +228,7 @@ public final class WebServer implements AutoCloseable
         {
             return own;
         }
-        marketData = new MarketDataProxy(settings.marketData,
+        marketData = new MarketDataProxy(gateways,
             path -> dialects.stream().anyMatch(dialect -> dialect.serves(path)),
             request -> limits.request(ClientLimits.client(requests.address(request))));
         marketData.setHandler(own);

@@ -6,6 +6,7 @@ import io.gavel.process.Threads;
 import io.gavel.text.MessageParts;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.TradingJson;
+import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
@@ -29,12 +30,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The one WebSocket to the market data gateway that all clients of a dialect share. It is opened when one needs it.
+ * The one WebSocket to each market data gateway that all clients of a dialect share. It is opened when one needs it.
  * Whenever something may have been missed, the channels concerned fail: nothing is patched over.
  * Listeners are called on its {@link #thread()}, and only that thread may use the channels.
  */
@@ -44,11 +45,11 @@ public final class Upstream implements AutoCloseable
     // Room for a book of two million levels.
     private static final int MESSAGE_LENGTH_MAX = 64 << 20;
 
-    private final URI gateway;
+    private final MarketGateways gateways;
     private final ScheduledExecutorService thread;
-    private final Map<List<String>, Channel> channels = new HashMap<>();
     private HttpClient http;
-    private Connection connection;
+    // By shard.
+    private final Map<Integer, Connection> connections = new HashMap<>();
 
     /** Follows a channel. */
     public interface Listener
@@ -95,7 +96,13 @@ public final class Upstream implements AutoCloseable
     /** The gateway's address is null where there is none. */
     public Upstream(final URI gateway, final String threadName)
     {
-        this.gateway = gateway;
+        this(threadName, MarketGateways.of(gateway));
+    }
+
+    /** The same for a venue that may have shards. One that fails leaves the channels of the others alone. */
+    public Upstream(final String threadName, final MarketGateways gateways)
+    {
+        this.gateways = gateways;
         // What connections report after the end is of no interest.
         thread =
             new ScheduledThreadPoolExecutor(1, Threads.daemons(threadName), new ThreadPoolExecutor.DiscardPolicy());
@@ -127,11 +134,9 @@ public final class Upstream implements AutoCloseable
     /** Subscribes to a channel, unless that is done. It lasts while it has listeners. */
     public Channel channel(final String name, final Listing instrument)
     {
-        if (null == connection)
-        {
-            connection = new Connection();
-        }
-        return channels.computeIfAbsent(List.of(name, instrument.symbol()), key ->
+        final Connection connection =
+            connections.computeIfAbsent(gateways.shardOf(instrument.symbol()), Connection::new);
+        return connection.channels.computeIfAbsent(List.of(name, instrument.symbol()), key ->
         {
             connection.send("subscribe", key);
             return new Channel();
@@ -141,19 +146,14 @@ public final class Upstream implements AutoCloseable
     @Override
     public void close()
     {
-        thread.execute(() ->
-        {
-            if (null != connection)
-            {
-                connection.fail("the gateway ends");
-            }
-        });
+        thread.execute(() -> List.copyOf(connections.values()).forEach(each -> each.fail("the gateway ends")));
         thread.shutdown();
     }
 
-    private CompletableFuture<WebSocket> openStream(final WebSocket.Listener listener)
+    private CompletableFuture<WebSocket> openStream(final int shardId, final WebSocket.Listener listener)
     {
-        final URI stream = URI.create(address(gateway, "/v1/stream").toString().replaceFirst("^http", "ws"));
+        final URI stream =
+            URI.create(gateways.address(shardId).resolve("/v1/stream").toString().replaceFirst("^http", "ws"));
         http = Objects.requireNonNullElseGet(http, HttpClient::newHttpClient);
         return http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(stream, listener);
     }
@@ -161,9 +161,9 @@ public final class Upstream implements AutoCloseable
     /** Channels are given up only here, so clients that come and go cannot flood the market data gateway. */
     private void sweep()
     {
-        drop(channel -> channel.listeners.isEmpty(), "nobody listens");
-        if (null != connection)
+        for (final Connection connection : List.copyOf(connections.values()))
         {
+            connection.drop((key, channel) -> channel.listeners.isEmpty(), "nobody listens");
             final boolean wasSilent = connection.isSilent;
             connection.isSilent = true;
             if (wasSilent)
@@ -173,52 +173,65 @@ public final class Upstream implements AutoCloseable
         }
     }
 
-    private void drop(final Predicate<Channel> isMeant, final String why)
-    {
-        Map.copyOf(channels).forEach((key, channel) ->
-        {
-            if (isMeant.test(channel))
-            {
-                channels.remove(key).fail(why);
-                connection.send("unsubscribe", key);
-            }
-        });
-    }
-
-    private void onMessage(final JsonNode message)
-    {
-        final String type = message.path("type").asText();
-        final Channel channel =
-            channels.get(List.of(message.path("channel").asText(), message.path("symbol").asText()));
-        if ("feed".equals(type) && !"LIVE".equals(message.get("state").asText()))
-        {
-            connection.fail("it is behind the venue");
-        }
-        else if ("error".equals(type) && !"NOT_SUBSCRIBED".equals(message.get("error").asText()))
-        {
-            // An error does not say which subscription it refuses.
-            drop(each -> null == each.message, "its gateway says " + message.get("error").asText());
-        }
-        else if (null != channel)
-        {
-            if (null != channel.message && ("snapshot".equals(type) || "gap".equals(type)))
-            {
-                drop(channel::equals, "messages were missed");
-            }
-            else if (null != channel.message || "snapshot".equals(type))
-            {
-                channel.take(message);
-            }
-        }
-    }
-
     /** One attempt to follow the gateway. Its callbacks hand over to the thread. */
     private final class Connection implements WebSocket.Listener
     {
         private final MessageParts parts = new MessageParts(MESSAGE_LENGTH_MAX);
-        private final CompletableFuture<WebSocket> socket = openStream(this);
-        private CompletableFuture<WebSocket> lastSend = socket;
+        private final Map<List<String>, Channel> channels = new HashMap<>();
+        private final int shardId;
+        private final CompletableFuture<WebSocket> socket;
+        private CompletableFuture<WebSocket> lastSend;
         private boolean isSilent;
+
+        Connection(final int shardId)
+        {
+            this.shardId = shardId;
+            socket = openStream(shardId, this);
+            lastSend = socket;
+        }
+
+        void drop(final BiPredicate<List<String>, Channel> isMeant, final String why)
+        {
+            Map.copyOf(channels).forEach((key, channel) ->
+            {
+                if (isMeant.test(key, channel))
+                {
+                    channels.remove(key).fail(why);
+                    send("unsubscribe", key);
+                }
+            });
+        }
+
+        private void onMessage(final JsonNode message)
+        {
+            final String type = message.path("type").asText();
+            final String symbol = message.path("symbol").asText();
+            final Channel channel = channels.get(List.of(message.path("channel").asText(), symbol));
+            if ("feed".equals(type) && !"LIVE".equals(message.get("state").asText()))
+            {
+                fail("it is behind the venue");
+            }
+            else if ("error".equals(type) && message.has("symbol"))
+            {
+                drop((key, each) -> symbol.equals(key.get(1)), "the instrument has changed, so subscribe again");
+            }
+            else if ("error".equals(type) && !"NOT_SUBSCRIBED".equals(message.get("error").asText()))
+            {
+                // An error does not say which subscription it refuses.
+                drop((key, each) -> null == each.message, "its gateway says " + message.get("error").asText());
+            }
+            else if (null != channel)
+            {
+                if (null != channel.message && ("snapshot".equals(type) || "gap".equals(type)))
+                {
+                    drop((key, each) -> channel == each, "messages were missed");
+                }
+                else if (null != channel.message || "snapshot".equals(type))
+                {
+                    channel.take(message);
+                }
+            }
+        }
 
         void send(final String op, final List<String> key)
         {
@@ -230,9 +243,8 @@ public final class Upstream implements AutoCloseable
 
         void fail(final String why)
         {
-            if (this == connection)
+            if (connections.remove(shardId, this))
             {
-                connection = null;
                 socket.thenAccept(WebSocket::abort);
                 channels.values().forEach(channel -> channel.fail(why));
                 channels.clear();
@@ -251,7 +263,7 @@ public final class Upstream implements AutoCloseable
             final JsonNode message = TradingJson.read(text.getBytes(UTF_8), JsonNode.class);
             return CompletableFuture.runAsync(() ->
             {
-                if (this == connection)
+                if (this == connections.get(shardId))
                 {
                     isSilent = false;
                     open.request(1);

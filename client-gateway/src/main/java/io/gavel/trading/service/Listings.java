@@ -9,9 +9,11 @@ import io.gavel.client.TradingStates;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.TradingPhase;
+import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
+import java.net.URI;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -213,7 +215,13 @@ public final class Listings
         return instrument == null ? 0 : client.shards().placement().shardOf(instrument);
     }
 
-    /** The same, after a question to the venue where the symbol is new. */
+    /** The market data gateways of the venue's shards. The first is shard 0's, and null where there is none. */
+    public MarketGateways marketGateways(final URI first, final Map<Integer, URI> further)
+    {
+        return new MarketGateways(first, further, () -> client.shards().placement(), client::knownInstrument);
+    }
+
+    /** As {@link #instrument(String)}, after a question to the venue where the symbol is new. */
     CompletableFuture<Listing> find(final String symbol)
     {
         return (client.knownInstrument(symbol) != null ? completedFuture(null) : tradingStates())

@@ -684,7 +684,8 @@ public final class Republisher implements EventListener, MarketListener
     /** Ends subscriptions of a client: those to symbols, or all of the channel where there are none. */
     public void unsubscribe(final StreamClient client, final StreamChannel channel, final List<String> symbols)
     {
-        symbols.forEach(symbol -> market(channel, symbol));
+        // The subscriptions of a symbol that has moved have ended, which is no reason to call it unknown.
+        symbols.stream().filter(symbol -> !markets.isElsewhere(symbol)).forEach(symbol -> market(channel, symbol));
         client.loop().execute(() -> client.end(channel, symbols));
     }
 
