@@ -80,7 +80,7 @@ class HostileInputTest
         { 1, MassCancelRequestDecoder.TEMPLATE_ID, MassCancelRequestDecoder.BLOCK_LENGTH, 0 },
         { 1, SetCancelOnDisconnectDecoder.TEMPLATE_ID, SetCancelOnDisconnectDecoder.BLOCK_LENGTH, 0 },
         { 1, SetDeadMansTimerDecoder.TEMPLATE_ID, SetDeadMansTimerDecoder.BLOCK_LENGTH, 0 },
-        { 1, AccountQueryDecoder.TEMPLATE_ID, AccountQueryDecoder.BLOCK_LENGTH, 0 },
+        { 1, AccountQueryDecoder.TEMPLATE_ID, AccountQueryDecoder.withTransitEncodingOffset(), 0 },
         { 1, AccountListQueryDecoder.TEMPLATE_ID, AccountListQueryDecoder.BLOCK_LENGTH, 0 },
         { 1, OrderQueryDecoder.TEMPLATE_ID, OrderQueryDecoder.BLOCK_LENGTH, 1 },
         { 1, OpenOrdersQueryDecoder.TEMPLATE_ID, OpenOrdersQueryDecoder.BLOCK_LENGTH, 0 },

@@ -2,6 +2,8 @@ package io.gavel.engine;
 
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.session.CommandBatch;
+import io.gavel.engine.shard.ShardAdapter;
+import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.BracketDecoder;
 import io.gavel.schema.CommandBatchDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -9,15 +11,17 @@ import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeDecoder;
+import io.gavel.schema.SetLastPriceDecoder;
 import io.gavel.venue.SchemaVersion;
+import org.agrona.DirectBuffer;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.agrona.DirectBuffer;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 /** Counts how often an exchange accepted each message that the schemas let into the log. */
 final class SchemaCoverage implements EngineOutput
@@ -41,11 +45,18 @@ final class SchemaCoverage implements EngineOutput
     {
         NAMES.forEach((template, name) ->
         {
-            if (ADMIN == template.schemaId || template.id < ANSWERS_FROM)
+            if (ADMIN == template.schemaId ? !isOfShards(template.id) : template.id < ANSWERS_FROM &&
+                !ShardAdapter.takes(template.id))
             {
                 accepted.put(name, 0L);
             }
         });
+    }
+
+    // They need several exchanges, which ShardMessagesTest and the simulation have.
+    private static boolean isOfShards(final int adminTemplateId)
+    {
+        return adminTemplateId >= AddShardDecoder.TEMPLATE_ID && adminTemplateId <= SetLastPriceDecoder.TEMPLATE_ID;
     }
 
     /** By name, with 0 for what was never accepted. */

@@ -40,7 +40,8 @@ class FrozenMessagesTest
         "DEADLINE_PASSED", "ORDER_MISMATCH", "STOP_WOULD_TRIGGER", "MARKET_IF_TOUCHED", "LIMIT_IF_TOUCHED",
         "DISK_FULL", "INVALID_CAPACITY", "CL_ORD_ID_WINDOW",
         "CORPORATE_ACTION", "ASSET_IS_QUOTE", "ACTION_UNDER_WAY", "INVALID_RATIO", "TRADE_BEFORE_SPLIT",
-        "CORPORATE_ACTION_MISSED", "INVALID_OUTSIDE_ID", "DUPLICATE_OUTSIDE_ID");
+        "CORPORATE_ACTION_MISSED", "INVALID_OUTSIDE_ID", "DUPLICATE_OUTSIDE_ID",
+        "NEEDS_FUNDS", "WRONG_SHARD", "SHARD_NOT_READY", "INVALID_SHARD");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;
@@ -230,6 +231,13 @@ class FrozenMessagesTest
         if (encoder instanceof SnapshotReportsEncoder reports)
         {
             reports.putReports(new byte[]{ 1, 2, 3, 4, 5 }, 0, 5);
+        }
+        for (final String data : List.of("putCommands", "putCommand", "putText"))
+        {
+            if (Arrays.stream(type.getMethods()).anyMatch((method) -> method.getName().equals(data)))
+            {
+                type.getMethod(data, byte[].class, int.class, int.class).invoke(encoder, new byte[]{ 9, 10 }, 0, 2);
+            }
         }
         if (encoder instanceof SnapshotGroupEncoder group)
         {
