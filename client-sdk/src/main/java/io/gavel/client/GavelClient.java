@@ -74,7 +74,7 @@ public final class GavelClient implements AutoCloseable
         this(Route.of(core), clOrdIds, onBehalfOf, deadlineNs, isView);
     }
 
-    private GavelClient(
+    GavelClient(
         final Route route, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs, final boolean isView)
     {
         this.route = route;

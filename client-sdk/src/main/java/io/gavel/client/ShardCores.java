@@ -22,7 +22,7 @@ import java.util.function.Function;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** A client's connections to all shards, and their map. It follows the map as shard 0 changes it. For any thread. */
-final class ShardCores implements ShardLinks, AutoCloseable
+class ShardCores implements ShardLinks, AutoCloseable
 {
     private static final long RETRY_MS = 500;
     private static final Duration START_WAIT = Duration.ofSeconds(3);
@@ -152,7 +152,7 @@ final class ShardCores implements ShardLinks, AutoCloseable
             if (id < shards.size() && !links.containsKey(id))
             {
                 links.put(id, new Link(shards.get(id)));
-                links.get(id).thread.start();
+                open(shards.get(id), links.get(id).core);
             }
         }
     }
@@ -161,6 +161,12 @@ final class ShardCores implements ShardLinks, AutoCloseable
     {
         watchers.add(watcher);
         watcher.accept(placement.map());
+    }
+
+    /** Begins to connect to a shard. The simulation does that without a thread. */
+    void open(final ShardMap.Shard shard, final CompletableFuture<ClientCore> core)
+    {
+        links.get(shard.shardId()).thread.start();
     }
 
     /** The map as it is known. */

@@ -161,9 +161,7 @@ public final class ShardDesk
     {
         final CompletableFuture<Void> settled = new CompletableFuture<>();
         Futures.repeat(() -> settled.isDone() ? completedFuture(false) : cores.connected()
-            .thenCompose((known) -> cores.askAll(ShardQueries::status)).thenCompose((all) ->
-            all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor()) &&
-            cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining) ?
+            .thenCompose((known) -> isSettled()).thenCompose((isSettled) -> isSettled ?
             completedFuture(false) : cores.after(MOVE_POLL).thenApply((over) -> true)))
             .whenComplete((done, failure) ->
             {
@@ -178,6 +176,15 @@ public final class ShardDesk
             });
 
         return settled;
+    }
+
+    // The map comes first, as the end of a filling is a change too.
+    private CompletableFuture<Boolean> isSettled()
+    {
+        final boolean isFilled = cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining);
+
+        return cores.askAll(ShardQueries::status).thenApply((all) -> isFilled &&
+            all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor()));
     }
 
     /** Pays as much of a debt as the account has on all shards. The report's resultId is what is left of it. */

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,7 +105,12 @@ final class ShardReads
                 }
             });
 
-        return found.orTimeout(cores.core(0).answerTimeout().toNanos(), TimeUnit.NANOSECONDS);
+        final CompletableFuture<Void> timeUp = cores.after(cores.core(0).answerTimeout());
+        timeUp.thenRun(() -> found.completeExceptionally(
+            new GavelException("a shard does not say whether it has the order")));
+        found.whenComplete((order, failure) -> timeUp.cancel(false));
+
+        return found;
     }
 
     /** Shard 0 has those that name no instrument. */

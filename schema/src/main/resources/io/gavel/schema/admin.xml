@@ -410,7 +410,7 @@
         <field name="why" id="5" type="Why"/>
     </sbe:message>
 
-    <sbe:message name="EndMove" id="54" sinceVersion="10" description="Only as a copy: the asset has arrived">
+    <sbe:message name="EndMove" id="54" sinceVersion="10" description="Only as a copy: the asset has arrived, or the new shard is filled">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="why" id="2" type="Why"/>
     </sbe:message>

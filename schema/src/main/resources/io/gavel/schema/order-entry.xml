@@ -535,6 +535,8 @@
         <field name="targetVenueId" id="5" type="int64"/>
         <field name="sourceShardId" id="6" type="int32"/>
         <field name="sourceEpoch" id="7" type="int32"/>
+        <field name="digest" id="9" type="int64" description="of the CopyReply; the page is refused where the target has another at that cursor"/>
+        <field name="targetEpoch" id="10" type="int32" description="as it was before the page was read"/>
         <data name="commands" id="8" type="varBytes"/>
     </sbe:message>
 
@@ -600,6 +602,7 @@
         <field name="shardId" id="5" type="int32"/>
         <field name="epoch" id="6" type="int32" description="of the shard"/>
         <field name="knownEpoch" id="7" type="int32" description="of the shard, as the last MergeReply gave it"/>
+        <field name="knownEpochLost" id="8" type="uint8" description="1 where a restore has lost all of knownEpoch"/>
     </sbe:message>
 
     <sbe:message name="TotalsQuery" id="43" sinceVersion="10" description="For operators and risk officers; answered by TotalsReply">
@@ -647,6 +650,7 @@
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="venueId" id="2" type="int64"/>
         <field name="epoch" id="3" type="int32"/>
+        <field name="digest" id="5" type="int64" description="of all changes before the page; of a filling, of all that it includes"/>
         <data name="commands" id="4" type="varBytes"/>
     </sbe:message>
 

@@ -431,6 +431,7 @@
         <field name="movingAssetId" id="5" type="int32"/>
         <field name="moveSourceId" id="6" type="int32"/>
         <field name="restored" id="7" type="uint8"/>
+        <field name="copyDigest" id="11" type="int64" description="of all changes before the first SnapshotCopy"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>
@@ -451,6 +452,7 @@
         <field name="mergedEpoch" id="11" type="int32"/>
         <field name="joining" id="12" type="uint8"/>
         <field name="members" id="13" type="MemberList"/>
+        <field name="epochAfterSeq" id="14" type="int64" description="its last merged event before mergedEpoch"/>
     </sbe:message>
 
     <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">

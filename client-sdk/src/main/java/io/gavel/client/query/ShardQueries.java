@@ -28,6 +28,7 @@ import io.gavel.schema.ShardStepEncoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.schema.TotalsQueryEncoder;
 import io.gavel.schema.TotalsReplyDecoder;
+import io.gavel.venue.Epochs;
 import io.gavel.venue.FundsTotal;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
@@ -148,16 +149,17 @@ public final class ShardQueries
                 final byte[] commands = new byte[checked(reply.commandsLength(), reply.buffer())];
                 reply.getCommands(commands, 0, commands.length);
 
-                return new CopyPage(reply.venueId(), reply.epoch(), commands);
+                return new CopyPage(reply.venueId(), reply.epoch(), reply.digest(), commands);
             });
     }
 
     public static Query<?, ?, Progress> apply(
-        final int sourceId, final CopyPage page, final long targetVenueId, final long moveId, final long cursor)
+        final int sourceId, final CopyPage page, final ShardStatus target, final long moveId, final long cursor)
     {
         return progress("the delivery of changes from shard " + sourceId,
             (id) -> message(new ApplyCopiesEncoder()).correlationId(id).sourceShardId(sourceId)
-            .sourceVenueId(page.venueId()).sourceEpoch(page.epoch()).targetVenueId(targetVenueId).moveId(moveId)
+            .sourceVenueId(page.venueId()).sourceEpoch(page.epoch()).digest(page.digest())
+            .targetVenueId(target.venueId()).targetEpoch(target.epoch()).moveId(moveId)
             .cursor(cursor).putCommands(page.commands(), 0, page.commands().length));
     }
 
@@ -248,13 +250,20 @@ public final class ShardQueries
         });
     }
 
-    /** Has shard 0 merge a shard's events up to one, and asks for the places of those from another one on. */
+    /**
+     * Has shard 0 merge a shard's events up to one, and asks for the places of those from another one on.
+     *
+     * @param epochs of the shard, to tell what is left of the one that shard 0 knows; NONE where that is its newest.
+     */
     public static Query<?, ?, Places> merge(final int shardId, final int epoch, final long upToSeq,
-        final int knownEpoch, final long keptSeq, final long fromSeq)
+        final int knownEpoch, final Epochs epochs, final long fromSeq)
     {
+        final boolean isLost =
+            knownEpoch != 0 && epochs.restores().stream().noneMatch((each) -> each.epoch() == knownEpoch);
+
         return single("the merging of shard " + shardId + "'s events",
             (id) -> message(new MergePointEncoder()).correlationId(id).shardId(shardId).epoch(epoch).upToSeq(upToSeq)
-            .knownEpoch(knownEpoch).keptSeq(keptSeq).fromSeq(fromSeq),
+            .knownEpoch(knownEpoch).keptSeq(epochs.keptSeq(knownEpoch)).knownEpochLost(flag(isLost)).fromSeq(fromSeq),
             new MergeReplyDecoder(), (reply) ->
             {
                 final NavigableMap<Long, Long> runs = new TreeMap<>();

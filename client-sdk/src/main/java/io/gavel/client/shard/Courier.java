@@ -150,8 +150,8 @@ public final class Courier implements AutoCloseable
     private final class Copying
     {
         private final int targetId;
-        // 0 until the target has been asked, and after a failure: it may have been restored, or be another cluster.
-        private long venueId;
+        // Null until it has been asked, and after a failure: it may have been restored, or be another cluster.
+        private ShardStatus known;
         private long cursor;
 
         Copying(final int targetId)
@@ -161,18 +161,21 @@ public final class Courier implements AutoCloseable
 
         CompletableFuture<?> step()
         {
-            final long targetVenueId = venueId;
-            venueId = 0;
+            final ShardStatus target = known;
+            known = null;
 
-            return targetVenueId == 0 ? find() : deliveries.copies(0, targetId, targetVenueId, 0, cursor, true)
-                .thenCompose(
-                (progress) -> goOn(targetVenueId, Deliveries.taken(progress, targetId, "a change").value()));
+            return target == null ? find() : deliveries.copies(0, targetId, target, 0, cursor, true)
+                .thenCompose((progress) -> goOn(target, Deliveries.copied(progress, targetId)));
         }
 
         private CompletableFuture<?> find()
         {
             return links.ask(0, ShardQueries.placement()).thenCompose((placement) ->
             {
+                if (targetId >= placement.map().shards().size())
+                {
+                    throw new GavelException("the venue has no shard " + targetId + " any more");
+                }
                 final ShardMap.Shard target = placement.map().shards().get(targetId);
 
                 return links.ask(targetId, ShardQueries.status()).thenCompose((status) ->
@@ -185,19 +188,19 @@ public final class Courier implements AutoCloseable
                             ", or was restored to before it was filled: restore it from a later backup");
                     }
 
-                    return goOn(target.venueId(), isBlank ? CopiedCommands.FIRST_CURSOR : status.copyCursor());
+                    return goOn(status, isBlank ? CopiedCommands.FIRST_CURSOR : status.copyCursor());
                 });
             });
         }
 
         // Also where nothing is new, as shard 0 may have been restored to before it was told.
-        private CompletableFuture<Void> goOn(final long targetVenueId, final long reached)
+        private CompletableFuture<Void> goOn(final ShardStatus target, final long reached)
         {
             return (reached < 0 ? completedFuture(null) :
                 links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_COPIES, targetId, reached))).thenAccept((told) ->
                 {
                     cursor = reached;
-                    venueId = targetVenueId;
+                    known = target;
                 });
         }
     }
@@ -236,7 +239,7 @@ public final class Courier implements AutoCloseable
         final long[] cursor = {move.termsCursor()};
 
         return Futures.repeat(() -> cursor[0] == CopiedCommands.TERMS_DONE ? completedFuture(false) :
-            deliveries.copies(move.sourceId(), move.targetId(), target.venueId(), move.moveId(), cursor[0], false)
+            deliveries.copies(move.sourceId(), move.targetId(), target, move.moveId(), cursor[0], false)
             .thenApply((progress) ->
             {
                 cursor[0] = Deliveries.taken(progress, move.targetId(), "the terms of an instrument").value();

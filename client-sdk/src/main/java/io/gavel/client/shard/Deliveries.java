@@ -43,12 +43,29 @@ final class Deliveries
             }))).thenApply((done) -> reached[0]);
     }
 
-    /** Delivers one page of changes, or with a moveId of that move's terms. Gives the target's cursor. */
-    CompletableFuture<Progress> copies(final int sourceId, final int targetId, final long targetVenueId,
+    /**
+     * Delivers one page of changes, or with a moveId of that move's terms. Gives the target's cursor.
+     *
+     * @param target as it was at any time before this call. It refuses the page if it was restored since.
+     */
+    CompletableFuture<Progress> copies(final int sourceId, final int targetId, final ShardStatus target,
         final long moveId, final long cursor, final boolean waits)
     {
-        return links.ask(sourceId, ShardQueries.copies(targetId, moveId, cursor, waits)).thenCompose(
-            (page) -> links.ask(targetId, ShardQueries.apply(sourceId, page, targetVenueId, moveId, cursor)));
+        return links.ask(sourceId, ShardQueries.copies(targetId, moveId, cursor, waits))
+            .thenCompose((page) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, moveId, cursor)));
+    }
+
+    /** As {@link #taken}, for a page of changes. */
+    static long copied(final Progress progress, final int shardId)
+    {
+        if (progress.reason() == RejectReason.INVALID_SHARD)
+        {
+            throw new QueryRejectedException("shard " + shardId + " has other changes of reference data than the " +
+                "venue: give it an empty cluster if it is new, or else restore the shards from backups that agree",
+                progress.reason());
+        }
+
+        return taken(progress, shardId, "a change").value();
     }
 
     /** Has a shard send home all balances that belong on another. */

@@ -4,6 +4,7 @@ import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.venue.Epochs;
 
 import java.time.Duration;
 import java.util.Map;
@@ -45,18 +46,20 @@ public final class MergedSequence
         {
             final long fromSeq = firstWantedSeq.getAndSet(Long.MAX_VALUE);
 
-            return shardId == 0 ? links.ask(0, ShardQueries.merge(0, 0, 0, 0, 0, fromSeq)) :
-                links.ask(shardId, Queries.self()).thenCompose((self) -> merge(self, -1, 0, fromSeq).thenCompose(
+            return shardId == 0 ? links.ask(0, ShardQueries.merge(0, 0, 0, 0, Epochs.NONE, fromSeq)) :
+                links.ask(shardId, Queries.self())
+                .thenCompose((self) -> merge(self, -1, Epochs.NONE, fromSeq).thenCompose(
                 (places) -> places.epoch() >= self.epoch() ? completedFuture(places) :
                 links.ask(shardId, Queries.epochs()).thenCompose(
-                (epochs) -> merge(self, places.epoch(), epochs.keptSeq(places.epoch(), 0), fromSeq))));
+                (epochs) -> epochs.current() != self.epoch() ? completedFuture(places) :
+                merge(self, places.epoch(), epochs, fromSeq))));
         }
 
         private CompletableFuture<Places> merge(
-            final Identity self, final int knownEpoch, final long keptSeq, final long fromSeq)
+            final Identity self, final int knownEpoch, final Epochs epochs, final long fromSeq)
         {
             return links.ask(
-                0, ShardQueries.merge(shardId, self.epoch(), self.eventSeq(), knownEpoch, keptSeq, fromSeq));
+                0, ShardQueries.merge(shardId, self.epoch(), self.eventSeq(), knownEpoch, epochs, fromSeq));
         }
     }
 

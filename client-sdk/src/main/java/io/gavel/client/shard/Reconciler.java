@@ -90,26 +90,26 @@ public final class Reconciler
         final ShardStatus most = Collections.max(filled, Comparator.comparingLong(ShardStatus::copyCursor));
         final ShardStatus first = shards.get(0);
 
-        return copy(most, first, first.isRestored() ? most.copyCursor() : 0).thenCompose((done) -> Futures.all(
+        return copy(first.isRestored() ? most : first, first, most.copyCursor()).thenCompose((done) -> Futures.all(
             filled.stream().skip(1).map((each) -> copy(first, each, most.copyCursor())).toList()));
     }
 
+    // At least one page, by which the target sees whether it has had the same changes so far.
     private CompletableFuture<Void> copy(final ShardStatus source, final ShardStatus target, final long count)
     {
         final long[] cursor = {target.copyCursor()};
 
-        return Futures.repeat(() -> cursor[0] >= count ? completedFuture(false) :
-            deliveries.copies(source.shardId(), target.shardId(), target.venueId(), 0, cursor[0], false)
-            .thenApply((progress) ->
+        return source == target ? completedFuture(null) : Futures.repeat(() ->
+            deliveries.copies(source.shardId(), target.shardId(), target, 0, cursor[0], false).thenApply((progress) ->
             {
                 final long before = cursor[0];
-                cursor[0] = Deliveries.taken(progress, target.shardId(), "a change").value();
-                if (cursor[0] == before)
+                cursor[0] = Deliveries.copied(progress, target.shardId());
+                if (cursor[0] == before && before < count)
                 {
                     throw new GavelException("shard " + target.shardId() + " has changed meanwhile: reconcile again");
                 }
 
-                return true;
+                return cursor[0] < count;
             }));
     }
 

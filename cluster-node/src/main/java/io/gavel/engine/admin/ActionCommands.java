@@ -169,7 +169,10 @@ final class ActionCommands
     {
         final RejectReason reason = checkAsset(assetId, requestKey);
 
-        return NONE != reason ? reason : venue.shards().checkHome(assetId);
+        // Before it was traded, it may have been sent to other shards. The action would miss those holders.
+        return NONE != reason ? reason :
+            0 == venue.shards().formerHomesOf(assetId) && venue.accounts().funds().netSentMinorIn(assetId) > 0 ?
+            RejectReason.WRONG_SHARD : venue.shards().checkHome(assetId);
     }
 
     private boolean isLogged()

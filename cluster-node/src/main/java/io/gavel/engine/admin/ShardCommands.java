@@ -34,11 +34,13 @@ import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.RevokeApiKeyDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetCalendarDecoder;
+import io.gavel.schema.SetCollarDecoder;
 import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetFeeAccountDecoder;
 import io.gavel.schema.SetFeesDecoder;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
+import io.gavel.schema.SetInstrumentDecoder;
 import io.gavel.schema.SetLastPriceDecoder;
 import io.gavel.schema.SetLimitDecoder;
 import io.gavel.schema.SetOutsideIdDecoder;
@@ -159,7 +161,7 @@ public final class ShardCommands
     }
 
     /** Makes an empty cluster the shard that its first filling is for. False where it has anything of its own. */
-    public boolean join(final long firstVenueId, final int sourceShardId)
+    public boolean join(final long firstVenueId, final int sourceShardId, final long digest)
     {
         final boolean isBlank = 0 == venue.assets().count() && 0 == venue.accounts().count() &&
             1 == venue.participants().count() && 0 == sourceShardId && firstVenueId != venue.lineage().venueId();
@@ -168,7 +170,7 @@ public final class ShardCommands
             // No shard has this id. It learns its own from the filling.
             shards.ownId = ShardMap.SHARDS_MAX;
             shards.add(firstVenueId, "", 0);
-            shards.copies.begin(CopiedCommands.FIRST_CURSOR);
+            shards.copies.begin(CopiedCommands.FIRST_CURSOR, digest);
             shards.restored(false);
         }
 
@@ -187,7 +189,7 @@ public final class ShardCommands
             }
             else if (shards.copies.cursor() < 0 && (cursorAfter < 0 || shards.ownId < shards.count()))
             {
-                shards.copies.begin(cursorAfter);
+                shards.copies.begin(cursorAfter, shards.copies.digest(shards.copies.cursor()));
             }
         });
         if (!wasFilled && shards.copies.cursor() >= 0)
@@ -225,7 +227,7 @@ public final class ShardCommands
     private RejectReason execute(final DirectBuffer buffer, final int offset, final int length, final long sessionId)
     {
         copy.wrap(buffer, offset, length, venue.behaviour().schema());
-        if (NONE != copy.reason() || InboundMessage.Kind.ADMIN != copy.kind())
+        if (NONE != copy.reason() || InboundMessage.Kind.ADMIN != copy.kind() || !mayBeCopy())
         {
             return NONE != copy.reason() ? copy.reason() : RejectReason.MALFORMED_COMMAND;
         }
@@ -233,6 +235,18 @@ public final class ShardCommands
         final RejectReason reason = admin.onCopy(copy, sessionId);
 
         return ALREADY_SO == reason || RejectReason.NOT_HALTED == reason ? NONE : reason;
+    }
+
+    // The other commands need a sender.
+    private boolean mayBeCopy()
+    {
+        return switch (copy.templateId())
+        {
+            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID -> false;
+            case SetLimitDecoder.TEMPLATE_ID, SetInstrumentDecoder.TEMPLATE_ID, SetCollarDecoder.TEMPLATE_ID,
+                ResumeTradingDecoder.TEMPLATE_ID -> true;
+            default -> Reach.LOCAL != reach(copy);
+        };
     }
 
     /** Emits AdminReport and ShardsChanged. A shard that is there gets the members. */
@@ -259,6 +273,8 @@ public final class ShardCommands
         }
         if (!shards.isSharded())
         {
+            // The digest begins with the time, which stands for the changes that were made without shards.
+            shards.copies.begin(0, venue.timeNs());
             shards.merged = venue.lineage().events();
             shards.add(venue.lineage().venueId(), "", 0).runs.add(1, 0);
         }
@@ -280,10 +296,11 @@ public final class ShardCommands
     private void add(final long venueId, final String members, final int firstSlot)
     {
         shards.ownId = venueId == venue.lineage().venueId() ? shards.count() : shards.ownId;
+        shards.get(shards.count() - 1).isJoining = false;
         final Peer added = shards.add(venueId, members, firstSlot);
+        added.isJoining = true;
         if (0 == shards.ownId)
         {
-            added.isJoining = true;
             added.filledAtCopy = changeCount();
             added.confirmedCopies = added.filledAtCopy;
         }
@@ -310,8 +327,10 @@ public final class ShardCommands
     /** Emits AdminReport and ShardsChanged. */
     void onRemoveShard()
     {
-        final boolean mayRemove =
-            admin.isCopy() ? shards.count() > 2 && shards.ownId < shards.count() - 1 : shards.isAnyJoining();
+        // A restore may have lost the end of its filling,
+        // and reconciling has then repeated the funds that it got.
+        final boolean mayRemove = shards.isAnyJoining() && 0 == shards.get(shards.count() - 1).sentSeq &&
+            (!admin.isCopy() || shards.count() > 2 && shards.ownId < shards.count() - 1);
         if (admin.answer(0, mayRemove ? NONE : INVALID_SHARD))
         {
             shards.removeNewest();
@@ -376,18 +395,24 @@ public final class ShardCommands
     {
         if (0 != moveId && moveId == shards.moveId)
         {
-            shards.copies.add(Commands.bytes(Commands.begin(new EndMoveEncoder())));
-            onEndMove();
+            endOnAllShards();
         }
     }
 
-    /** Emits LimitSet for the limits that the source has kept until now, and ShardsChanged. */
+    private void endOnAllShards()
+    {
+        shards.copies.add(Commands.bytes(Commands.begin(new EndMoveEncoder())));
+        onEndMove();
+    }
+
+    /** Ends a move or a filling. Emits LimitSet for the limits that the source has kept, and ShardsChanged. */
     void onEndMove()
     {
         if (0 != shards.moveId)
         {
             listings.endMove(shards.movingAssetId);
         }
+        shards.get(shards.count() - 1).isJoining = false;
         shards.moveId = 0;
         shards.movingAssetId = 0;
         shards.moveSourceId = 0;
@@ -401,10 +426,9 @@ public final class ShardCommands
         if (cursor >= peer.filledAtCopy && cursor <= shards.copies.cursor())
         {
             peer.confirmedCopies = Math.max(peer.confirmedCopies, cursor);
-            if (peer.isJoining)
+            if (peer.isJoining && shards.mayLogCopy())
             {
-                peer.isJoining = false;
-                tellMap();
+                endOnAllShards();
             }
         }
     }

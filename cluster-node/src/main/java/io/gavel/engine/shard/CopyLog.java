@@ -1,5 +1,8 @@
 package io.gavel.engine.shard;
 
+import io.gavel.engine.snapshot.StateHash;
+import org.agrona.concurrent.UnsafeBuffer;
+
 /**
  * The newest changes of reference data, as the commands that made them. Shard 0 decides their order, and every shard
  * keeps those that it has executed. So any shard that is restored can get its lost ones back.
@@ -10,6 +13,9 @@ public final class CopyLog
     public static final int COMMANDS_MAX = 32_768;
 
     private byte[][] ring = {};
+    // By the same index: the digest before each command.
+    private long[] digests = {};
+    private long digest;
     private int kept;
     private long cursor;
 
@@ -19,11 +25,18 @@ public final class CopyLog
         return cursor;
     }
 
-    /** Begins anew, with no command kept. */
-    public void begin(final long at)
+    /** Begins anew, with no command kept, behind changes that have a digest. */
+    public void begin(final long at, final long digestThere)
     {
         cursor = at;
+        digest = digestThere;
         kept = 0;
+    }
+
+    /** Of all changes before a cursor, which is equal on two shards only if the changes are. 0 where it is not kept. */
+    public long digest(final long at)
+    {
+        return at == cursor ? digest : at < firstCursor() || at > cursor ? 0 : digests[(int)(at % COMMANDS_MAX)];
     }
 
     /** The cursor before the oldest command that is kept. */
@@ -35,6 +48,9 @@ public final class CopyLog
     public void add(final byte[] command)
     {
         ring = 0 == ring.length ? new byte[COMMANDS_MAX][] : ring;
+        digests = 0 == digests.length ? new long[COMMANDS_MAX] : digests;
+        digests[(int)(cursor % COMMANDS_MAX)] = digest;
+        digest = StateHash.hash(new UnsafeBuffer(command), 0, command.length, digest);
         ring[(int)(cursor++ % COMMANDS_MAX)] = command;
         kept = Math.min(COMMANDS_MAX, kept + 1);
     }

@@ -116,7 +116,7 @@ final class CopyPages
             new Section(Markets.GROUPS, this::group),
             new Section(1, (i) -> dayRoll()),
             new Section(1, (i) -> market()),
-            new Section(participants + 1, (i) -> fees(i - 1)),
+            new Section(2 * (participants + 1), (i) -> fees(i / 2 - 1, i % 2 * FeeSchedule.CLASSES / 2)),
             new Section(accounts, (i) -> owner(Scope.ACCOUNT, i + 1)),
             new Section(participants, (i) -> owner(Scope.PARTICIPANT, i)),
             new Section(venue.participants().apiKeys().count(), (i) -> key(venue.participants().apiKeys().at(i))),
@@ -306,10 +306,11 @@ final class CopyPages
         killSwitch(Scope.MARKET, 0);
     }
 
-    private void fees(final int participantId)
+    // Half of the classes, as all would not fit a page.
+    private void fees(final int participantId, final int firstClass)
     {
         final FeeSchedule fees = venue.fees();
-        for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
+        for (int feeClass = firstClass; feeClass < firstClass + FeeSchedule.CLASSES / 2; feeClass++)
         {
             if (fees.isSet(participantId, feeClass))
             {

@@ -50,8 +50,12 @@ public final class Merges
         }
         if (isNewEpoch)
         {
-            beginEpoch(point.keptSeq() < peer.mergedSeq ? peer.runs.placeBefore(point.keptSeq() + 1) : mergedSeq());
+            // A restore from a better copy has other events under the numbers of an epoch that it lacks.
+            final long sameSeq =
+                Math.min(point.keptSeq(), 0 != point.knownEpochLost() ? peer.epochAfterSeq : peer.mergedSeq);
+            beginEpoch(sameSeq < peer.mergedSeq ? peer.runs.placeBefore(sameSeq + 1) : mergedSeq());
             peer.mergedSeq = Math.min(peer.mergedSeq, point.keptSeq());
+            peer.epochAfterSeq = sameSeq;
             peer.mergedEpoch = point.epoch();
             forgetPlaces();
         }

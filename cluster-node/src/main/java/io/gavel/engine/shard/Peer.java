@@ -16,14 +16,17 @@ public final class Peer
     /** All of its sendings up to this one are credited. It counts in the fenced epoch. */
     public long receivedSeq;
 
-    // The others are kept on shard 0 only.
+    /** No funds go to it meanwhile, as it may be taken back. */
     public boolean isJoining;
+    // The others are kept on shard 0 only.
     /** The changes of reference data that its first filling includes. */
     public long filledAtCopy;
     public long confirmedCopies;
     /** Its events up to this one have a place in the one sequence. */
     public long mergedSeq;
     public int mergedEpoch;
+    /** Its last merged event before that epoch. */
+    public long epochAfterSeq;
 
     Peer(final int shardId, final long venueId, final String members, final int firstSlot)
     {

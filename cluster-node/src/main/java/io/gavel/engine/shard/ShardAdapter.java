@@ -205,13 +205,15 @@ public final class ShardAdapter
         }
         if (0 != query.moveId() || cursor < 0)
         {
-            replies.copies(asker,
-                0 != query.moveId() ? pages.terms(cursor) : pages.filling(cursor, shards.get(query.targetShardId())));
+            final Peer target = shards.get(query.targetShardId());
+            replies.copies(
+                asker, target.filledAtCopy, 0 != query.moveId() ? pages.terms(cursor) : pages.filling(cursor, target));
         }
         else
         {
             await(() -> !waits || shards.copies.cursor() != cursor,
-                (to) -> replies.copies(to, cursor < shards.copies.firstCursor() ? new byte[0] : pages.changes(cursor)));
+                (to) -> replies.copies(
+                to, cursor, cursor < shards.copies.firstCursor() ? new byte[0] : pages.changes(cursor)));
         }
 
         return NONE;
@@ -219,8 +221,9 @@ public final class ShardAdapter
 
     private RejectReason onApplyCopies(final ApplyCopiesDecoder message)
     {
-        if (message.targetVenueId() != venue.lineage().venueId() ||
-            !shards.isSharded() && !commands.join(message.sourceVenueId(), message.sourceShardId()))
+        // A restore may have lost the fence that would keep an older page out.
+        if (message.targetVenueId() != venue.lineage().venueId() || message.targetEpoch() != venue.lineage().epoch() ||
+            !shards.isSharded() && !commands.join(message.sourceVenueId(), message.sourceShardId(), message.digest()))
         {
             return INVALID_SHARD;
         }
@@ -243,7 +246,9 @@ public final class ShardAdapter
         else
         {
             final boolean isNext = takesChanges && message.cursor() == shards.copies.cursor();
-            final RejectReason reason = isNext ? commands.takeChanges(page, asker.sessionId()) : NONE;
+            final RejectReason reason = !isNext ? NONE :
+                message.digest() == shards.copies.digest(message.cursor()) ?
+                commands.takeChanges(page, asker.sessionId()) : INVALID_SHARD;
             replies.result(asker, shards.copies.cursor(), reason);
         }
 

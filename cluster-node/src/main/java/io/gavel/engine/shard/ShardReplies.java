@@ -111,10 +111,11 @@ final class ShardReplies
         send(asker, reply);
     }
 
-    void copies(final Asker asker, final byte[] page)
+    void copies(final Asker asker, final long afterCursor, final byte[] page)
     {
         send(asker, Commands.begin(new CopyReplyEncoder()).venueId(venue.lineage().venueId())
-            .epoch(venue.lineage().epoch()).putCommands(page, 0, page.length));
+            .epoch(venue.lineage().epoch()).digest(shards.copies.digest(afterCursor))
+            .putCommands(page, 0, page.length));
     }
 
     /** The totals of one balance with each other shard. */

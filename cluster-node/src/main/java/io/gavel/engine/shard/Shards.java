@@ -92,7 +92,11 @@ public final class Shards
     public void removeNewest()
     {
         peers.subList(2 == count() ? 0 : count() - 1, count()).clear();
-        copies.begin(isSharded() ? copies.cursor() : 0);
+        if (!isSharded())
+        {
+            copies.begin(0, 0);
+            merged = Epochs.NONE;
+        }
         useSlots();
     }
 
@@ -186,10 +190,11 @@ public final class Shards
             isHome(assetId) ? RejectReason.NONE : RejectReason.WRONG_SHARD;
     }
 
-    /** Whether an asset is kept on its home shard alone, as one is that is traded and in which nothing is paid. */
+    /** Whether an asset is kept on its home shard alone: nothing is paid in it, and it is traded or was moved. */
     public boolean staysAtHome(final int assetId, final Instruments instruments)
     {
-        return !instruments.isQuote(assetId) && (null != instruments.firstOfBase(assetId) || isMoving(assetId));
+        return !instruments.isQuote(assetId) &&
+            (null != instruments.firstOfBase(assetId) || 0 != formerHomesOf(assetId));
     }
 
     public void onResume(final Connection connection, final boolean usesAllShards)

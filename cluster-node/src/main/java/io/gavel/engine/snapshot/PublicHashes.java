@@ -13,6 +13,7 @@ import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.schema.SnapshotOutcomesDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
 import io.gavel.schema.SnapshotReportsDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -80,6 +81,8 @@ public final class PublicHashes implements SnapshotOutput
                 SnapshotApiKeyDecoder.credentialEncodingLength());
             case SnapshotCapacityDecoder.TEMPLATE_ID ->
                 blank(BODY + SnapshotCapacityDecoder.clOrdIdPeakBytesEncodingOffset(), Long.BYTES);
+            case SnapshotShardsDecoder.TEMPLATE_ID ->
+                blank(BODY + SnapshotShardsDecoder.copyDigestEncodingOffset(), Long.BYTES);
             case SnapshotOutcomesDecoder.TEMPLATE_ID -> blankOutcomes(length);
             case SnapshotReportsDecoder.TEMPLATE_ID -> blankReports(length);
             default ->

@@ -42,6 +42,7 @@ final class ShardRecords
         }
         final SnapshotShardsEncoder head =
             writer.begin(new SnapshotShardsEncoder()).copyCursor(shards.copies.firstCursor())
+            .copyDigest(shards.copies.digest(shards.copies.firstCursor()))
             .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId)
             .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId)
             .restored(RecordWriter.flag(shards.isRestored()));
@@ -69,7 +70,7 @@ final class ShardRecords
             .members(peer.members).firstSlot(peer.firstSlot).fencedEpoch(peer.fencedEpoch).sentSeq(peer.sentSeq)
             .receivedSeq(peer.receivedSeq).joining(RecordWriter.flag(peer.isJoining)).filledAtCopy(peer.filledAtCopy)
             .confirmedCopies(peer.confirmedCopies).mergedSeq(peer.mergedSeq).mergedEpoch(peer.mergedEpoch)
-            .exactFromSeq(peer.runs.exactFromSeq));
+            .exactFromSeq(peer.runs.exactFromSeq).epochAfterSeq(peer.epochAfterSeq));
         writer.writeRows(new SnapshotRunsEncoder(), (record, count) -> record.shardId(peer.shardId).runsCount(count),
             peer.runs.count(), (rows, i) -> rows.next().firstSeq(peer.runs.firstSeq(i)).shift(peer.runs.offset(i)));
     }
@@ -77,7 +78,7 @@ final class ShardRecords
     void load(final SnapshotShardsDecoder from)
     {
         shards.ownId = from.shardId();
-        shards.copies.begin(from.copyCursor());
+        shards.copies.begin(from.copyCursor(), from.copyDigest());
         shards.moveId = from.moveId();
         shards.termsCursor = from.termsCursor();
         shards.movingAssetId = from.movingAssetId();
@@ -98,6 +99,7 @@ final class ShardRecords
         peer.confirmedCopies = from.confirmedCopies();
         peer.mergedSeq = from.mergedSeq();
         peer.mergedEpoch = from.mergedEpoch();
+        peer.epochAfterSeq = from.epochAfterSeq();
         peer.runs.exactFromSeq = from.exactFromSeq();
     }
 
