@@ -3,18 +3,20 @@ package io.gavel.chaos.drill;
 import io.gavel.chaos.simulation.Coverage;
 import io.gavel.chaos.simulation.CoverageEvent;
 import io.gavel.chaos.simulation.SeedRange;
+import io.gavel.chaos.simulation.ShardSimulation;
 import io.gavel.chaos.simulation.Simulation;
 import io.gavel.chaos.simulation.SimulationFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.function.LongPredicate;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Runs the simulation by hand: many seeds, or one with a trace. */
 @Command(
@@ -48,6 +50,10 @@ public final class SimulationCommand extends GavelCommand
         description = "Seeds side by side, 1 to 256 (default: as many as the machine has processors).")
     private Integer threads;
 
+    @Option(names = "--shards", paramLabel = "N",
+        description = "1 for the nodes of one cluster (default), or 3 for three shards and their couriers.")
+    private int shards = 1;
+
     @Option(names = "--trace", description = "Print each thing that happens, on standard error; for one seed.")
     private boolean isTraced;
 
@@ -63,7 +69,8 @@ public final class SimulationCommand extends GavelCommand
         check();
         final long first = null == seed ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
         final long count = isTraced ? 1 : null != rounds ? rounds : null != seed ? 1 : ROUNDS;
-        final String command = "./gavel drill simulation --seed " + first + (isTraced ? " --trace" :
+        final String command = "./gavel drill simulation" + (1 == shards ? "" : " --shards " + shards) + " --seed " +
+            first + (isTraced ? " --trace" :
             null == duration ? " --rounds " + count : " --for " + duration.toSeconds() + "s");
         output.progress("seed " + first + ", run it again by: " + command);
         final SimulationReport result = isTraced ? trace(first, command) : run(first, count, command);
@@ -75,6 +82,10 @@ public final class SimulationCommand extends GavelCommand
     private void check()
     {
         output.checkRange("--rounds", null == rounds ? ROUNDS : rounds, 1, ROUNDS_MAX);
+        if (1 != shards && ShardSimulation.SHARDS != shards)
+        {
+            throw output.wrongArgument("--shards " + shards + ": expected 1 or " + ShardSimulation.SHARDS);
+        }
         if (null != seed && seed < 0)
         {
             throw output.wrongArgument("--seed " + seed + ": expected 0 or more");
@@ -95,7 +106,8 @@ public final class SimulationCommand extends GavelCommand
         final long startNs = System.nanoTime();
         try
         {
-            final Coverage coverage = Simulation.trace(first, System.err);
+            final Coverage coverage =
+                1 == shards ? Simulation.trace(first, System.err) : ShardSimulation.trace(first, System.err);
             return new SimulationReport(first, command, 1, System.nanoTime() - startNs, coverage, null);
         }
         catch (final SimulationFailure e)
@@ -113,7 +125,8 @@ public final class SimulationCommand extends GavelCommand
         {
             final SeedRange range = new SeedRange(first, isWanted, (done, coverage) -> progress(line, done,
                 (null == duration ? " of " + count : "") + " seeds from " + first + " passed, " +
-                coverage.of(CoverageEvent.COMMAND_ANSWERED) + " commands answered"));
+                coverage.of(1 == shards ? CoverageEvent.COMMAND_ANSWERED : CoverageEvent.SHARD_ANSWER) +
+                " commands answered"), 1 == shards ? Simulation::run : ShardSimulation::run);
             String failure = null;
             try
             {

@@ -44,7 +44,7 @@ record SimulationReport(long seed, String command, long seeds, long tookNs, Cove
             document.put("failure", failure);
         }
         final ObjectNode happened = document.putObject("happened");
-        for (final CoverageEvent each : CoverageEvent.values())
+        for (final CoverageEvent each : coverage.events())
         {
             happened.put(each.name().toLowerCase(Locale.ROOT), coverage.of(each));
         }
@@ -62,7 +62,7 @@ record SimulationReport(long seed, String command, long seeds, long tookNs, Cove
             html.append("<pre class=bad>").append(DrillPage.escaped(failure)).append("</pre>");
         }
         html.append("<table><thead><tr><th class=n>times<th>what happened in the seeds that passed</thead><tbody>");
-        for (final CoverageEvent each : CoverageEvent.values())
+        for (final CoverageEvent each : coverage.events())
         {
             html.append("<tr><td class=n>").append(String.format(Locale.ROOT, "%,d", coverage.of(each)))
                 .append("<td>").append(DrillPage.escaped(each.text()));

@@ -1,5 +1,7 @@
 package io.gavel.chaos.simulation;
 
+import java.util.List;
+
 /** Counts what happened. */
 public final class Coverage
 {
@@ -21,6 +23,15 @@ public final class Coverage
         return counts[coverageEvent.ordinal()];
     }
 
+    /** What can happen in the simulation that was counted: that of shards, or that of one cluster. */
+    public List<CoverageEvent> events()
+    {
+        final List<CoverageEvent> all = List.of(CoverageEvent.values());
+        final int split = CoverageEvent.SHARD_MESSAGE.ordinal();
+
+        return counts[split] > 0 ? all.subList(split, all.size()) : all.subList(0, split);
+    }
+
     /** Adds what happened elsewhere. */
     public void add(final Coverage other)
     {
@@ -35,7 +46,7 @@ public final class Coverage
     public String toString()
     {
         final StringBuilder table = new StringBuilder();
-        for (final CoverageEvent each : CoverageEvent.values())
+        for (final CoverageEvent each : events())
         {
             table.append(String.format("%,14d  %s%n", of(each), each.text()));
         }

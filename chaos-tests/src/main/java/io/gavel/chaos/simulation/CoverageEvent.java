@@ -68,7 +68,34 @@ public enum CoverageEvent
     TIMER_CANCEL_LATE("timer cancelled too late for the cluster"),
     TIMER_STALE("timer fired that was not wanted any more"),
     STATE_COMPARED("state hash of a replica compared"),
-    STATE_HASHED("hash of the state logged by the operator");
+    STATE_HASHED("hash of the state logged by the operator"),
+
+    // From here on those of a venue with shards.
+    SHARD_MESSAGE("message executed by a shard"),
+    SHARD_ANSWER("command answered through the router"),
+    SHARD_MESSAGE_LOST("message lost"),
+    SHARD_MESSAGE_TWICE("message doubled"),
+    SHARD_MESSAGE_LATE("message late"),
+    SHARD_LINK_CUT("client cut off from a shard"),
+    SHARD_DOWN("shard without a leader"),
+    SHARD_RESTARTED("shard restarted from a snapshot, and compared with a replica"),
+    SHARD_RESTORED("other shard restored"),
+    SHARD_0_RESTORED("shard 0 restored"),
+    SHARD_RESTORED_TOGETHER("shard restored while one was not reconciled"),
+    SHARD_BETTER_COPY("shard restored from a better copy than the time before"),
+    SHARD_ADDED_LATE("shard added during faults"),
+    SHARD_ADD_CANCELLED("adding of a shard taken back"),
+    COURIER_KILLED("courier killed"),
+    FUNDS_SENT("funds sent"),
+    FUNDS_NEEDED("order answered by NEEDS_FUNDS"),
+    DEBT_MADE("debt made by a restore"),
+    DEBT_PAID("debt paid"),
+    ASSET_MOVED("asset moved"),
+    SHARD_TRADE("side of a trade"),
+    SHARD_BUST("trade busted"),
+    SHARD_ENTITLEMENT("holder reached by a split or a dividend"),
+    TWIN_COMPARED("command compared with one engine"),
+    PLACE_COMPARED("place in the one sequence compared with a naive merge");
 
     private final String text;
 

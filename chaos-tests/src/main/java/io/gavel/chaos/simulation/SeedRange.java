@@ -43,7 +43,8 @@ public final class SeedRange
         this(first, isWanted, progress, Simulation::run);
     }
 
-    SeedRange(
+    /** The same for another simulation. */
+    public SeedRange(
         final long first,
         final LongPredicate isWanted,
         final Progress progress,

@@ -57,7 +57,7 @@ class SimulationTest
         if (seeds >= SEEDS_THAT_COVER)
         {
             final List<String> rare = new ArrayList<>();
-            for (final CoverageEvent each : CoverageEvent.values())
+            for (final CoverageEvent each : coverage.events())
             {
                 if (coverage.of(each) < seeds / SEEDS_FOR_EACH)
                 {
