@@ -5,6 +5,9 @@ image: ""
 imagePullSecrets: []
 # Of all volumes. Empty for the cluster's default.
 storageClass: ""
+# Clusters that divide the instruments among them. Each has the nodes, market data gateways and reporter below.
+# It can grow, and never shrink.
+shards: 1
 
 secrets:
   # A Secret with operator.password, operator.verifier, follower.key, gateway.password and master.key.
@@ -29,6 +32,8 @@ nodes:
   separateMachines: true
   # The ids of nodes whose pods wait instead of starting them, so that you can work on their files.
   held: []
+  # The same for further shards, by their ids, such as {"1": [2]}.
+  shardHeld: {}
   heap: 4g
   # The size of /dev/shm. It counts as memory, beside the heap and the page cache.
   shm: 4Gi
@@ -66,6 +71,8 @@ marketData:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}
   settings: {}
+  # Settings in which a further shard differs, by its id.
+  shardSettings: {}
 
 clientGateways:
   # Each group may also have records, the JDBC URL of a PostgreSQL database of its own, and args.
@@ -106,6 +113,8 @@ reporter:
   enabled: true
   # The JDBC URL of a PostgreSQL database for the ledger. Without one, no other pod can read the reports.
   database: ""
+  # The same for each further shard, by its id.
+  shardDatabases: {}
   heap: 512m
   shm: 2Gi
   storage: 100Gi
@@ -114,11 +123,20 @@ reporter:
     limits: {memory: 3Gi}
   args: []
 
+# Only a venue with shards has them.
+couriers:
+  replicas: 2
+  heap: 256m
+  shm: 2Gi
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 3Gi}
+
 backup:
   enabled: true
   heap: 256m
   shm: 2Gi
-  # What the backup keeps by default fits into this.
+  # What the backup keeps by default fits into this. It keeps as much of each shard.
   storage: 600Gi
   resources:
     requests: {cpu: 500m, memory: 1Gi}

@@ -1,7 +1,44 @@
-{{- define "gavel.members" -}}
-{{- range $id := until (int .Values.nodes.count) -}}
-{{ if $id }},{{ end }}{{ $.Release.Name }}-node-{{ $id }}.{{ $.Release.Name }}-node:9000
+{{/* An upgrade with --reuse-values may lack the value. */}}
+{{- define "gavel.shards" -}}
+{{ .Values.shards | default 1 }}
+{{- end }}
+
+{{/* Takes a shard's id. Its components and files have those names of shard 0, with this before them. */}}
+{{- define "gavel.prefix" -}}
+{{ if . }}shard{{ . }}-{{ end }}
+{{- end }}
+
+{{/* Takes the root and a shard's id. */}}
+{{- define "gavel.shardMembers" -}}
+{{- $nodes := print (first .).Release.Name "-" (include "gavel.prefix" (last .)) "node" }}
+{{- range $id := until (int (first .).Values.nodes.count) -}}
+{{ if $id }},{{ end }}{{ $nodes }}-{{ $id }}.{{ $nodes }}:9000
 {{- end -}}
+{{- end }}
+
+{{- define "gavel.members" -}}
+{{ include "gavel.shardMembers" (list . 0) }}
+{{- end }}
+
+{{/* Takes the root and a shard's id. Empty where the reporters have no databases. */}}
+{{- define "gavel.database" -}}
+{{- $reporter := (first .).Values.reporter }}
+{{- ternary (get ($reporter.shardDatabases | default dict) (toString (last .))) $reporter.database (gt (last .) 0) }}
+{{- end }}
+
+{{/* Takes the root and a shard's id. Gives the settings of its market data gateways as JSON. */}}
+{{- define "gavel.marketDataSettings" -}}
+{{- $values := (first .).Values.marketData }}
+{{- mergeOverwrite (deepCopy $values.settings) (get ($values.shardSettings | default dict) (toString (last .)) | default dict) | toJson }}
+{{- end }}
+
+{{/* Takes the root and further ports by name. Gives them as JSON, with those of the SDK: one for each shard. */}}
+{{- define "gavel.withSdkPorts" -}}
+{{- $ports := last . }}
+{{- range until (int (include "gavel.shards" (first .))) }}
+{{- $_ := set $ports (print (include "gavel.prefix" .) "sdk") (add 8443 .) }}
+{{- end }}
+{{- toJson $ports }}
 {{- end }}
 
 {{- define "gavel.secrets" -}}
@@ -41,6 +78,13 @@ gavel.client.gateway.other.urls={{ rest $urls | join "," }}
 {{- with .Values.reporter.database }}
 gavel.reports={{ . }}
 {{- end }}
+{{- range $id := untilStep 1 (int (include "gavel.shards" .)) 1 }}
+gavel.members.{{ $id }}={{ include "gavel.shardMembers" (list $ $id) }}
+gavel.gateway.url.{{ $id }}=http://{{ $.Release.Name }}-shard{{ $id }}-market-data:8080/
+{{- with include "gavel.database" (list $ $id) }}
+gavel.reports.{{ $id }}={{ . }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* The start of a job's script. */}}
@@ -54,11 +98,12 @@ The template of a pod. It takes:
   args                      of gavel, or with script of that bash script
   labels                    beyond those of the component
   files                     keys of the ConfigMap, for /etc/gavel
+  prefix                    before each of those keys but venue.properties, for a further shard
   secrets, optionalSecrets  file names in /etc/gavel, and the keys of the venue's Secret that they hold
   env, secretEnv            variables, and their values or their keys in that Secret
   mounts                    directories, and the Secrets that they hold
   usesDatabase              whether it gets the passwords for PostgreSQL
-  ports                     by name. With one named metrics it is a server, which has probes and a volume.
+  ports                     by name. With one named metrics it is a server, which has probes.
   restartOn                 a text whose change replaces the pod
   spec                      further fields of the pod
 */}}
@@ -69,7 +114,7 @@ The template of a pod. It takes:
 {{- $mounts := deepCopy (.mounts | default dict) }}
 {{- $env := merge (dict "GAVEL_VENUE" "/etc/gavel/venue.properties") (.env | default dict) }}
 {{- with .values.heap }}
-{{- $_ := set $env "GAVEL_JAVA_OPTS" (print (ternary (print "-Xms" . " ") "" (eq $.component "node")) "-Xmx" .) }}
+{{- $_ := set $env "GAVEL_JAVA_OPTS" (print (ternary (print "-Xms" . " ") "" (hasSuffix "node" $.component)) "-Xmx" .) }}
 {{- end }}
 {{- if and .usesDatabase $root.Values.secrets.postgres }}
 {{- $_ := set $mounts "/etc/postgres" $root.Values.secrets.postgres }}
@@ -177,7 +222,7 @@ spec:
         - {name: {{ base $path }}, mountPath: {{ $path }}, readOnly: true}
         {{- end }}
   volumes:
-    {{- if not $isServer }}
+    {{- if not .values.storage }}
     - {name: data, emptyDir: {}}
     {{- end }}
     - {name: shm, emptyDir: {medium: Memory, sizeLimit: {{ .values.shm }}}}
@@ -189,7 +234,7 @@ spec:
         sources:
           - configMap:
               name: {{ $root.Release.Name }}-files
-              items: [{{ range .files }}{key: {{ . }}, path: {{ . }}}, {{ end }}]
+              items: [{{ range .files }}{key: {{ if ne . "venue.properties" }}{{ $.prefix }}{{ end }}{{ . }}, path: {{ . }}}, {{ end }}]
           {{- range $kind, $files := pick . "secrets" "optionalSecrets" }}
           - secret:
               name: {{ $secret }}
@@ -229,6 +274,7 @@ spec:
     matchLabels: { {{- $labels -}} }
   template:
     {{- include "gavel.pod" . | nindent 4 }}
+  {{- if .values.storage }}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -240,6 +286,7 @@ spec:
         {{- end }}
         resources:
           requests: {storage: {{ .values.storage }}}
+  {{- end }}
 {{- if .hasBudget }}
 ---
 apiVersion: policy/v1

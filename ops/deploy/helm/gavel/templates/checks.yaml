@@ -16,6 +16,25 @@
 {{- fail (printf "the venue %s has data, but its Secret %s is missing: put it back, as new secrets would not fit" $name (include "gavel.secrets" .)) }}
 {{- end }}
 
+{{- $shards := int (include "gavel.shards" .) }}
+{{- if lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-shard%d-node-0" $name $shards) }}
+{{- fail (printf "shards is %d, but the venue %s has more, and a shard can't be removed" $shards $name) }}
+{{- end }}
+{{- $used := dict }}
+{{- range $id := until $shards }}
+{{- $database := include "gavel.database" (list $ $id) }}
+{{- if ne (empty $database) (empty $.Values.reporter.database) }}
+{{- fail (printf "each shard's reporter needs a database if one has: see reporter.shardDatabases.%d" $id) }}
+{{- end }}
+{{- $settings := include "gavel.marketDataSettings" (list $ $id) | fromJson }}
+{{- range compact (list $database (get $settings "gavel.gateway.history.url") (get $settings "gavel.gateway.itch.destinations")) }}
+{{- if ne (get $used . | default (toString $id)) (toString $id) }}
+{{- fail (printf "shards %s and %d can't share %s: see reporter.shardDatabases and marketData.shardSettings" (get $used .) $id .) }}
+{{- end }}
+{{- $_ := set $used . (toString $id) }}
+{{- end }}
+{{- end }}
+
 {{- $groups := dict }}
 {{- range .Values.clientGateways.groups }}
 {{- if hasKey $groups .name }}

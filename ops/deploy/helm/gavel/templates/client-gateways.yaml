@@ -26,6 +26,12 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
 {{- with $.Values.reporter.database }}
 {{- $args = concat $args (list "--reports" .) }}
 {{- end }}
+{{- range $id := untilStep 1 (int (include "gavel.shards" $)) 1 }}
+{{- $args = concat $args (list "--shard-market-data" (printf "%d=http://%s-shard%d-market-data:8080/" $id $name $id)) }}
+{{- with include "gavel.database" (list $ $id) }}
+{{- $args = concat $args (list "--shard-reports" (printf "%d=%s" $id .)) }}
+{{- end }}
+{{- end }}
 ---
 {{ include "gavel.server" (dict "root" $ "component" "client-gateway" "values" $values "hasBudget" true
   "name" (print "gateway-" .name) "service" "gateway-pods" "labels" (printf "gavel/group: %q" .name) "replicas" .replicas
@@ -35,7 +41,7 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
   "optionalSecrets" (dict "master.key.previous" "master.key.previous")
   "mounts" (dict "/etc/tls" ($values.tlsSecret | default (print $name "-gateway-tls")))
   "usesDatabase" (or .records $.Values.reporter.database)
-  "ports" (dict "https" 8091 "sdk" 8443 "fix" 9878 "metrics" 9102)) }}
+  "ports" (include "gavel.withSdkPorts" (list $ (dict "https" 8091 "fix" 9878 "metrics" 9102)) | fromJson)) }}
 ---
 # A FIX session is kept on the volume of one pod.
 {{ include "gavel.service" (dict "root" $ "component" "client-gateway" "name" (print "fix-" .name) "values" $values.service
@@ -44,7 +50,7 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
 ---
 # Any gateway serves any client, and forwards to its group. Each counts a client's limits on its own.
 {{ include "gavel.service" (dict "root" . "component" "client-gateway" "name" "gateway" "values" $values.service
-  "ports" (dict "https" 8091 "sdk" 8443) "spec" (dict "sessionAffinity" "ClientIP")) }}
+  "ports" (include "gavel.withSdkPorts" (list . (dict "https" 8091)) | fromJson) "spec" (dict "sessionAffinity" "ClientIP")) }}
 ---
 {{ include "gavel.service" (dict "root" . "component" "client-gateway" "name" "gateway-pods" "ports" (dict "https" 8091)
   "spec" (dict "clusterIP" "None" "publishNotReadyAddresses" true)) }}

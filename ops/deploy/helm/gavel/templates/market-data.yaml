@@ -1,23 +1,28 @@
 {{- $values := .Values.marketData }}
 {{- $scaling := $values.autoscaling }}
-{{- include "gavel.server" (dict "root" . "component" "market-data" "values" $values "hasBudget" true
+{{- range $id := until (int (include "gavel.shards" .)) }}
+{{- $prefix := include "gavel.prefix" $id }}
+{{- $component := print $prefix "market-data" }}
+{{- $settings := include "gavel.marketDataSettings" (list $ $id) | fromJson }}
+---
+{{ include "gavel.server" (dict "root" $ "component" $component "values" $values "hasBudget" true
   "replicas" (ternary nil $values.replicas $scaling.enabled)
   "args" (list "gateway" "--config" "/etc/gavel/gateway.properties")
-  "files" (list "gateway.properties" "venue.properties")
-  "restartOn" (toJson (list $values.settings $scaling.enabled $values.drainSeconds))
+  "prefix" $prefix "files" (list "gateway.properties" "venue.properties")
+  "restartOn" (toJson (list $settings $scaling.enabled $values.drainSeconds))
   "secretEnv" (dict "GAVEL_FOLLOWER_KEY" "follower.key")
-  "usesDatabase" (get $values.settings "gavel.gateway.history.url")
+  "usesDatabase" (get $settings "gavel.gateway.history.url")
   "ports" (dict "http" 8080 "metrics" 9101)) }}
 ---
-{{ include "gavel.service" (dict "root" . "component" "market-data" "ports" (dict "http" 8080)) }}
+{{ include "gavel.service" (dict "root" $ "component" $component "ports" (dict "http" 8080)) }}
 {{- if $scaling.enabled }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
-  name: {{ .Release.Name }}-market-data
+  name: {{ $.Release.Name }}-{{ $component }}
 spec:
-  scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: {{ .Release.Name }}-market-data}
+  scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: {{ $.Release.Name }}-{{ $component }}}
   minReplicas: {{ $scaling.minReplicas }}
   maxReplicas: {{ $scaling.maxReplicas }}
   metrics:
@@ -29,4 +34,5 @@ spec:
   behavior:
     scaleDown:
       policies: [{type: Pods, value: 1, periodSeconds: 300}]
+{{- end }}
 {{- end }}

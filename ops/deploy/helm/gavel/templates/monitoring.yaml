@@ -14,6 +14,13 @@ spec:
       relabelings:
         - {targetLabel: job, replacement: gavel}
         - {targetLabel: venue, replacement: {{ .Release.Namespace }}/{{ .Release.Name }}}
+        {{- if gt (int (include "gavel.shards" .)) 1 }}
+        # The rules compare the nodes and followers of one cluster.
+        - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
+          regex: (shard[0-9]+)-.*
+          targetLabel: venue
+          replacement: {{ .Release.Namespace }}/{{ .Release.Name }}/$1
+        {{- end }}
         - {targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name]}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -21,21 +21,30 @@ spec:
 {{- if .enabled }}
 {{- $venue := list (include "gavel.peer" (list $) | fromYaml) }}
 {{- $inside := concat $venue .programs }}
-{{- $nodes := list (include "gavel.peer" (list $ "node") | fromYaml) }}
+{{- $shards := until (int (include "gavel.shards" $)) }}
+{{- $nodes := list }}
+{{- $sdk := "" }}
+{{- range $shards }}
+{{- $nodes = append $nodes (include "gavel.peer" (list $ (print (include "gavel.prefix" .) "node")) | fromYaml) }}
+{{- $sdk = print $sdk "{port: " (include "gavel.prefix" .) "sdk}, " }}
+{{- end }}
 {{- $backup := list (include "gavel.peer" (list $ "backup") | fromYaml) -}}
 # Nodes answer on ports that the system chooses.
 {{ include "gavel.policy" (dict "root" $ "rules" (list
   (list $nodes "[{protocol: UDP}]")
   (list (concat $inside .monitoring) "[{port: metrics}]"))) }}
+{{- range $shards }}
+{{- $prefix := include "gavel.prefix" . }}
 ---
-{{ include "gavel.policy" (dict "root" $ "component" "node" "rules" (list
+{{ include "gavel.policy" (dict "root" $ "component" (print $prefix "node") "rules" (list
   (list $inside "[{protocol: UDP, port: 9000}, {protocol: UDP, port: 9004}]")
   (list $backup "[{protocol: UDP, port: 9001}]"))) }}
 ---
-{{ include "gavel.policy" (dict "root" $ "component" "market-data" "rules" (list (list $inside "[{port: http}]"))) }}
+{{ include "gavel.policy" (dict "root" $ "component" (print $prefix "market-data") "rules" (list (list $inside "[{port: http}]"))) }}
+{{- end }}
 ---
 {{ include "gavel.policy" (dict "root" $ "component" "client-gateway" "rules" (list
-  (list (concat $inside .clients) "[{port: https}, {port: sdk}, {port: fix}]"))) }}
+  (list (concat $inside .clients) (print "[{port: https}, " $sdk "{port: fix}]")))) }}
 ---
 {{ include "gavel.policy" (dict "root" $ "component" "console" "rules" (list (list .staff "[{port: https}]"))) }}
 {{- end }}

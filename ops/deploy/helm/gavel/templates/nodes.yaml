@@ -1,8 +1,9 @@
+{{- /* Takes the name of the nodes' Service. */}}
 {{- define "gavel.nodeScript" -}}
 trap 'exit 143' TERM
 # A node binds the address of its own name, which may be missing or that of the pod before.
-until getent ahostsv4 "$HOSTNAME.{{ .Release.Name }}-node" | grep -qwF "$POD_IP"; do
-  echo "waiting until $HOSTNAME.{{ .Release.Name }}-node is $POD_IP"
+until getent ahostsv4 "$HOSTNAME.{{ . }}" | grep -qwF "$POD_IP"; do
+  echo "waiting until $HOSTNAME.{{ . }} is $POD_IP"
   sleep 1
 done
 (
@@ -20,23 +21,28 @@ done
 exec gavel "$@"
 {{- end }}
 
+{{- range $id := until (int (include "gavel.shards" .)) }}
+{{- $prefix := include "gavel.prefix" $id }}
+{{- $component := print $prefix "node" }}
 {{- $spec := dict }}
-{{- if .Values.nodes.separateMachines }}
-{{- $nodes := (include "gavel.peer" (list . "node") | fromYaml).podSelector }}
+{{- if $.Values.nodes.separateMachines }}
+{{- $nodes := (include "gavel.peer" (list $ $component) | fromYaml).podSelector }}
 {{- $_ := set $spec "affinity" (dict "podAntiAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution"
   (list (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $nodes)))) }}
-{{- end -}}
+{{- end }}
+---
 # The number of nodes is in the selector, which the API server lets nobody change.
 # No pod restarts by itself: a rolling update would not leave the leader for last.
-{{ include "gavel.server" (dict "root" . "component" "node" "values" .Values.nodes
-  "replicas" .Values.nodes.count "labels" (printf "gavel/nodes: '%v'" .Values.nodes.count) "hasBudget" true
+{{ include "gavel.server" (dict "root" $ "component" $component "values" $.Values.nodes
+  "replicas" $.Values.nodes.count "labels" (printf "gavel/nodes: '%v'" $.Values.nodes.count) "hasBudget" true
   "set" (dict "updateStrategy" (dict "type" "OnDelete")) "spec" $spec
-  "script" (include "gavel.nodeScript" .) "args" (list "node" "--config" "/tmp/node.properties")
-  "files" (list "node.properties" "held-nodes" "venue.properties") "restartOn" (toJson .Values.nodes.settings)
+  "script" (include "gavel.nodeScript" (print $.Release.Name "-" $component)) "args" (list "node" "--config" "/tmp/node.properties")
+  "prefix" $prefix "files" (list "node.properties" "held-nodes" "venue.properties") "restartOn" (toJson $.Values.nodes.settings)
   "secrets" (dict "gavel.operator.verifier" "operator.verifier" "gavel.follower.key" "follower.key")
   "optionalSecrets" (dict "gavel.follower.key.previous" "follower.key.previous")
   "ports" (dict "metrics" 9006)) }}
 ---
 # A node is ready only after an election, for which the others must find it.
-{{ include "gavel.service" (dict "root" . "component" "node" "ports" (dict "status" 9006)
+{{ include "gavel.service" (dict "root" $ "component" $component "ports" (dict "status" 9006)
   "spec" (dict "clusterIP" "None" "publishNotReadyAddresses" true)) }}
+{{- end }}

@@ -22,11 +22,27 @@
 {{- end }}
 
 {{- if .Values.reporter.enabled }}
-{{- $args := concat (list "reporter" "--data" "/var/lib/gavel/reporter") (ternary (list "--database" $database) list (ne $database "")) }}
+{{- range $id := until (int (include "gavel.shards" .)) }}
+{{- $own := include "gavel.database" (list $ $id) }}
+{{- $args := concat (list "reporter" "--data" "/var/lib/gavel/reporter") (ternary (list "--database" $own) list (ne $own "")) }}
+{{- if $id }}
+{{- $args = concat $args (list "--members" (include "gavel.shardMembers" (list $ $id))) }}
+{{- end }}
 ---
-{{ include "gavel.server" (merge (dict "component" "reporter" "values" .Values.reporter
-  "args" (concat $args $metrics (list "9106") .Values.reporter.args)
-  "secretEnv" $follower "usesDatabase" $database "ports" (dict "metrics" 9106)) $common) }}
+{{ include "gavel.server" (merge (dict "component" (print (include "gavel.prefix" $id) "reporter") "values" $.Values.reporter
+  "args" (concat $args $metrics (list "9106") $.Values.reporter.args)
+  "secretEnv" $follower "usesDatabase" $own "ports" (dict "metrics" 9106)) $common) }}
+{{- end }}
+{{- end }}
+
+{{- if gt (int (include "gavel.shards" .)) 1 }}
+{{- $values := required "shards need the values of couriers: upgrade with --reset-then-reuse-values" .Values.couriers }}
+---
+# All log on as the operator, each on a connection of its own.
+{{ include "gavel.server" (merge (dict "component" "courier" "values" $values "replicas" $values.replicas "hasBudget" true
+  "script" "exec gavel \"$@\" --connection $((8 + ${HOSTNAME##*-}))"
+  "args" (concat (list "courier" "--password-file" "/etc/gavel/operator.password") $metrics (list "9107"))
+  "secrets" (dict "operator.password" "operator.password") "ports" (dict "metrics" 9107)) $common) }}
 {{- end }}
 
 {{- if .Values.backup.enabled }}

@@ -209,7 +209,6 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         final LocalVenue shard = new LocalVenue(context.ofShard(shards.size()), null, this);
         Files.createDirectory(shard.directory);
         children.addShard(shard.children);
-        configurations.addShard(shards.size(), shard.directory);
         shards.add(shard);
         return shard;
     }
@@ -232,6 +231,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
                 "a shard was not filled in " + context.startTimeout.toSeconds() + " s: " + obituaries()));
             VenueOptions.await(settled);
         }
+        configurations.addShard(shards.indexOf(shard), shard.configurations);
     }
 
     /** How many ranges of order slots each further shard gets, in a venue that starts with so many. */

@@ -111,6 +111,11 @@ final class NewShards
                     Ports.from(first + SDK_PORTS + i * (nodesHere + 1) * Members.PORTS_PER_NODE));
             }
             known.connect();
+            for (int id = firstId; id < firstId + hosts.size() && !new VenueFolder(directory).exists(); id++)
+            {
+                VenueFile.addShard(directory.resolve(VenueFile.NAME), id,
+                    VenueFile.read(machines.get(0).shard(id).venueFile()).members());
+            }
         }
         catch (final IOException | RuntimeException e)
         {
@@ -273,7 +278,8 @@ final class NewShards
         Secrets.directory(folder.secrets());
         final Path processes = folder.path().resolve(VenueFolder.PROCESSES);
         final StringBuilder text = new StringBuilder(folder.exists() ? Files.readString(processes) : "# What " +
-            "\"./gavel up\" runs of shard " + shard.shardId + " on this machine. Paths start at this folder.\nprocesses:\n");
+            "\"./gavel up\" runs of shard " + shard.shardId +
+            " on this machine. Paths start at this folder.\nprocesses:\n");
         for (final Members.Node node : nodes)
         {
             final String name = "node" + node.nodeId();

@@ -90,7 +90,7 @@ public final class UpCommand extends GavelCommand
     {
         if (!folder.shards().isEmpty())
         {
-            folder.nameShardReports();
+            folder.nameShards();
         }
         return new FolderVenue(folder, this::progress);
     }

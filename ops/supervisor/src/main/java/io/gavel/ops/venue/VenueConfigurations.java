@@ -28,6 +28,7 @@ final class VenueConfigurations
     private final String randomFollowerKey;
     private String defaultParticipant;
     private final Map<Integer, String> shardReports = new TreeMap<>();
+    private final Map<Integer, VenueFile.Shard> shards = new TreeMap<>();
     // Before the names of its processes.
     private final String prefix;
 
@@ -176,14 +177,15 @@ final class VenueConfigurations
         writeVenueFile();
     }
 
-    /** Names a further shard's reports in the venue's file. */
-    synchronized void addShard(final int shardId, final Path shardDirectory) throws IOException
+    /** Names a further shard in the venue's file. */
+    synchronized void addShard(final int shardId, final VenueConfigurations shard) throws IOException
     {
+        shards.put(shardId, new VenueFile.Shard(shard.members.toString(), context.withGateway ? shard.gateway : null));
         if (context.withReporter)
         {
-            shardReports.put(shardId, shardDirectory.getFileName().resolve(LocalReporter.NAME).toString());
-            writeVenueFile();
+            shardReports.put(shardId, shard.directory.getFileName().resolve(LocalReporter.NAME).toString());
         }
+        writeVenueFile();
     }
 
     /** Writes the file by which commands find the venue. */
@@ -192,7 +194,8 @@ final class VenueConfigurations
         new VenueFile(members.toString(), context.withGateway ? gateway : null,
             clientGateway == null ? null : URI.create(clientGateway.url()), passwords, defaultParticipant,
             clientGateway != null && clientGateway.hasFix() ? clientGateway.fixDirectory() : null,
-            context.withReporter ? LocalReporter.NAME : null).withShardReports(shardReports).write(venueFile());
+            context.withReporter ? LocalReporter.NAME : null).withShardReports(shardReports)
+            .withShards(shards).write(venueFile());
     }
 
     /** The file by which commands find the venue: absolute path. */

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,13 +58,19 @@ public record VenueFolder(Path path)
         return shards;
     }
 
-    /** Lets commands and the console on this machine find the reports of its shards. */
-    void nameShardReports() throws IOException
+    /** Lets commands and the console on this machine find its shards. What the file has of one stays. */
+    void nameShards() throws IOException
     {
         final VenueFile own = VenueFile.read(venueFile());
         for (final Map.Entry<Integer, VenueFolder> shard : shards().entrySet())
         {
-            final String place = VenueFile.read(shard.getValue().venueFile()).reports();
+            final VenueFile named = VenueFile.read(shard.getValue().venueFile());
+            if (!own.shards().containsKey(shard.getKey()))
+            {
+                rewrite(venueFile(), Map.of(NodeSetting.MEMBERS.key() + "." + shard.getKey(), named.members(),
+                    "gavel.gateway.url." + shard.getKey(), Objects.toString(named.gateway(), "")));
+            }
+            final String place = named.reports();
             if (place != null && own.reports() != null && !own.shardReports().containsKey(shard.getKey()))
             {
                 rewrite(venueFile(), Map.of("gavel.reports." + shard.getKey(), place.replace(path + "/", "")));
