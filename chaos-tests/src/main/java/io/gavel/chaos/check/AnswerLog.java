@@ -1,16 +1,18 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
-import static io.gavel.chaos.check.Violations.Kind.LOST;
-
 import io.gavel.chaos.load.ReceivedReport;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.RejectReason;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
+import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
+import static io.gavel.chaos.check.Violations.Kind.LOST;
 
 /**
  * What the events say that each connection sent and was told, since it was last looked through. Every command of a
@@ -66,6 +68,11 @@ final class AnswerLog
     {
         final Connection connection = new Connection(event.senderId(), event.connectionId());
         onSequences(connection, event.eventSeq(), event.clientSeq(), event.reportSeq());
+        // Nobody is told of it: the command is sent again, with funds.
+        if (event.rejectReason() == RejectReason.NEEDS_FUNDS)
+        {
+            return;
+        }
         final Log log = log(connection);
         if (event.clientSeq() > 0)
         {

@@ -4,6 +4,7 @@ import io.gavel.chaos.load.FixJournal;
 import io.gavel.chaos.load.FixJournal.Received;
 import io.gavel.chaos.load.FixJournal.Report;
 import io.gavel.chaos.load.FixJournal.Request;
+import io.gavel.schema.ExecType;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ final class FixJournalCheck
             final Report answer = answers.get(request.clOrdId());
             final Report order = answers.get(request.origClOrdId());
             violations.check(answer != null, UNRESOLVED, who + request + " has no answer");
-            if (answer != null && order != null)
+            if (answer != null && order != null && answer.execType() != ExecType.REJECTED)
             {
                 // The traders give no reason for a refusal but that they come too late.
                 violations.check(

@@ -35,7 +35,10 @@ record GatewayCheck(StreamModel model, Violations violations)
             status.path("eventSeq").asLong() + ", the nodes at " + eventSeq);
         for (final Map.Entry<Integer, Listing> listing : model.books().listings().entrySet())
         {
-            checkBook(gateway, listing.getKey(), listing.getValue());
+            if (!model.books().isDelisted(listing.getKey()))
+            {
+                checkBook(gateway, listing.getKey(), listing.getValue());
+            }
         }
     }
 

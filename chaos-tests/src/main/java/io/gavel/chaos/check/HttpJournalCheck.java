@@ -40,6 +40,11 @@ final class HttpJournalCheck
         return reports.isEmpty() ? 0 : reports.get(reports.size() - 1).eventSeq();
     }
 
+    int reportCount()
+    {
+        return reports.size();
+    }
+
     void check(final HttpJournal journal, final Violations violations)
     {
         final String who = journal.trader() + ": ";

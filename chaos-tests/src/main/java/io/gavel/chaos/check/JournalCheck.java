@@ -1,21 +1,23 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
-import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
-import static io.gavel.chaos.check.Violations.Kind.LOST;
-import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
-
 import io.gavel.chaos.load.Answer;
 import io.gavel.chaos.load.CommandKind;
 import io.gavel.chaos.load.Journal;
 import io.gavel.chaos.load.ReceivedReport;
 import io.gavel.chaos.load.SentCommand;
 import io.gavel.schema.ExecType;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+
+import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
+import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
+import static io.gavel.chaos.check.Violations.Kind.LOST;
+import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
 
 /**
  * Compares a broker's journal with what the events say: every command that was answered is there once, as it was
@@ -30,6 +32,32 @@ record JournalCheck(Violations violations)
         pages.problems().forEach(problem -> violations.add(UNRESOLVED, problem));
         checkCommands(who, pages.commands(), new HashMap<>(log.executed()));
         checkReports(who, pages.reports(), log.reports());
+    }
+
+    /** The same with the log of each shard. A command belongs to the shard that has its answer, or else to shard 0. */
+    void check(final Journal.Pages pages, final List<AnswerLog.Log> logs)
+    {
+        final Map<Integer, List<SentCommand>> commands =
+            pages.commands().stream().collect(Collectors.groupingBy(command -> shardOf(command.answer(), logs)));
+        for (int id = 0; id < logs.size(); id++)
+        {
+            final Journal.Pages own = id == 0 ? pages : pages.journal().ofShard(id).take();
+            check(new Journal.Pages(own.journal(), commands.getOrDefault(id, List.of()), own.reports(), own.problems()),
+                logs.get(id));
+        }
+    }
+
+    private static int shardOf(final Answer answer, final List<AnswerLog.Log> logs)
+    {
+        for (int id = 1; answer != null && id < logs.size(); id++)
+        {
+            final AnswerLog.Executed event = logs.get(id).executed().get(answer.clientSeq());
+            if (event != null && event.eventSeq() == answer.eventSeq() && event.orderId() == answer.orderId())
+            {
+                return id;
+            }
+        }
+        return 0;
     }
 
     private void checkCommands(

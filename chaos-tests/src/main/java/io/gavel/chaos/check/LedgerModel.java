@@ -1,24 +1,38 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
-
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.FundsReceivedDecoder;
+import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
+
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+
+import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
 /** What accounts have of each asset, in minor units, as deposits, trades and fees move it. */
 final class LedgerModel
 {
     private final Map<Long, Map<Integer, Long>> balances = new TreeMap<>();
     private final Map<Integer, Long> deposited = new TreeMap<>();
+    private final Map<Integer, Long> debts = new HashMap<>();
+    // By the other shard.
+    private final Map<Integer, Map<Holding, Long>> sent = new HashMap<>();
+    private final Map<Integer, Map<Holding, Long>> received = new HashMap<>();
     private final PublicBooks books;
     private final Violations violations;
     private long feeAccountId;
+
+    /** An account's balance of one asset. */
+    record Holding(long accountId, int assetId)
+    {
+    }
 
     LedgerModel(final PublicBooks books, final Violations violations)
     {
@@ -34,11 +48,64 @@ final class LedgerModel
     void onAdjusted(final BalanceAdjustedDecoder event)
     {
         deposited.merge(event.assetId(), event.deltaMinor(), Math::addExact);
-        add(event.accountId(), event.assetId(), event.deltaMinor());
-        final long balance = balanceMinor(event.accountId(), event.assetId());
-        violations.check(balance == event.balanceMinor(), DIVERGED, "event " + event.eventSeq() + ": account " +
-            event.accountId() + " has " + event.balanceMinor() + " of asset " + event.assetId() +
-            ", but deposits, trades and fees make " + balance);
+        change(event.eventSeq(), new Holding(event.accountId(), event.assetId()), event.deltaMinor(),
+            event.balanceMinor());
+    }
+
+    void onSent(final FundsSentDecoder event)
+    {
+        final Holding holding = new Holding(event.accountId(), event.assetId());
+        sentTo(event.shardId()).merge(holding, event.amountMinor(), Math::addExact);
+        change(event.eventSeq(), holding, -event.amountMinor(), event.balanceMinor());
+    }
+
+    void onReceived(final FundsReceivedDecoder event)
+    {
+        final Holding holding = new Holding(event.accountId(), event.assetId());
+        receivedFrom(event.shardId()).merge(holding, event.amountMinor(), Math::addExact);
+        change(event.eventSeq(), holding, event.amountMinor(), event.balanceMinor());
+    }
+
+    void onDebt(final DebtChangedDecoder event)
+    {
+        debts.merge(event.assetId(), event.deltaMinor(), Math::addExact);
+        change(event.eventSeq(), new Holding(event.accountId(), event.assetId()), event.deltaMinor(),
+            event.balanceMinor());
+    }
+
+    private void change(final long eventSeq, final Holding holding, final long deltaMinor, final long toldMinor)
+    {
+        add(holding.accountId, holding.assetId, deltaMinor);
+        final long balance = balanceMinor(holding.accountId, holding.assetId);
+        violations.check(balance == toldMinor, DIVERGED, "event " + eventSeq + ": account " + holding.accountId +
+            " has " + toldMinor + " of asset " + holding.assetId + ", but deposits, trades and fees make " + balance);
+    }
+
+    Map<Holding, Long> sentTo(final int shardId)
+    {
+        return sent.computeIfAbsent(shardId, id -> new HashMap<>());
+    }
+
+    Map<Holding, Long> receivedFrom(final int shardId)
+    {
+        return received.computeIfAbsent(shardId, id -> new HashMap<>());
+    }
+
+    /** Deposits less withdrawals, by asset. */
+    Map<Integer, Long> deposited()
+    {
+        return deposited;
+    }
+
+    long debtMinor(final int assetId)
+    {
+        return debts.getOrDefault(assetId, 0L);
+    }
+
+    private static long sum(final Map<Integer, Map<Holding, Long>> totals, final int assetId)
+    {
+        return totals.values().stream().flatMap(each -> each.entrySet().stream())
+            .filter(each -> each.getKey().assetId == assetId).mapToLong(Map.Entry::getValue).sum();
     }
 
     /** A split counts as a deposit or a withdrawal of its asset. Cash only moves. */
@@ -83,12 +150,13 @@ final class LedgerModel
         return balances.getOrDefault(accountId, Map.of()).getOrDefault(assetId, 0L);
     }
 
-    /** What was deposited less what was withdrawn is what is there, of each asset. */
+    /** What was deposited less what was withdrawn is what is there or at other shards, less debts, of each asset. */
     void conclude()
     {
         deposited.forEach((assetId, sum) ->
         {
-            final long there = accountIds().stream().mapToLong(accountId -> balanceMinor(accountId, assetId)).sum();
+            final long there = accountIds().stream().mapToLong(accountId -> balanceMinor(accountId, assetId)).sum() +
+                sum(sent, assetId) - sum(received, assetId) - debtMinor(assetId);
             violations.check(there == sum, DIVERGED,
                 "all accounts have " + there + " of asset " + assetId + ", but " + sum + " were deposited");
         });

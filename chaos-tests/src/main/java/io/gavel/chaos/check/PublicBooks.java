@@ -1,18 +1,21 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
-import static io.gavel.chaos.check.Violations.Kind.LOST;
-
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.OrderAddedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+
+import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
+import static io.gavel.chaos.check.Violations.Kind.LOST;
 
 /** What rests in the books, as the public events say. */
 final class PublicBooks
@@ -21,6 +24,7 @@ final class PublicBooks
     private final Map<Long, Resting> orders = new LinkedHashMap<>();
     private final Map<Integer, Asset> assets = new TreeMap<>();
     private final Map<Integer, Listing> listings = new HashMap<>();
+    private final Set<Integer> delisted = new HashSet<>();
     private final Violations violations;
 
     PublicBooks(final Violations violations)
@@ -37,6 +41,16 @@ final class PublicBooks
     {
         listings.put(event.instrumentId(), new Listing(event.instrumentId(), event.symbol(),
             assets.get(event.baseAssetId()), assets.get(event.quoteAssetId()), event.tickSize(), event.lotSize()));
+    }
+
+    void onDelisted(final int instrumentId)
+    {
+        delisted.add(instrumentId);
+    }
+
+    boolean isDelisted(final int instrumentId)
+    {
+        return delisted.contains(instrumentId);
     }
 
     void onAdded(final OrderAddedDecoder event)

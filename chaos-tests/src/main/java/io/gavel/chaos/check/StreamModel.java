@@ -1,13 +1,17 @@
 package io.gavel.chaos.check;
 
-import io.gavel.chaos.load.FixJournal;
-import io.gavel.chaos.load.HttpJournal;
 import io.gavel.schema.*;
+import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.EpochBeganDecoder;
+import io.gavel.schema.EventsMergedDecoder;
+import io.gavel.schema.FundsReceivedDecoder;
+import io.gavel.schema.FundsSentDecoder;
+import io.gavel.schema.InstrumentDelistedDecoder;
+import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.Map;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
@@ -38,9 +42,23 @@ final class StreamModel
     private final PublicBooks books = new PublicBooks(violations);
     private final LedgerModel ledger = new LedgerModel(books, violations);
     private final AnswerLog answers = new AnswerLog(violations);
-    private final Map<Integer, HttpJournalCheck> httpTraders = new HashMap<>();
-    private final Map<Integer, FixJournalCheck> fixTraders = new HashMap<>();
+    private final Map<RejectReason, Long> rejections = new EnumMap<>(RejectReason.class);
+    private final int shardId;
+    private final GatewayReports gatewayReports;
     private long lastStateHash;
+
+    /** Of a venue without shards. */
+    StreamModel()
+    {
+        this(0, new GatewayReports());
+    }
+
+    /** Of one shard. All shards have the same gateway. */
+    StreamModel(final int shardId, final GatewayReports gatewayReports)
+    {
+        this.shardId = shardId;
+        this.gatewayReports = gatewayReports;
+    }
 
     void onEvent(final int templateId, final DirectBuffer buffer, final int offset)
     {
@@ -102,6 +120,16 @@ final class StreamModel
                 ledger.onAdjusted(adjusted.wrapAndApplyHeader(buffer, offset, header));
             case EntitlementDecoder.TEMPLATE_ID ->
                 ledger.onEntitlement(new EntitlementDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case FundsSentDecoder.TEMPLATE_ID ->
+                ledger.onSent(new FundsSentDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case FundsReceivedDecoder.TEMPLATE_ID ->
+                ledger.onReceived(new FundsReceivedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case DebtChangedDecoder.TEMPLATE_ID ->
+                ledger.onDebt(new DebtChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case EventsMergedDecoder.TEMPLATE_ID ->
+                gatewayReports.onMerged(new EventsMergedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstrumentDelistedDecoder.TEMPLATE_ID -> books.onDelisted(
+                new InstrumentDelistedDecoder().wrapAndApplyHeader(buffer, offset, header).instrumentId());
             case FeeAccountSetDecoder.TEMPLATE_ID ->
                 ledger.onFeeAccount(feeAccount.wrapAndApplyHeader(buffer, offset, header).accountId());
             case StateHashedDecoder.TEMPLATE_ID ->
@@ -116,10 +144,10 @@ final class StreamModel
     {
         answers.onReport(event);
         orders.onReport(event);
+        rejections.merge(event.rejectReason(), 1L, Long::sum);
         if (event.senderId() != event.participantId())
         {
-            httpTrader(event.participantId()).onEvent(HttpJournal.Report.of(event), HttpJournal.Order.of(event));
-            fixTrader(event.participantId()).onEvent(FixJournal.Report.of(event));
+            gatewayReports.onReport(shardId, event);
         }
         if (event.execType() == ExecType.TRADE)
         {
@@ -161,15 +189,10 @@ final class StreamModel
         return lastStateHash;
     }
 
-    /** What a gateway did for a trader. */
-    HttpJournalCheck httpTrader(final int participantId)
+    /** How often an order or a change of one was refused for a reason, since the beginning. */
+    long rejections(final RejectReason reason)
     {
-        return httpTraders.computeIfAbsent(participantId, id -> new HttpJournalCheck());
-    }
-
-    FixJournalCheck fixTrader(final int participantId)
-    {
-        return fixTraders.computeIfAbsent(participantId, id -> new FixJournalCheck());
+        return rejections.getOrDefault(reason, 0L);
     }
 
     OrderLives orders()

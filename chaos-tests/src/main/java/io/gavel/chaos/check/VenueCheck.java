@@ -10,16 +10,20 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.itch.receiver.ItchBooks;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.StateHash;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.Members;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
@@ -35,9 +39,39 @@ public final class VenueCheck implements AutoCloseable
     private final LocalVenue venue;
     private final TradingLoad load;
     private final NodeRecordings recordings;
-    private final StreamModel model = new StreamModel();
-    // It is the same on all nodes, also on one that has joined since.
-    private Checkpoint checkpoint = Checkpoint.BEGINNING;
+    private final GatewayReports gatewayReports = new GatewayReports();
+    // A venue without shards has one.
+    private final List<Shard> shards = new ArrayList<>(List.of(new Shard(0)));
+
+    /** What has been read of one cluster. */
+    private final class Shard
+    {
+        private final int id;
+        private final StreamModel model;
+        // It is the same on all nodes, also on one that has joined since.
+        private Checkpoint checkpoint = Checkpoint.BEGINNING;
+
+        Shard(final int id)
+        {
+            this.id = id;
+            model = new StreamModel(id, gatewayReports);
+        }
+
+        LocalVenue cluster()
+        {
+            return id == 0 ? venue : venue.shard(id);
+        }
+
+        GavelClient of(final GavelClient client)
+        {
+            return load.usesAllShards() ? client.shard(id) : client;
+        }
+
+        void count(final Violations found, final Violations all)
+        {
+            all.addAll(found, shards.size() == 1 ? "" : "shard " + id + ": ");
+        }
+    }
 
     /** A check that has seen nothing yet. */
     public VenueCheck(final LocalVenue venue, final TradingLoad load, final Path directory)
@@ -68,16 +102,69 @@ public final class VenueCheck implements AutoCloseable
         }
     }
 
-    /** Brings the load to rest and checks everything. All nodes and the gateway have to be up. */
+    /**
+     * Brings the load to rest and checks everything. All nodes and the gateway have to be up, and so does a courier.
+     */
     public Result check() throws Exception
     {
         final Violations violations = new Violations();
+        rest(violations);
+        final long eventsBefore = sum(shard -> shard.checkpoint.eventSeq());
+        // Shard 0 is the last, as it has to give the other shards' events their places.
+        for (int id = shards.size() - 1; id > 0; id--)
+        {
+            read(shards.get(id), violations);
+            VenueOptions.await(load.operator().shards().merge(id));
+        }
+        final String hash = read(shards.get(0), violations);
+        final long commands =
+            sum(shard -> shard.model.answers().logs().values().stream().mapToLong(log -> log.executed().size()).sum());
+        checkJournals(load.takeJournals(), violations);
+        checkGatewayTraders(violations);
+        for (final Shard shard : shards)
+        {
+            shard.count(checkState(shard), violations);
+        }
+        if (shards.size() > 1)
+        {
+            new FundsCheck(load.operator(), shards.stream().map(shard -> shard.model.ledger()).toList(), violations)
+                .check();
+        }
+        // Like the traders' lists, the history is read whole each time. That is too much for the drills of hours.
+        else if (venue.isGatewayAlive() && venue.hasClientGateway())
+        {
+            HistoryCheck.check(venue.gatewayUri(), load.operator().instruments(),
+                eventSeq(), shards.get(0).model.trades().matchIds(), violations);
+        }
+        return new Result(violations, commands, sum(shard -> shard.checkpoint.eventSeq()) - eventsBefore,
+            sum(shard -> shard.model.orders().orders()), sum(shard -> shard.model.trades().trades()), eventSeq(), hash);
+    }
+
+    private long sum(final ToLongFunction<Shard> figure)
+    {
+        return shards.stream().mapToLong(figure).sum();
+    }
+
+    private void rest(final Violations violations) throws InterruptedException
+    {
         if (!load.rest(TIMEOUT))
         {
             violations.add(UNRESOLVED, load.unanswered() + " commands have no answer " + TIMEOUT.toSeconds() +
                 " s after the brokers stopped sending");
         }
-        final StateHash hash = hash();
+        while (shards.size() < load.shardCount())
+        {
+            shards.add(new Shard(shards.size()));
+        }
+        violations.check(shards.size() == 1 || FundsCheck.awaitRest(load.operator().shards(), TIMEOUT), UNRESOLVED,
+            "a transfer, a copy or a move has not ended " + TIMEOUT.toSeconds() + " s after the load");
+    }
+
+    /** Compares the nodes of a shard, and carries its model on. Gives its state hash. */
+    private String read(final Shard shard, final Violations all) throws Exception
+    {
+        final Violations violations = new Violations();
+        final StateHash hash = hash(shard);
         violations.check(hash.areEqual(), DIVERGED, hash.line());
         final long eventSeq = hash.eventSeq() + 1;
         final List<Long> reached =
@@ -85,47 +172,59 @@ public final class VenueCheck implements AutoCloseable
         violations.check(reached.stream().allMatch(seq -> seq == eventSeq), DIVERGED,
             "nodes are not at event " + eventSeq + ": " + reached);
 
-        final long events = eventSeq - checkpoint.eventSeq();
-        readRecordings(eventSeq, violations);
-        model.conclude();
-        violations.check(model.lastStateHash() == Long.parseUnsignedLong(hash.hash(), 16), DIVERGED,
+        readRecordings(shard, eventSeq, violations);
+        shard.model.conclude();
+        violations.check(shard.model.lastStateHash() == Long.parseUnsignedLong(hash.hash(), 16), DIVERGED,
             "the last StateHashed event is " +
-            Long.toHexString(model.lastStateHash()) + ", the nodes say " + hash.hash());
-        final List<Journal.Pages> journals = load.takeJournals();
-        final long commands = model.answers().logs().values().stream().mapToLong(log -> log.executed().size()).sum();
-        checkJournals(journals, violations);
+            Long.toHexString(shard.model.lastStateHash()) + ", the nodes say " + hash.hash());
+        shard.count(violations, all);
+        return hash.hash();
+    }
+
+    private void checkGatewayTraders(final Violations violations) throws InterruptedException
+    {
+        gatewayReports.conclude(violations);
         for (final GatewayTrader trader : load.gatewayTraders())
         {
             if (trader instanceof HttpTrader http)
             {
-                final HttpJournalCheck check = model.httpTrader(trader.participantId());
+                final HttpJournalCheck check = gatewayReports.httpTrader(trader.participantId());
                 check.check(http.journal(check.lastEventSeq()), violations);
             }
             else
             {
-                final FixJournalCheck check = model.fixTrader(trader.participantId());
+                final FixJournalCheck check = gatewayReports.fixTrader(trader.participantId());
                 check.check(((FixTrader)trader).journal(check.lastEventSeq()), violations);
             }
         }
-        violations.addAll(model.takeViolations());
-        final AccountCheck accounts = new AccountCheck(model, violations);
-        accounts.checkAccounts(load.operator());
+    }
+
+    private Violations checkState(final Shard shard) throws Exception
+    {
+        final Violations violations = shard.model.takeViolations();
+        final AccountCheck accounts = new AccountCheck(shard.model, violations);
+        accounts.checkAccounts(shard.of(load.operator()));
         for (final GavelClient broker : load.brokerClients())
         {
-            accounts.checkOpenOrders(broker);
+            accounts.checkOpenOrders(shard.of(broker));
         }
-        if (venue.isGatewayAlive())
+        if (shard.cluster().isGatewayAlive())
         {
-            new GatewayCheck(model, violations).check(venue.gatewayUri(), eventSeq);
+            new GatewayCheck(shard.model, violations).check(shard.cluster().gatewayUri(), shard.checkpoint.eventSeq());
         }
-        // Like the traders' lists, the history is read whole each time. That is too much for the drills of hours.
-        if (venue.isGatewayAlive() && venue.hasClientGateway())
-        {
-            HistoryCheck.check(venue.gatewayUri(), load.operator().instruments(),
-                eventSeq, model.trades().matchIds(), violations);
-        }
-        return new Result(violations, commands, events,
-            model.orders().orders(), model.trades().trades(), eventSeq, hash.hash());
+        return violations;
+    }
+
+    /** How often a shard has refused an order or a change of one for a reason, up to the newest check. */
+    public long rejections(final int shardId, final RejectReason reason)
+    {
+        return shards.get(shardId).model.rejections(reason);
+    }
+
+    /** By trader of the client gateway: how many orders, trades and cancels it has had up to the newest check. */
+    public Map<Integer, Integer> gatewayReportCounts()
+    {
+        return gatewayReports.counts();
     }
 
     /**
@@ -135,48 +234,55 @@ public final class VenueCheck implements AutoCloseable
      */
     public void checkLevels(final JsonNode book, final Violations violations)
     {
-        new GatewayCheck(model, violations).checkLevels(book);
+        new GatewayCheck(shards.get(0).model, violations).checkLevels(book);
     }
 
     /** Holds an ITCH receiver's books, order by order, against those that the events of the newest check leave. */
     public void checkOrders(final String receiver, final ItchBooks books, final Violations violations)
     {
-        ItchCheck.check(receiver, books, model.books(), violations);
+        ItchCheck.check(receiver, books, shards.get(0).model.books(), violations);
     }
 
     /** Up to where the newest check has read: an event's sequence, 0 before the first check. */
     public long eventSeq()
     {
-        return checkpoint.eventSeq();
+        return eventSeq(0);
     }
 
-    private StateHash hash() throws Exception
+    /** The same of any shard. */
+    public long eventSeq(final int shardId)
+    {
+        return shardId < shards.size() ? shards.get(shardId).checkpoint.eventSeq() : 0;
+    }
+
+    private StateHash hash(final Shard shard) throws Exception
     {
         final AdminReport report =
-            load.operator().operator().because("drill").hashState().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            shard.of(load.operator()).operator().because("drill").hashState()
+            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         if (report.isRejected())
         {
             throw new IllegalStateException("the venue refused to hash its state: " + report.rejectReason());
         }
-        return StateHash.await(venue.members(), report, TIMEOUT);
+        return StateHash.await(shard.cluster().members(), report, TIMEOUT);
     }
 
     // The first node's events make the model; the other nodes must have the same bytes, whatever they are.
-    private void readRecordings(final long eventSeq, final Violations violations)
+    private void readRecordings(final Shard shard, final long eventSeq, final Violations violations)
     {
-        final Checkpoint from = checkpoint;
+        final Checkpoint from = shard.checkpoint;
         EventHashes first = null;
-        for (final Members.Node node : venue.members().nodes())
+        for (final Members.Node node : shard.cluster().members().nodes())
         {
             final EventHashes hashes = new EventHashes(from.eventSeq() + 1);
             final boolean isModel = first == null;
-            checkpoint = recordings.read(node, from, eventSeq,
+            shard.checkpoint = recordings.read(node, from, eventSeq,
                 (templateId, buffer, offset, length, seq) ->
                 {
                     hashes.add(buffer, offset, length, seq);
                     if (isModel)
                     {
-                        model.onEvent(templateId, buffer, offset);
+                        shard.model.onEvent(templateId, buffer, offset);
                     }
                 });
             first = isModel ? hashes : first;
@@ -195,20 +301,22 @@ public final class VenueCheck implements AutoCloseable
             final AnswerLog.Connection connection =
                 new AnswerLog.Connection(pages.journal().participantId(), pages.journal().connectionId());
             known.add(connection);
-            check.check(pages, model.answers().log(connection));
+            check.check(pages, shards.stream().map(shard -> shard.model.answers().log(connection)).toList());
         }
-        if (venue.hasClientGateway())
+        for (final Shard shard : shards)
         {
-            model.answers().logs().keySet().stream()
-                .filter(connection -> connection.participantId() == venue.clientGateway().participantId())
-                .forEach(known::add);
+            shard.model.answers().logs().forEach((connection, log) -> violations.check(
+                known.contains(connection) || log.executed().isEmpty() || isGateway(connection) ||
+                load.selfChecking().contains(connection.participantId()), DIVERGED, connection + ": " +
+                log.executed().size() + " commands were executed, and no broker of the drill has this connection"));
+            shard.model.answers().forget();
+            shard.model.orders().forget();
         }
-        model.answers().logs().forEach((connection, log) -> violations.check(
-            known.contains(connection) || log.executed().isEmpty() ||
-            load.selfChecking().contains(connection.participantId()), DIVERGED, connection + ": " +
-            log.executed().size() + " commands were executed, and no broker of the drill has this connection"));
-        model.answers().forget();
-        model.orders().forget();
+    }
+
+    private boolean isGateway(final AnswerLog.Connection connection)
+    {
+        return venue.hasClientGateway() && connection.participantId() == venue.clientGateway().participantId();
     }
 
     /** Ends the reading of recordings. */

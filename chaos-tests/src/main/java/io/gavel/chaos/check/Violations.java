@@ -60,7 +60,7 @@ public final class Violations
     }
 
     /** True where each was told once, and nothing else. */
-    <T> boolean compare(final String what, final Collection<T> recorded, final List<T> told)
+    public <T> boolean compare(final String what, final Collection<T> recorded, final List<T> told)
     {
         final Set<T> missing = new HashSet<>(recorded);
         final Set<T> seen = new HashSet<>();
@@ -82,8 +82,14 @@ public final class Violations
     /** Adds those of another. */
     public void addAll(final Violations other)
     {
+        addAll(other, "");
+    }
+
+    /** The same, with some words before each sentence. */
+    void addAll(final Violations other, final String prefix)
+    {
         other.counts.forEach((kind, count) -> counts.merge(kind, count, Long::sum));
-        other.sentences.stream().limit(SENTENCES_MAX - sentences.size()).forEach(sentences::add);
+        other.sentences.stream().limit(SENTENCES_MAX - sentences.size()).map(prefix::concat).forEach(sentences::add);
     }
 
     /** How many of a kind: 0 or more. */

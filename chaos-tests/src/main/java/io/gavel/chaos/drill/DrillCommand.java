@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.chaos.drill.catalog.DrillCatalog;
 import io.gavel.chaos.drill.catalog.RollingUpgrade;
+import io.gavel.chaos.drill.catalog.ShardSplit;
 import io.gavel.chaos.drill.catalog.SmallPackets;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.BuildDirectory;
@@ -12,15 +13,16 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Runs drills, each on real processes that are started for it. */
 @Command(
@@ -60,8 +62,8 @@ public final class DrillCommand extends GavelCommand
     private boolean isKept;
 
     @Option(names = "--from", paramLabel = "DIR",
-        description = "For rolling-upgrade and small-packets: the build to begin with, as a built checkout or an " +
-        "unpacked distribution.")
+        description = "For rolling-upgrade, shard-split and small-packets: the build to begin with, as a built " +
+        "checkout or an unpacked distribution.")
     private Path from;
 
     @Override
@@ -105,10 +107,12 @@ public final class DrillCommand extends GavelCommand
         {
             return drills;
         }
-        if (drills.stream().map(Drill::name).noneMatch(List.of(RollingUpgrade.NAME, SmallPackets.NAME)::contains))
+        if (drills.stream().map(Drill::name)
+            .noneMatch(List.of(RollingUpgrade.NAME, ShardSplit.NAME, SmallPackets.NAME)::contains))
         {
             throw output.wrongArgument(
-                "--from is only for the drills " + RollingUpgrade.NAME + " and " + SmallPackets.NAME);
+                "--from is only for the drills " + RollingUpgrade.NAME + ", " + ShardSplit.NAME + " and " +
+                SmallPackets.NAME);
         }
         try
         {
@@ -116,6 +120,7 @@ public final class DrillCommand extends GavelCommand
             return drills.stream().map(drill -> switch (drill.name())
             {
                 case RollingUpgrade.NAME -> RollingUpgrade.from(older);
+                case ShardSplit.NAME -> ShardSplit.from(older);
                 case SmallPackets.NAME -> SmallPackets.from(older);
                 default -> drill;
             }).toList();

@@ -3,15 +3,19 @@ package io.gavel.chaos.drill;
 import io.gavel.chaos.check.VenueCheck;
 import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.fault.FaultMakers;
+import io.gavel.chaos.load.BlankGateway;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.itch.receiver.ItchBooks;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
+import io.gavel.schema.RejectReason;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -185,6 +189,25 @@ public final class DrillStage
     public void checkOrders(final String receiver, final ItchBooks books)
     {
         venue.check().checkOrders(receiver, books, checked.violations());
+    }
+
+    /** How often a shard has refused an order or a change of one for a reason, up to the last {@link #checkVenue}. */
+    public long rejections(final int shardId, final RejectReason reason)
+    {
+        return venue.check().rejections(shardId, reason);
+    }
+
+    /** As {@link #checkVenue}; and a client gateway without records has to number all reports as the running one. */
+    public void checkBlankGateway() throws Exception
+    {
+        restAndCheck();
+        final Map<Integer, Integer> counts = venue.check().gatewayReportCounts();
+        final int reports = counts.values().stream().mapToInt(Integer::intValue).sum();
+        check(reports > 0, "the client gateway has no reports to compare");
+        final Violations found = BlankGateway.compare(venue().clientGateway(), load().operator(), counts);
+        count(found);
+        result("a blank client gateway against the running one, in " + reports + " reports: " + found);
+        load().trade();
     }
 
     void restAndCheck() throws Exception

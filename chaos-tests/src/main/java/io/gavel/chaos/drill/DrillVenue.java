@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -221,13 +222,18 @@ public final class DrillVenue implements AutoCloseable
             Optional.empty() : NodeStatus.of(venue.members().nodes().get(nodeId));
     }
 
-    /** Nodes and gateway that ended without anybody's doing. */
+    /** Nodes and couriers that ended without anybody's doing. Drills bring back what they kill outside shard 0. */
     List<String> unexpectedEnds()
     {
-        return venue.members().nodes().stream()
-            .filter(node -> !venue.isNodeAlive(node.nodeId()) && !broken.contains(node.nodeId()))
-            .map(node -> "node " + node.nodeId() + " ended by itself: " + String.join("; ", venue.obituaries()))
-            .toList();
+        final List<String> ended = new ArrayList<>();
+        for (final LocalVenue shard : venue.shards())
+        {
+            shard.members().nodes().stream().map(Members.Node::nodeId)
+                .filter(id -> !shard.isNodeAlive(id) && (shard != venue || !broken.contains(id)))
+                .forEach(id -> ended.add("node " + id));
+        }
+        venue.couriers().stream().filter(courier -> !courier.isAlive()).forEach(courier -> ended.add("a courier"));
+        return ended.stream().map(name -> name + " ended by itself: " + String.join("; ", venue.obituaries())).toList();
     }
 
     /** Brings back what is dead or paused, and waits until every node has what the leader has. */
@@ -295,7 +301,13 @@ public final class DrillVenue implements AutoCloseable
      */
     public VenueAudit audit(final boolean isAtRest) throws IOException, InterruptedException
     {
-        return LogExecution.run(venue, drills(), isAtRest ? check.eventSeq() : -1);
+        VenueAudit audit = LogExecution.run(venue, drills(), isAtRest ? check.eventSeq() : -1);
+        for (int id = 1; id < venue.shardCount(); id++)
+        {
+            audit = audit.withShard(
+                id, LogExecution.run(venue.shard(id), drills(), isAtRest ? check.eventSeq(id) : -1));
+        }
+        return audit;
     }
 
     /** The drills that ran on this venue, in a line. */

@@ -15,6 +15,7 @@ final class Blotter
     // Of void reports too.
     private final Map<String, String> meanings = new HashMap<>();
     private final List<String> faults = new ArrayList<>();
+    private final boolean mayBeRenumbered;
     private int restores;
     private int voided;
 
@@ -28,6 +29,15 @@ final class Blotter
     {
     }
 
+    /**
+     * @param mayBeRenumbered whether a trade that stands may come again with a new ExecID, as another shard is
+     * restored.
+     */
+    Blotter(final boolean mayBeRenumbered)
+    {
+        this.mayBeRenumbered = mayBeRenumbered;
+    }
+
     synchronized void add(final Report report)
     {
         if (standing.put(report.execId, report) != null)
@@ -38,7 +48,8 @@ final class Blotter
         means("order id " + report.orderId, report.clOrdId);
         if (report.matchId != 0)
         {
-            means("trade id " + report.matchId, report.toString());
+            means("trade id " + report.matchId, !mayBeRenumbered ? report.toString() :
+                report.boughtLots + " lots of order " + report.orderId + ", leaving " + report.leavesLots);
         }
     }
 

@@ -29,7 +29,7 @@ final class Broker implements AutoCloseable
     private final JournalWriter journal;
     private final Consumer<String> events;
     private final OrderFlow flow;
-    private final GavelClient client;
+    private volatile GavelClient client;
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
     private final Thread thread;
     private volatile boolean isTrading;
@@ -51,14 +51,27 @@ final class Broker implements AutoCloseable
         this.settings = settings;
         this.journal = journal;
         flow = new OrderFlow(new SplittableRandom(settings.seed()), settings.symbols(), settings.accountId());
-        client = GavelClient.connect(context
-            .backPressureTimeout(Duration.ofSeconds(60))
-            .executionListener(this::onExecution)
-            .connectionListener(new Watch())
-            .errorHandler(error -> journal.problem(settings.name() + ": the SDK says: " + error)));
+        client = connect(context);
         thread = new Thread(this::run, "broker-" + settings.name());
         thread.setDaemon(true);
         thread.start();
+    }
+
+    private GavelClient connect(final GavelClient.Context context)
+    {
+        return GavelClient.connect(context
+            .backPressureTimeout(Duration.ofSeconds(60))
+            .executionListener(report -> onExecution(journal, report))
+            .connectionListener(new Watch())
+            .errorHandler(error -> journal.problem(settings.name() + ": the SDK says: " + error)));
+    }
+
+    /** At rest: connects anew, to all shards. Each further shard's reports go to a journal of its own. */
+    void useAllShards(final Journal first)
+    {
+        client.close();
+        client = connect(settings.context().allShards((context, shardId) ->
+            context.executionListener(report -> onExecution(first.ofShard(shardId), report))));
     }
 
     GavelClient client()
@@ -155,12 +168,12 @@ final class Broker implements AutoCloseable
         inFlight.release();
     }
 
-    private void onExecution(final ExecutionReport report)
+    private void onExecution(final JournalWriter ofShard, final ExecutionReport report)
     {
         // One that was made up from an outcome was delivered before, and is told to nobody but its future.
         if (!report.isReconstructed())
         {
-            journal.received(report);
+            ofShard.received(report);
         }
         flow.onReport(report);
     }

@@ -59,6 +59,12 @@ public record FixJournal(String trader, List<Request> requests, List<Received> r
      */
     public record Received(String clOrdId, boolean isAnswer, Report report)
     {
+        /** Of a refusal that is no fault of the trader or the venue. It counts as REJECTED. */
+        static Received refusal(final Message message)
+        {
+            return new Received(text(message, ClOrdID.FIELD), true, new Report(0, ExecType.REJECTED, 0, 0, 0));
+        }
+
         /** Fails where it is a message that a trader who makes no mistake should never get. */
         static Received of(final Message message)
         {

@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import io.gavel.chaos.load.FixJournal.Received;
 import io.gavel.ops.venue.Patience;
+import io.gavel.trading.fix.UserTags;
 import quickfix.Message;
 import quickfix.field.MsgType;
 import quickfix.field.OrigClOrdID;
@@ -111,7 +112,8 @@ public final class FixTrader extends GatewayTrader
 
     private void onMessage(final Message message)
     {
-        final Received news = Received.of(message);
+        final Received news = isExpected(message.getOptionalString(UserTags.REJECT_REASON).orElse("")) ?
+            Received.refusal(message) : Received.of(message);
         received.add(news);
         eventSeq = Math.max(eventSeq, news.report().eventSeq());
         final Sent sent = news.isAnswer() ? unanswered.remove(news.clOrdId()) : null;

@@ -1,8 +1,10 @@
 package io.gavel.chaos.load;
 
 import io.gavel.ops.venue.Patience;
+import io.gavel.schema.RejectReason;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -18,10 +20,14 @@ public abstract class GatewayTrader implements AutoCloseable
     static final int KEPT_ORDERS = 20;
     static final int LOTS_MAX = 100;
 
+    private static final Set<String> REFUSALS_OF_SHARDS = Set.of(RejectReason.INSUFFICIENT_BALANCE.name(),
+        RejectReason.INSTRUMENT_DELISTED.name(), RejectReason.SHARD_NOT_READY.name());
+
     final String name;
     private final int participantId;
     private FutureTask<Void> trading;
     private volatile boolean isTrading;
+    private volatile boolean expectsRefusals;
 
     GatewayTrader(final String name, final int participantId)
     {
@@ -32,6 +38,18 @@ public abstract class GatewayTrader implements AutoCloseable
     public int participantId()
     {
         return participantId;
+    }
+
+    /** From now on its cash may be stuck in transit, and an instrument may be on its way to another shard. */
+    void expectRefusals()
+    {
+        expectsRefusals = true;
+    }
+
+    /** Whether the venue may refuse a faultless order for this reason. */
+    boolean isExpected(final String reason)
+    {
+        return expectsRefusals && REFUSALS_OF_SHARDS.contains(reason);
     }
 
     /** Waits until the gateway lets this trader in. */

@@ -109,6 +109,11 @@ public final class HttpTrader extends GatewayTrader
                 return;
             }
         }
+        if (isExpected(reply.body().path("code").asText()))
+        {
+            answers.add(new Entry(Claim.ABSENT, clOrdId, 0));
+            return;
+        }
         kept.addLast(new Placed(clOrdId, body, accept(clOrdId, reply)));
     }
 

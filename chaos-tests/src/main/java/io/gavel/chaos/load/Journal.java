@@ -1,8 +1,11 @@
 package io.gavel.chaos.load;
 
 import io.gavel.client.ExecutionReport;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What one connection of a broker sent, was answered and was told, since it was last looked through. Any thread. */
@@ -16,6 +19,7 @@ public final class Journal implements JournalWriter
     private List<SentCommand> commands = new ArrayList<>();
     private List<ReceivedReport> reports = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final Map<Integer, Journal> shards = new ConcurrentHashMap<>();
     private long nextIndex;
 
     /** An empty journal. */
@@ -43,6 +47,13 @@ public final class Journal implements JournalWriter
     public int connectionId()
     {
         return connectionId;
+    }
+
+    /** Has the reports of a shard other than 0. Each shard numbers its own. */
+    public Journal ofShard(final int shardId)
+    {
+        return shards.computeIfAbsent(shardId,
+            id -> new Journal(broker + " at shard " + id, participantId, connectionId, clock));
     }
 
     /** Commands that were answered since the beginning: from 0. */

@@ -5,7 +5,9 @@ import io.gavel.chaos.load.Blotter.Holdings;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.client.VenueRestore;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -66,22 +69,33 @@ public final class RestoredClients implements AutoCloseable
     /** Lists an instrument that the venue does not have, and logs the three on. */
     public RestoredClients(final LocalVenue venue, final TradingLoad load, final String symbol) throws Exception
     {
+        this(venue, load, symbol, 0);
+    }
+
+    /** The same on any shard of a load that uses all. */
+    public RestoredClients(final LocalVenue venue, final TradingLoad load, final String symbol, final int shardId)
+        throws Exception
+    {
         this.load = load;
         this.symbol = symbol;
+        if (shardId > 0)
+        {
+            Shares.addAsset(load.operator().operator().because("drill"), symbol, 0);
+            done(load.operator().shards().move(symbol, shardId));
+            VenueOptions.await(load.operator().shards().settled());
+        }
         Shares.list(load.operator().operator().because("drill"), symbol, new BigDecimal("0.01"));
         seller = add("sdk");
         restBuyer = add("stream");
         fixBuyer = add("fix");
-        client = GavelClient.connect(new GavelClient.Context().members(venue.clientMembers())
+        final GavelClient.Context context = new GavelClient.Context().members(venue.clientMembers())
             .participant(seller.name).password(PASSWORD.toCharArray()).connectTimeout(GatewayTrader.PATIENCE)
             .executionListener(report -> seller.blotter.add(new Blotter.Report(report.execId(), report.orderId(),
                 report.clOrdId(), report.matchId(), report.execType() == ExecType.TRADE ? -report.lastQtyLots() : 0,
                 report.leavesQtyLots())))
-            .restoreListener(restore ->
-            {
-                seller.blotter.onRestore(execId -> execId > Epochs.id(sdkEpoch, restore.keptEventSeq()));
-                sdkEpoch = restore.epoch();
-            }));
+            .restoreListener(restoreListener(shardId == 0));
+        client = GavelClient.connect(!load.usesAllShards() ? context :
+            context.allShards((each, id) -> each.restoreListener(restoreListener(id == shardId))));
         final LocalClientGateway gateway = venue.clientGateway();
         http = new SignedHttp(gateway.url(), gateway.addKey(load.operator(), restBuyer.id));
         gateway.addFixSession(fixBuyer.name, fixBuyer.id, PASSWORD);
@@ -90,6 +104,29 @@ public final class RestoredClients implements AutoCloseable
         initiator = new FixInitiator(
             new FixInitiator.Logon(gateway.fixPort(), "FIX.4.4", fixBuyer.name, PASSWORD), true, this::onFixMessage);
         initiator.awaitLogon();
+    }
+
+    // The seller has no reports of other shards.
+    private Consumer<VenueRestore> restoreListener(final boolean isOwnShard)
+    {
+        return restore ->
+        {
+            if (isOwnShard)
+            {
+                seller.blotter.onRestore(execId -> execId > Epochs.id(sdkEpoch, restore.keptEventSeq()));
+                sdkEpoch = restore.epoch();
+            }
+        };
+    }
+
+    /** Moves the three's cash that no order holds from one shard to another. */
+    public void moveCash(final int fromShardId, final int toShardId) throws InterruptedException
+    {
+        for (final Trader each : List.of(seller, restBuyer, fixBuyer))
+        {
+            VenueOptions.await(load.operator().shards().moveFunds(
+                each.accountId, Shares.CURRENCY, BigDecimal.valueOf(2 * SHARES), fromShardId, toShardId));
+        }
     }
 
     private Trader add(final String kind) throws Exception
@@ -101,7 +138,7 @@ public final class RestoredClients implements AutoCloseable
         final long accountId = done(admin.addAccount(id));
         done(admin.deposit(accountId, Shares.CURRENCY, BigDecimal.valueOf(SHARES)));
         done(admin.deposit(accountId, symbol, BigDecimal.valueOf(SHARES)));
-        return new Trader(name, id, accountId, new Blotter());
+        return new Trader(name, id, accountId, new Blotter(load.usesAllShards()));
     }
 
     private void onStreamMessage(final JsonNode message)

@@ -12,6 +12,7 @@ import io.gavel.ops.venue.Shares;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.keys.NewKey;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,7 +57,13 @@ public final class TradingLoad implements AutoCloseable
     };
     private BrokerProcess process;
     private final FaultClock clock = new FaultClock();
-    private final GavelClient operator;
+    private final LocalVenue venue;
+    private final long seed;
+    // Of all who trade, the broker in its own process last.
+    private final List<Long> accountIds = new ArrayList<>();
+    private volatile GavelClient operator;
+    // Null until the load uses all shards.
+    private CashSweeper sweeper;
     private final long traderPauseMs;
     private final boolean hasOutsider;
 
@@ -87,9 +94,9 @@ public final class TradingLoad implements AutoCloseable
     {
         traderPauseMs = TimeUnit.SECONDS.toMillis(1) / clients.rateMax();
         hasOutsider = !clients.outside().isEmpty();
-        operator = GavelClient.connect(new GavelClient.Context().members(venue.clientMembers())
-            .participant("operator").password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30))
-            .backPressureTimeout(Duration.ofSeconds(60)));
+        this.venue = venue;
+        this.seed = seed;
+        operator = GavelClient.connect(operatorContext());
         final GavelOperator admin = operator.operator().because("drill");
         for (final String symbol : SYMBOLS)
         {
@@ -131,6 +138,48 @@ public final class TradingLoad implements AutoCloseable
         }
     }
 
+    private GavelClient.Context operatorContext()
+    {
+        return new GavelClient.Context().members(venue.clientMembers()).participant("operator")
+            .password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30))
+            .backPressureTimeout(Duration.ofSeconds(60));
+    }
+
+    /**
+     * At rest: has the operator and the brokers of this process connect anew, to all shards. From then on the cash of
+     * these brokers and of the gateway's traders is moved from shard to shard while they trade. The broker in its own
+     * process keeps its connection, and sees shard 0 alone.
+     */
+    public void useAllShards()
+    {
+        operator.close();
+        operator = GavelClient.connect(operatorContext().allShards());
+        for (int i = 0; i < brokers.size(); i++)
+        {
+            brokers.get(i).useAllShards(journals.get(i));
+        }
+        gatewayTraders.forEach(GatewayTrader::expectRefusals);
+        sweeper = new CashSweeper(this, accountIds.subList(0, accountIds.size() - 1), seed);
+    }
+
+    /** Whether {@link #useAllShards()} was called. */
+    public boolean usesAllShards()
+    {
+        return sweeper != null;
+    }
+
+    /** On how many shards the load trades: 1 or more. */
+    public int shardCount()
+    {
+        return usesAllShards() ? operator.shards().placement().map().count() : 1;
+    }
+
+    /** The account of the broker that is a process of its own. */
+    public long processAccountId()
+    {
+        return accountIds.get(accountIds.size() - 1);
+    }
+
     /** One over HTTP; or over FIX, in the versions in turn. With TLS where the gateway has an authority. */
     private GatewayTrader gatewayTrader(
         final LocalClientGateway gateway, final GavelOperator admin, final boolean isFix, final int number,
@@ -169,7 +218,7 @@ public final class TradingLoad implements AutoCloseable
         return file;
     }
 
-    private static long fund(final GavelOperator admin, final int participantId) throws Exception
+    private long fund(final GavelOperator admin, final int participantId) throws Exception
     {
         final long accountId = done(admin.addAccount(participantId));
         done(admin.deposit(accountId, Shares.CURRENCY, CASH));
@@ -177,6 +226,7 @@ public final class TradingLoad implements AutoCloseable
         {
             done(admin.deposit(accountId, symbol, BigDecimal.valueOf(SHARES)));
         }
+        accountIds.add(accountId);
         return accountId;
     }
 
@@ -274,11 +324,19 @@ public final class TradingLoad implements AutoCloseable
         brokers.forEach(broker -> broker.trade(true));
         process.trade();
         gatewayTraders.forEach(trader -> trader.trade(traderPauseMs));
+        if (usesAllShards())
+        {
+            sweeper.start();
+        }
     }
 
     /** No more commands; waits until every one that was sent is answered: false where some have no answer. */
     public boolean rest(final Duration timeout) throws InterruptedException
     {
+        if (usesAllShards())
+        {
+            sweeper.rest();
+        }
         for (final GatewayTrader trader : gatewayTraders)
         {
             trader.rest();
@@ -308,6 +366,7 @@ public final class TradingLoad implements AutoCloseable
         {
             process.close();
         }
+        CloseHelper.close(sweeper);
         brokers.forEach(Broker::close);
         gatewayTraders.forEach(GatewayTrader::close);
         operator.close();

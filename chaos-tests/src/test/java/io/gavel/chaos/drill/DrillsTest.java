@@ -33,6 +33,20 @@ class DrillsTest
         Drills.assertPassWithPatientNodes(drill);
     }
 
+    @Test
+    void shouldTradeOnTwoShardsAfterASplit() throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes("shard-split");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shard-kill", "shard-restore"})
+    @Tag("long")
+    void shouldMakeAndLoseNoMoneyBetweenShards(final String drill) throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes(drill);
+    }
+
     /** Two drills on one venue: the second check goes on where the first ended. */
     @Test
     @Tag("long")

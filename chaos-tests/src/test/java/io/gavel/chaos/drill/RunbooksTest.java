@@ -94,6 +94,7 @@ class RunbooksTest
     {
         final List<List<String>> runbooks = new ArrayList<>();
         for (final String line : (Files.readString(Path.of("../docs/operating/runbooks-hosts.md")) +
+            Files.readString(Path.of("../docs/operating/runbooks-shards.md")) +
             Files.readString(Path.of("../docs/operating/runbooks.md")).replaceFirst("(?s).*?\n## ", "## ")).lines()
             .toList())
         {

@@ -6,6 +6,7 @@ import io.gavel.chaos.fault.BridgedNetwork.Direction;
 import io.gavel.chaos.fault.SlowDisk;
 import io.gavel.chaos.fault.SmallDisk;
 import io.gavel.chaos.fault.WallClock;
+import io.gavel.chaos.upgrade.Build;
 import io.gavel.ops.venue.VenueContext;
 
 import java.nio.file.Path;
@@ -140,6 +141,9 @@ public final class DrillCatalog
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
             .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
         RestoreWithGateways.drill(),
+        ShardKill.drill(),
+        ShardRestore.drill(),
+        ShardSplit.from(Build.own()),
         SmallPackets.drill(),
         SmallPackets.inTunnels(),
         HostDrills.replaceHost(),

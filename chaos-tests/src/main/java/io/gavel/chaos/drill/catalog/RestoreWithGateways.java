@@ -92,8 +92,13 @@ final class RestoreWithGateways
 
     static Path backUp(final DrillStage stage, final Path directory) throws Exception
     {
-        final NodeStatus leader = stage.status(stage.awaitLeader());
-        try (Backup backup = launchBackup(stage.venue(), directory))
+        return backUp(stage.venue(), stage.status(stage.awaitLeader()), directory);
+    }
+
+    /** Takes a backup that has at least what the leader of a cluster has said. */
+    static Path backUp(final LocalVenue cluster, final NodeStatus leader, final Path directory) throws Exception
+    {
+        try (Backup backup = launchBackup(cluster, directory))
         {
             // Behind a purge, a restore needs the events up to its snapshot.
             new Patience(PATIENCE, POLL_MS).await(() -> backup.status().logPosition() >= leader.commitPosition() &&

@@ -61,6 +61,17 @@ public final class RollingUpgrade
             .clients(new Clients(HTTP_TRADERS, FIX_TRADERS, COMMANDS_PER_SECOND_OF_EACH, older));
     }
 
+    /** Gives nodes and gateways of an older build this one, and activates its rules. The brokers keep their SDK. */
+    static void forward(final DrillStage stage, final Build older) throws Exception
+    {
+        final RollingUpgrade upgrade = new RollingUpgrade(stage, older, Build.own());
+        upgrade.rollout.proveAll(older);
+        upgrade.moveNodes(upgrade.newer);
+        upgrade.rollout.moveGateways(upgrade.newer);
+        upgrade.activate(older.behaviourMax() + 1, upgrade.newer.behaviourMax());
+        stage.checkVenue("new nodes, new gateways, new rules");
+    }
+
     private void run() throws Exception
     {
         rollout.proveAll(older);

@@ -165,7 +165,7 @@ final class Rollout
             build.name());
     }
 
-    private void proveBroker(final Build build) throws IOException
+    void proveBroker(final Build build) throws IOException
     {
         final BrokerProcess broker = stage.load().brokerProcess();
         LoadedClasses.check(broker.directory(), broker.pid(), build.withDrills());
