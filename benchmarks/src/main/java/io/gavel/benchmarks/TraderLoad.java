@@ -33,6 +33,7 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
 {
     private static final int FIRST_TICK = 1_000;
 
+    private final String symbol;
     private final long accountId;
     private final int window;
     private final boolean withReplaces;
@@ -69,10 +70,25 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
     public TraderLoad(
         final TraderVenue venue, final GavelClient.Context context, final int window, final boolean withReplaces)
     {
+        this(venue::connect, context, TraderVenue.SYMBOL, venue.accountId(), window, withReplaces);
+    }
+
+    /** The same without replaces, at any venue where nobody sells this symbol. */
+    public TraderLoad(final Function<GavelClient.Context, GavelClient> logon, final String symbol, final long accountId,
+        final int window)
+    {
+        this(logon, new GavelClient.Context(), symbol, accountId, window, false);
+    }
+
+    private TraderLoad(
+        final Function<GavelClient.Context, GavelClient> logon, final GavelClient.Context context, final String symbol,
+        final long accountId, final int window, final boolean withReplaces)
+    {
+        this.symbol = symbol;
+        this.accountId = accountId;
         this.window = window;
         this.withReplaces = withReplaces;
-        accountId = venue.accountId();
-        client = venue.connect(context.executionListener(this::onExecution));
+        client = logon.apply(context.executionListener(this::onExecution));
     }
 
     public GavelClient client()
@@ -146,7 +162,7 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
     protected synchronized void sendNext(final int slot)
     {
         final String clOrdId = client.nextClOrdId();
-        final NewOrder order = NewOrder.limit(TraderVenue.SYMBOL, Side.BUY, 1, price(slot)).account(accountId)
+        final NewOrder order = NewOrder.limit(symbol, Side.BUY, 1, price(slot)).account(accountId)
             .clOrdId(clOrdId).timeInForce(TimeInForce.DAY);
         send(() -> client.placeOrder(order), ExecType.NEW, clOrdId, report ->
         {
@@ -168,7 +184,7 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
     private void replace(final int slot, final ExecutionReport placed)
     {
         final String clOrdId = client.nextClOrdId();
-        final ReplaceOrder replace = ReplaceOrder.of(placed.orderId()).symbol(TraderVenue.SYMBOL).clOrdId(clOrdId)
+        final ReplaceOrder replace = ReplaceOrder.of(placed.orderId()).symbol(symbol).clOrdId(clOrdId)
             .price(price(slot + 1)).quantity(1);
         send(() -> client.replaceOrder(replace), ExecType.REPLACED, clOrdId, report -> cancel(slot, report));
     }

@@ -21,6 +21,7 @@ import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.reports.ReportsCommand;
 import io.gavel.benchmarks.rest.RestCommand;
 import io.gavel.benchmarks.restart.GatewayRestartCommand;
+import io.gavel.benchmarks.shards.ShardsCommand;
 import io.gavel.benchmarks.venue.WholeVenueCommand;
 import io.gavel.benchmarks.warmup.WarmUpCommand;
 import io.gavel.ops.cli.CommandGroup;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Command;
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,
-        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class, WholeVenueCommand.class})
+        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, ShardsCommand.class, WarmUpCommand.class,
+        WholeVenueCommand.class})
 public final class BenchCommand extends CommandGroup
 {
 }

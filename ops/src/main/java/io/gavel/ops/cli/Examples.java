@@ -208,6 +208,7 @@ public final class Examples
         drill list
         drill leader-kill --rounds 20
         drill rolling-upgrade --from /opt/gavel-old
+        drill shard-split --from /opt/gavel-old
         drill simulation --rounds 1000
         bench alerts
         bench all --page docs/reference/performance.md
@@ -230,6 +231,8 @@ public final class Examples
         bench reports --orders 1e6 --executions 1e6 --kafka-orders 1e6
         bench rest
         bench rest --traders 100 --warm-up 20
+        bench shards
+        bench shards --shards 1,2 --nodes 3
         bench venue
         bench venue --rate 10000 --seconds 60 --flat-out 10
         bench warmup

@@ -1,0 +1,2 @@
+/** {@code bench shards}: what a venue of several clusters costs each of its processes. */
+package io.gavel.benchmarks.shards;
