@@ -34,7 +34,7 @@ public final class Sandbox implements AutoCloseable
     private static final int OPERATOR_CONNECTION = Limits.CONNECTIONS_PER_PARTICIPANT_MAX - 1;
 
     private final long seed;
-    private final Engine engine;
+    final Engine engine;
     private final Outcomes outcomes;
     private final Clients clients;
     private final VenueClock clock;
