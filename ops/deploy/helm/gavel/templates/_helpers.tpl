@@ -234,7 +234,7 @@ spec:
         sources:
           - configMap:
               name: {{ $root.Release.Name }}-files
-              items: [{{ range .files }}{key: {{ if ne . "venue.properties" }}{{ $.prefix }}{{ end }}{{ . }}, path: {{ . }}}, {{ end }}]
+              items: [{{ range .files }}{key: {{ if ne . "venue.properties" }}{{ $.prefix | default "" }}{{ end }}{{ . }}, path: {{ . }}}, {{ end }}]
           {{- range $kind, $files := pick . "secrets" "optionalSecrets" }}
           - secret:
               name: {{ $secret }}

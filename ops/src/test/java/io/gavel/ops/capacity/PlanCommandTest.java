@@ -57,11 +57,29 @@ class PlanCommandTest
 
     @ParameterizedTest
     @ValueSource(strings = { "--orders-per-day 0", "--orders-per-day 1.5", "--orders-per-day 1e999999999",
-        "--users 70000", "--symbols 0", "--keep 5m", "--trading-day 25h", "--random-ids 101" })
+        "--users 70000", "--symbols 0", "--keep 5m", "--trading-day 25h", "--random-ids 101", "--shards 17",
+        "--shards 3 --symbols 2" })
     void shouldNameAFlagThatIsOutOfRange(final String flag)
     {
         final Run run = Run.of(("plan " + flag).split(" "));
         assertEquals(2, run.status());
         assertTrue(run.err().contains(flag.split(" ")[0]), run.err());
+    }
+
+    @Test
+    void shouldSayWhenOneShardIsNotEnoughAndSizeEach() throws IOException
+    {
+        final JsonNode one = plan("--orders-per-day 1e9 --symbols 100");
+        final JsonNode two = plan("--orders-per-day 1e9 --symbols 100 --shards 2");
+
+        assertEquals(2, one.path("shardsNeeded").asInt());
+        assertTrue(one.path("warnings").toString().contains("--shards 2"), one::toString);
+        assertEquals(1, two.path("warnings").size(), two::toString);
+        assertEquals(106_838, two.path("shardPeakOrdersPerSecond").asLong());
+        assertEquals(plan("--orders-per-day 5e8 --symbols 50").path("reporterBytes"), two.path("reporterBytes"));
+        assertEquals(one.path("nodeDiskBytes").asDouble() / 2, two.path("nodeDiskBytes").asDouble(), 10e9);
+        assertEquals(one.path("gatewayGroups"), two.path("gatewayGroups"));
+        assertEquals(1, plan("--orders-per-day 1e9 --symbols 1").path("shardsNeeded").asInt());
+        assertEquals(-1, Run.of("plan").out().indexOf("shard"));
     }
 }

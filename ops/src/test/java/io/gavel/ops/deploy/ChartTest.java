@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -109,6 +111,68 @@ class ChartTest
     }
 
     @Test
+    void shouldGiveEachShardItsOwnNodesAndFollowers() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("shards=2", "reporter.database=" + DATABASE,
+            "reporter.shardDatabases.1=" + DATABASE + "1", "nodes.shardHeld.1=[2]");
+
+        final JsonNode files = objects.get("ConfigMap v-files").path("data");
+        final VenueFile venue =
+            VenueFile.read(Files.writeString(dir.resolve(VenueFile.NAME), files.path(VenueFile.NAME).asText()));
+        final String members = venue.shards().get(1).members();
+        assertTrue(members.startsWith("v-shard1-node-0.v-shard1-node:9000,"), members);
+        assertEquals(Map.of(1, DATABASE + "1"), venue.shardReports());
+        assertEquals(
+            List.of("", "2"), List.of(files.path("held-nodes").asText(), files.path("shard1-held-nodes").asText()));
+        for (final String kind : List.of("node", "market-data"))
+        {
+            final JsonNode set = objects.get("StatefulSet v-shard1-" + kind);
+            assertTrue(files.path(set.at("/spec/template/spec/volumes").findValuesAsText("key").get(0)).asText()
+                .contains(members), kind);
+            assertEquals(set.at("/spec/selector/matchLabels/app.kubernetes.io~1component"),
+                objects.get("NetworkPolicy v-shard1-" + kind)
+                .at("/spec/podSelector/matchLabels/app.kubernetes.io~1component"));
+        }
+        assertTrue(arguments(objects, "shard1-reporter").containsAll(List.of(members, DATABASE + "1")));
+        assertTrue(arguments(objects, "gateway-odd")
+            .containsAll(List.of("1=" + venue.shards().get(1).gateway(), "1=" + DATABASE + "1")));
+        assertEquals("courier", arguments(objects, "courier").get(0));
+        assertFalse(objects.get("StatefulSet v-courier").get("spec").has("volumeClaimTemplates"));
+        assertTrue(objects.get("Service v-gateway").findValuesAsText("port").contains("8444"));
+        assertTrue(objects.get("NetworkPolicy v-every-pod").toString().contains("shard1-node"));
+        final Matcher add = Pattern.compile("gavel (shard add [^\\\\]*)").matcher(objects.toString());
+        assertTrue(add.find() && add.group(1).startsWith("shard add " + members));
+        Run.parse(add.group(1).split(" "));
+    }
+
+    /** Of a StatefulSet's command, which must know them. */
+    private static List<String> arguments(final Map<String, JsonNode> objects, final String name)
+    {
+        final String[] words = Output.JSON.convertValue(
+            objects.get("StatefulSet v-" + name).at("/spec/template/spec/containers/0/args"), String[].class);
+        Run.parse(words);
+        return List.of(words);
+    }
+
+    @Test
+    void shouldSayNothingOfShardsWithoutThem() throws IOException, InterruptedException
+    {
+        final String all = render(EVERYTHING).toString();
+
+        assertFalse(all.contains("shard") || all.contains("courier"));
+    }
+
+    @Test
+    void shouldRefuseShardsThatShareADatabase() throws IOException, InterruptedException
+    {
+        final String database = "reporter.database=" + DATABASE;
+
+        assertTrue(template("shards=2", database).output().contains("needs a database if one has"));
+        assertTrue(template("shards=2", database, "reporter.shardDatabases.1=" + DATABASE).output()
+            .contains("shards 0 and 1 can't share"));
+    }
+
+    @Test
     void shouldMakeNoSecretsWhereAllAreNamed() throws IOException, InterruptedException
     {
         final String all =
@@ -162,6 +226,7 @@ class ChartTest
         "node.count=3 | node",
         "nodes.replicas=5 | replicas",
         "nodes.count=2 | count",
+        "shards=17 | shards",
         "nodes.heap=4Gi | heap",
         "backup.shm=64Mi | shm",
         "nodes.settings.gavel\\.members=a:9000 | gavel.members",

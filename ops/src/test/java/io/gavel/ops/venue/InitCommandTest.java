@@ -8,6 +8,8 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.trading.groups.Group;
 import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.groups.ParticipantSet;
+import io.gavel.venue.Members;
+import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +20,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -107,6 +111,10 @@ class InitCommandTest
         "--standby a; together with --hosts", "--hosts a --standby b,c; expected 1, 3 or 5",
         "--hosts a --standby a; twice",
         "--hosts a --wireguard 10.0.0.0/8; such as 10.77.0.0/24", "--hosts authority; name or IPv4 address",
+        "--shards 17; expected 1 to 16", "--shards 2 --shard-hosts a; on several machines",
+        "--hosts a --shards 3 --shard-hosts b; which is 2 times",
+        "--hosts a --shards 2 --shard-hosts b,c; 1, 3, 5 or 7",
+        "--hosts a --standby b --shards 2; leave out --standby",
         "--port 65530; expected 1024 to 65496" })
     void shouldWriteNothingWhereAnOptionIsWrong(final String options, final String cause)
     {
@@ -185,5 +193,53 @@ class InitCommandTest
         final Path file = Files.writeString(folder.resolve("notes"), "mine");
         assertEquals(2, Run.of("init", folder.toString()).status());
         assertEquals("mine", Files.readString(file));
+    }
+
+    @Test
+    void shouldGiveShardsMachinesOfTheirOwnAndFollowThemOnTheFirstOnes() throws IOException
+    {
+        assertEquals(0, Run.of("init", folder.toString(), "--hosts=a,b,c", "--wireguard").status());
+        final Path operators = folder.resolve(VenueFile.NAME);
+        VenueFolder.rewrite(operators, Map.of("gavel.operator.password", "changed-since-then"));
+
+        final Run run = Run.of("init", folder.toString(), "--shards=3", "--shard-hosts=d,e,f", "--shard-hosts=b");
+
+        assertEquals(0, run.status(), run.err());
+        assertEquals(
+            "10.77.0.4:10110,10.77.0.5:10110,10.77.0.6:10110", VenueFile.read(operators).shards().get(1).members());
+        assertEquals(
+            List.of("1 gateway", "1 reporter", "1 courier", "2 node0", "2 gateway", "2 reporter"), shardProcesses("b"));
+        assertEquals(List.of("1 node1"), shardProcesses("e"));
+        assertTrue(Files.readString(folder.resolve("a/gavel0.conf")).contains("Endpoint = e:51820"));
+        assertEquals(List.of(true, false), Stream.of("a", "b")
+            .map(host -> Files.exists(new VenueFolder(folder.resolve(host)).shard(2).firstPassword())).toList());
+        final Path node = folder.resolve("e/shards/1/node1.properties");
+        final ScramSha256.Verifier verifier = NodeContext.load(node).concludeSettings().operatorVerifier();
+        assertEquals(verifier.format(),
+            ScramSha256.verifier("changed-since-then".toCharArray(), verifier.salt(), verifier.iterations()).format());
+        assertEquals(printedKey(folder.resolve("a/node0.properties")), printedKey(node));
+        assertTrue(Run.of("init", folder.toString(), "--shards=3").err().contains("more than the 3"));
+
+        // A machine that joins shard 0 follows the other shards too, and one that leaves it keeps its tunnels for them.
+        final VenueHosts hosts = new VenueHosts(folder);
+        final Members next = Members.parse("10.77.0.1:9000," + hosts.addressOf("g") + ":9000,10.77.0.3:9000");
+        hosts.add("g", next.nodes().get(1), next, Members.parse(VenueFile.read(operators).members()));
+        assertFalse(hosts.setMembers(next, Members.NONE, true));
+        assertEquals(List.of("1 gateway", "1 reporter", "1 courier", "2 gateway", "2 reporter"), shardProcesses("g"));
+        assertEquals(2, VenueFile.read(operators).shards().size());
+    }
+
+    private List<String> shardProcesses(final String host) throws IOException
+    {
+        final List<String> names = new ArrayList<>();
+        for (final Map.Entry<Integer, VenueFolder> shard : new VenueFolder(folder.resolve(host)).shards().entrySet())
+        {
+            for (final FolderProcess process : shard.getValue().processes())
+            {
+                Run.parse(process.command().toArray(String[]::new));
+                names.add(shard.getKey() + " " + process.name());
+            }
+        }
+        return names;
     }
 }

@@ -91,6 +91,36 @@ class UpCommandTest
         await().atMost(PATIENCE).until(() -> Run.of("account", "show").status() == 0);
     }
 
+    @Test
+    void shouldAddShardsAtTheFirstStartAndAtALaterOne() throws Exception
+    {
+        System.setProperty("gavel.home", home.toString());
+        final Path folder = home.resolve("my venue");
+        ok("init \"" + folder + "\" --nodes 1 --shards 2 --port " + FreePorts.blocks(6));
+        up(folder);
+        assertTrue(log().contains("The venue is open."), log());
+        assertFalse(Files.exists(new VenueFolder(folder).shard(1).firstPassword()));
+
+        // Only the machine's courier can bring alice's cash to the other shard.
+        ok("shard move AAPL 1 --why test");
+        ok("order new AAPL sell 10 320.00 --participant bob");
+        ok("order new AAPL buy 10 320.00");
+        await().atMost(PATIENCE)
+            .until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* AAPL +10 .*"));
+        up.destroy();
+        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
+
+        ok("init \"" + folder + "\" --shards 3");
+        for (final String part : List.of("", "shards/1", "shards/2"))
+        {
+            final Path processes = folder.resolve(part).resolve(VenueFolder.PROCESSES);
+            Files.writeString(processes, Files.readString(processes).replaceFirst("(?s)  - name: gateway.*", ""));
+        }
+        up(folder);
+        assertTrue(log().contains("added shard 2") && log().contains("The venue is open."), log());
+        assertTrue(ok("account show").matches("(?s).*AAPL +10 .*"));
+    }
+
     private void up(final Path folder) throws IOException
     {
         Files.deleteIfExists(home.resolve("up.log"));
