@@ -99,7 +99,7 @@ public final class MergedFeed implements EventSource
             {
                 final int work = merge.poll();
                 deliveredSeq = merge.seq();
-                if (work > 0 && System.nanoTime() - notedNs >= HISTORY_INTERVAL_NS)
+                if (work > 0 && System.nanoTime() - notedNs >= HISTORY_INTERVAL_NS && null != merge.reached().merged())
                 {
                     notedNs = System.nanoTime();
                     history.addFirst(merge.reached());
