@@ -14,6 +14,7 @@ import io.gavel.schema.AddShardEncoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RemoveShardEncoder;
 import io.gavel.schema.SettleDebtEncoder;
+import io.gavel.schema.ShardStepType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -185,6 +186,18 @@ public final class ShardDesk
 
         return cores.askAll(ShardQueries::status).thenApply((all) -> isFilled &&
             all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor()));
+    }
+
+    /**
+     * The ids of the traders who have a client that sees shard 0 alone: one is logged on, or got a report within a
+     * week. They can't trade by it what has moved to another shard. It gives so many at most, the lowest first.
+     */
+    public CompletableFuture<List<Integer>> tradersOfFirstShard(final int countMax)
+    {
+        final List<Integer> ids = new ArrayList<>();
+        return Futures.repeat(() -> ids.size() >= countMax ? completedFuture(false) : cores.ask(0,
+            ShardQueries.step(ShardStepType.FIND_BLIND_TRADER, 0, ids.isEmpty() ? 0 : ids.get(ids.size() - 1)))
+            .thenApply((next) -> next.value() != 0 && ids.add((int)next.value()))).thenApply((done) -> ids);
     }
 
     /** Pays as much of a debt as the account has on all shards. The report's resultId is what is left of it. */

@@ -117,6 +117,7 @@
         <validValue name="SWEEP" description="sends balances home, of the accounts behind this one; the result is the last account that it looked at, or 0 at the end">2</validValue>
         <validValue name="END_MOVE" description="on shard 0: the move of this id is done">3</validValue>
         <validValue name="END_RESTORE" description="the shard is reconciled in this epoch">4</validValue>
+        <validValue name="FIND_BLIND_TRADER" description="only asks: the result is the next trader behind this id who has a client that sees one shard, or 0">9</validValue>
     </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">
         <validValue name="HMAC_SHA256">1</validValue>

@@ -18,13 +18,16 @@ import io.gavel.cluster.storage.Replay;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Lineage;
+import io.gavel.engine.shard.Shards;
 import io.gavel.venue.Epochs;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -277,12 +280,14 @@ public final class Restore
             // Events of what is not in the log: a node refuses to lead that has events which its log did not make.
             node.truncate(events.recordingId(), replay.eventPosition());
         }
+        final Shards shards = replay.exchange().venue().shards();
         return new RestoreResult(targets, logPosition,
             terms.terms().isEmpty() ? storage.recordingLog().lastTermId() :
             terms.terms().get(terms.terms().size() - 1).leadershipTermId(),
             null == snapshot ? Aeron.NULL_VALUE : snapshot.logPosition(), replay.eventSeq(), replay.eventPosition(),
             String.format("%016x", replay.exchange().publicHashes().state()),
-            String.format("%016x", replay.exchange().businessHash()));
+            String.format("%016x", replay.exchange().businessHash()),
+            shards.isSharded() ? OptionalInt.of(shards.ownId) : OptionalInt.empty());
     }
 
     private static Replay load(final NodeStorage storage, final RecordingLogFile.Snapshot snapshot)

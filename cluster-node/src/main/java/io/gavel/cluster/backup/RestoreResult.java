@@ -2,6 +2,7 @@ package io.gavel.cluster.backup;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * What a venue will have that starts on restored files.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param snapshotPosition log position of the snapshot that its nodes load, -1 where they execute the whole log.
  * @param stateHash        of the engine at that position, 16 hexadecimal digits.
  * @param businessHash     of the same state: what a venue shows again that has started on the files.
+ * @param shardId          which shard the cluster is; empty in a venue without shards.
  */
 public record RestoreResult(
     List<Path> directories,
@@ -19,8 +21,18 @@ public record RestoreResult(
     long eventSeq,
     long eventPosition,
     String stateHash,
-    String businessHash)
+    String businessHash,
+    OptionalInt shardId)
 {
+    /** Of a venue without shards. */
+    public RestoreResult(
+        final List<Path> directories, final long logPosition, final long leadershipTermId, final long snapshotPosition,
+        final long eventSeq, final long eventPosition, final String stateHash, final String businessHash)
+    {
+        this(directories, logPosition, leadershipTermId, snapshotPosition, eventSeq, eventPosition, stateHash,
+            businessHash, OptionalInt.empty());
+    }
+
     /** Copies the list. */
     public RestoreResult
     {

@@ -33,6 +33,7 @@ import io.gavel.venue.FundsTotal;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import static io.gavel.schema.RejectReason.INVALID_SHARD;
 import static io.gavel.schema.RejectReason.NONE;
@@ -276,6 +277,10 @@ public final class ShardAdapter
         {
             result = moves.sweep(value);
         }
+        else if (ShardStepType.FIND_BLIND_TRADER.value() == type)
+        {
+            result = nextBlindTrader(value);
+        }
         else if (ShardStepType.END_RESTORE.value() == type && value == venue.lineage().epoch())
         {
             commands.endRestore();
@@ -295,6 +300,14 @@ public final class ShardAdapter
         replies.result(asker, result, NONE);
 
         return NONE;
+    }
+
+    private int nextBlindTrader(final long afterId)
+    {
+        return IntStream.range(1, venue.participants().count()).filter((id) -> id > afterId)
+            .mapToObj(venue.participants()::get)
+            .filter((each) -> Role.TRADER == each.role() && shards.hasBlindClient(each, venue.timeNs()))
+            .mapToInt(Participant::participantId).findFirst().orElse(0);
     }
 
     private RejectReason checkBalance(final long accountId, final int assetId)

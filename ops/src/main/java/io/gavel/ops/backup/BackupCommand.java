@@ -1,15 +1,16 @@
 package io.gavel.ops.backup;
 
-import io.gavel.cluster.backup.Backup;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.config.NodeContext;
-import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
-import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.ServerCommand;
-import io.gavel.ops.watch.VenueStatus;
+import io.gavel.ops.cli.ShardOption;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,18 +22,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Follows a venue in the foreground, until it is asked to end. */
 @Command(name = "backup", description = "Copy a venue's log, snapshots and events, and follow them.",
     footer = {
         "",
         "Ended, or killed, and called again with the same directory, it goes on where it was. Standard output has a",
-        "line each second, with --json a JSON document each; DIR/backup.json always has the newest."
-    })
+        "line each second, with --json a JSON document each; DIR/backup.json always has the newest.",
+        "Of a venue with shards it copies each further one into DIR/shardID, and adds the ID to --port." })
 public final class BackupCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;
@@ -67,8 +71,13 @@ public final class BackupCommand extends ServerCommand
         description = "How often its progress is told (default: ${DEFAULT-VALUE}).")
     private Duration every;
 
-    private volatile BackupReport report;
-    private String toldProblem = "";
+    @Mixin
+    private ShardOption shard;
+
+    // By the shard's id. The first is the cluster that the options name.
+    private final NavigableMap<Integer, ClusterCopy> copies = new ConcurrentSkipListMap<>();
+    // Null without --config.
+    private NodeContext node;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -82,46 +91,76 @@ public final class BackupCommand extends ServerCommand
         {
             throw output.wrongArgument("--dir " + dir + " is no directory");
         }
-        final NodeContext node = config == null ? null : NodeConfiguration.settings(config, output);
-        final Members members = node == null ? venue.members(output) : node.members();
-        final BackupContext context = (node != null ? new BackupContext().nodeKey(node.operatorVerifier()) :
-            new BackupContext().operator(venue.operatorName(output))
-            .operatorPassword(venue.password(output, venue.operatorName(output))))
-            .members(members)
-            .dir(dir.toFile())
-            .host(host)
-            .port(port)
-            .followsAnyNode(followsAnyNode)
-            .retention(keep.limits(output))
-            .consumer(ConsumerPlace.nameOf(consumer.name(), "backup", dir))
-            .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
-        try (Backup backup = Backup.launch(context))
+        if (config != null && shard.isGiven())
         {
-            final Thread hook = new Thread(backup::close, "backup-shutdown");
+            throw output.wrongArgument("--config and --shard both name a cluster: leave one out");
+        }
+        node = config == null ? null : NodeConfiguration.settings(config, output);
+        final Runnable closing = () -> CloseHelper.closeAll(copies.values());
+        final Thread hook = new Thread(closing, "backup-shutdown");
+        try
+        {
+            begin(0, node == null ? venue.members(output) : node.members());
             Runtime.getRuntime().addShutdownHook(hook);
-            report = BackupReport.first(backup.status(), Instant.now());
-            metrics.addStatus(() -> report.document().toString());
-            metrics.serveDuring("backup", new BackupMonitor(dir, () -> report, backup::refusedFrames), output,
-                () -> follow(backup, members));
+            // Shard 0 has the map, but it may be down.
+            for (final Map.Entry<Integer, VenueFile.Shard> known :
+                (node == null ? venue.venue(output).shards() : Map.<Integer, VenueFile.Shard>of()).entrySet())
+            {
+                begin(known.getKey(), Members.parse(known.getValue().members()));
+            }
+            metrics.addStatus(() -> document().toString());
+            metrics.serveDuring(
+                "backup", new BackupMonitor(dir, () -> copies.values().stream().map(copy -> copy.report).toList(),
+                () -> copies.values().stream().mapToLong(copy -> copy.backup.refusedFrames()).sum()), output,
+                this::follow);
             Runtime.getRuntime().removeShutdownHook(hook);
             return 0;
         }
-    }
-
-    private void tellOfRetention(final Backup backup)
-    {
-        // A second snapshot comes long after a node has said whether the venue is new.
-        final boolean isIdle = keep.areGiven() && !backup.isRetentionOn() &&
-            report.backup().snapshotPositions().size() > 1;
-        final String problem = isIdle ? "nothing is deleted until --retention on" : backup.retentionProblem();
-        if (!problem.isEmpty() && !problem.equals(toldProblem))
+        finally
         {
-            output.progress("gavel backup: " + problem);
+            closing.run();
         }
-        toldProblem = problem;
     }
 
-    private void follow(final Backup backup, final Members members) throws IOException, InterruptedException
+    private void begin(final int shardId, final Members members) throws IOException
+    {
+        final Path own = shardId == 0 ? dir : dir.resolve("shard" + shardId);
+        copies.put(shardId, new ClusterCopy((node != null ? new BackupContext().nodeKey(node.operatorVerifier()) :
+            new BackupContext().operator(venue.operatorName(output))
+            .operatorPassword(venue.password(output, venue.operatorName(output))))
+            .host(host)
+            .port(port == 0 ? 0 : port + shardId)
+            .followsAnyNode(followsAnyNode)
+            .retention(keep.limits(output))
+            .consumer(ConsumerPlace.nameOf(consumer.name(), "backup", own))
+            .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)), members, own,
+            output));
+    }
+
+    // A shard that is being filled has nothing of its own yet, and may be taken back.
+    private void followMap(final ShardMap map) throws IOException
+    {
+        for (final ShardMap.Shard each : map.shards().subList(1, map.count()))
+        {
+            final Members members = Members.parse(each.members());
+            final ClusterCopy known = copies.get(each.shardId());
+            if (!each.isJoining() && (known == null || !known.members.equals(members)))
+            {
+                CloseHelper.close(copies.remove(each.shardId()));
+                begin(each.shardId(), members);
+            }
+        }
+    }
+
+    private ObjectNode document()
+    {
+        final ObjectNode document = copies.get(0).report.document();
+        copies.tailMap(1).forEach((id, copy) ->
+            document.withArrayProperty("shards").add(copy.report.document().put("shardId", id)));
+        return document;
+    }
+
+    private void follow() throws IOException, InterruptedException
     {
         final CountDownLatch never = new CountDownLatch(1);
         final long endNs = System.nanoTime() + (duration == null ? Long.MAX_VALUE / 2 : duration.toNanos());
@@ -130,27 +169,20 @@ public final class BackupCommand extends ServerCommand
         {
             final long waitMs = Math.min(every.toMillis(), TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime()));
             isOver = waitMs <= 0 || never.await(waitMs, TimeUnit.MILLISECONDS) || System.nanoTime() - endNs >= 0;
-            if (backup.failure() != null)
+            final Optional<ShardMap> map = copies.get(0).look(keep.areGiven()).shardMap()
+                .filter(told -> told.ownId() == 0 && !shard.isGiven());
+            if (map.isPresent())
             {
-                throw new CommandFailure("the backup in " + dir + " cannot go on (" +
-                    Errors.describe(backup.failure()) + "): look after its directory and disk, and start it again",
-                    backup.failure());
+                followMap(map.get());
             }
-            final VenueStatus status = VenueStatus.ask(members, null);
-            final List<Path> setAsideBefore = report.backup().setAside();
-            report = report.next(backup.status(), backup.isPathStalled(), status, Instant.now());
-            report.backup().setAside().stream().filter(copy -> !setAsideBefore.contains(copy)).forEach(copy ->
-                output.progress("gavel backup: the venue has gone back, so a new copy begins. The old one has what " +
-                "the venue has lost, and is now " + copy));
-            report.write(dir);
-            tellOfRetention(backup);
-            if (status.unreachable().isEmpty() &&
-                BackupReport.isOverrun(report.backup(), status.answers()))
+            for (final ClusterCopy copy : copies.tailMap(1).values())
             {
-                throw new CommandFailure("the backup in " + dir + " ends before what the nodes still have, so it " +
-                    "can't go on: keep it for a restore, and begin a new one in a blank directory");
+                copy.look(keep.areGiven());
             }
-            output.print(report.document(), report.line());
+            output.print(document(), copies.entrySet().stream()
+                .map(each -> (copies.size() == 1 ? "" : "shard " + each.getKey() + ": ") + each.getValue()
+                .report.line())
+                .collect(Collectors.joining("\n")));
         }
     }
 }

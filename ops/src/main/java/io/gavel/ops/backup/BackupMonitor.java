@@ -4,37 +4,47 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
-/** A backup's health and metrics, as of its newest report. It is ready while it follows a node. */
-record BackupMonitor(Path dir, Supplier<BackupReport> newest, LongSupplier refusedFrames) implements Monitored
+/** A backup's health and metrics, as of its newest reports. Of several shards, the one that is worst off counts. */
+record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier refusedFrames) implements Monitored
 {
+    /** It follows a node of each shard. */
     @Override
     public boolean isReady()
     {
-        return newest.get().backup().followedNode() >= 0 && !newest.get().isStalled();
+        return newest.get().stream().allMatch(report -> report.backup().followedNode() >= 0 && !report.isStalled());
     }
 
     @Override
     public void register(final Meters meters)
     {
         final String help = "What the venue has and the backup lacks.";
-        meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().lagBytes()), "stream", "log");
-        meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().eventLagBytes()), "stream", "events");
+        meters.gauge("gavel_backup_lag_bytes", help, () -> lag(BackupReport::lagBytes), "stream", "log");
+        meters.gauge("gavel_backup_lag_bytes", help, () -> lag(BackupReport::eventLagBytes), "stream", "events");
         meters.gauge("gavel_backup_stalled_seconds", "For how long the backup has been behind without progress.",
-            () -> newest.get().stalledSeconds());
+            () -> over(BackupReport::stalledSeconds).getMax());
         meters.gauge("gavel_backup_snapshots", "Snapshots held.",
-            () -> newest.get().backup().snapshotPositions().size());
+            () -> over(report -> report.backup().snapshotPositions().size()).getMin());
         meters.gauge("gavel_backup_copies_set_aside", "Copies of histories that the venue has given up.",
-            () -> newest.get().backup().setAside().size());
+            () -> over(report -> report.backup().setAside().size()).getSum());
         meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
             refusedFrames::getAsLong);
         meters.disk(dir.toFile());
     }
 
-    private static double known(final long bytes)
+    private LongSummaryStatistics over(final ToLongFunction<BackupReport> figure)
     {
-        return bytes < 0 ? Double.NaN : bytes;
+        return newest.get().stream().mapToLong(figure).summaryStatistics();
+    }
+
+    private double lag(final ToLongFunction<BackupReport> bytes)
+    {
+        final LongSummaryStatistics lags = over(bytes);
+        return lags.getMin() < 0 ? Double.NaN : lags.getMax();
     }
 }

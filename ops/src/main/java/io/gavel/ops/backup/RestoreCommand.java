@@ -89,7 +89,9 @@ public final class RestoreCommand extends GavelCommand
             "\nstart the nodes on them, then compare by ./gavel hash\n" + (beginsEpoch ?
             "the venue begins a new epoch: its gateways go back by themselves, and tell their users what was lost" :
             "the venue begins no epoch, which takes behaviour 4: lost ids will come again. Start its client gateways " +
-            "on blank directories, and tell the participants"));
+            "on blank directories, and tell the participants") + (result.shardId().isEmpty() ? "" :
+            "\nthis is shard " + result.shardId().getAsInt() + ": it refuses orders and payments until you run " +
+            "./gavel shard reconcile, with all shards running"));
         return 0;
     }
 
@@ -210,6 +212,7 @@ public final class RestoreCommand extends GavelCommand
             .put("afterPowerCut", BootMark.read(source).isAfterPowerCut());
         final ArrayNode made = document.putArray("directories");
         result.directories().forEach(path -> made.add(path.toString()));
+        result.shardId().ifPresent(id -> document.put("shardId", id));
         return document;
     }
 

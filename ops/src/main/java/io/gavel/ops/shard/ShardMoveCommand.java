@@ -7,6 +7,7 @@ import io.gavel.client.shard.ShardStatus;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueCommand;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +31,7 @@ import java.util.Set;
         "Symbols, last prices, collars and limits stay. After any failure, give the command again."})
 final class ShardMoveCommand extends VenueCommand
     {
+    private static final int NAMES_MAX = 1_000;
     private static final Set<TradingPhase> AT_REST =
         EnumSet.of(TradingPhase.CLOSED, TradingPhase.POST_CLOSE, TradingPhase.HALTED);
 
@@ -63,7 +66,8 @@ final class ShardMoveCommand extends VenueCommand
                 Output.object().put("asset", symbol).put("shardId", shardId).put("dryRun", isDryRun);
             if (sourceId != shardId)
             {
-                check(client, assetId, document);
+                check(client, assetId);
+                nameTradersLeftBehind(client, document);
             }
             if (isDryRun)
             {
@@ -84,7 +88,21 @@ final class ShardMoveCommand extends VenueCommand
         }
     }
 
-    private void check(final GavelClient client, final int assetId, final ObjectNode document)
+    private void nameTradersLeftBehind(final GavelClient client, final ObjectNode document) throws InterruptedException
+    {
+        final List<Integer> ids =
+            shardId == 0 ? List.of() : VenueOptions.await(client.shards().tradersOfFirstShard(NAMES_MAX));
+        final Map<Integer, String> known = ids.isEmpty() ? Map.of() : Participants.names(client);
+        final List<String> names = ids.stream().map((id) -> Participants.shown(known, id)).toList();
+        names.forEach(document.putArray("tradersOfFirstShard")::add);
+        if (!names.isEmpty())
+        {
+            output.progress("these traders use a client that sees only shard 0, and can't trade " + symbol + " by it " +
+                "afterwards: " + String.join(", ", names) + (names.size() == NAMES_MAX ? ", and maybe more" : ""));
+        }
+    }
+
+    private void check(final GavelClient client, final int assetId)
         throws InterruptedException
     {
         final List<ShardStatus> all = ShardCalls.statuses(client).stream().flatMap(Optional::stream).toList();

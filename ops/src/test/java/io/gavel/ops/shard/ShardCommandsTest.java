@@ -1,5 +1,6 @@
 package io.gavel.ops.shard;
 
+import io.gavel.client.GavelClient;
 import io.gavel.ops.JvmVenue;
 import io.gavel.ops.Run;
 import io.gavel.venue.ShardPage;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import static org.awaitility.Awaitility.await;
@@ -28,6 +30,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShardCommandsTest
 {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String PASSWORD = "a-long-password";
+
     @TempDir
     private static Path dir;
     private static JvmVenue first;
@@ -38,7 +43,7 @@ class ShardCommandsTest
     {
         first = new JvmVenue(1);
         second = new JvmVenue(1);
-        Files.writeString(dir.resolve("password"), "a-long-password");
+        Files.writeString(dir.resolve("password"), PASSWORD);
         for (final String line : List.of("asset add USD --decimals 2", "asset add AAPL", "asset add MSFT",
             "instrument add AAPL --tick 0.01", "instrument add MSFT --tick 0.01",
             "participant add bob --new-password-file " + dir.resolve("password"),
@@ -83,7 +88,12 @@ class ShardCommandsTest
         refused("shard move IBM 1", "no asset IBM");
         refused("shard move AAPL 1", "AAPL is in the phase CONTINUOUS");
         done("halt AAPL --why move");
-        says("shard move AAPL 1 --dry-run", "would move from shard 0 to shard 1");
+        try (GavelClient old = GavelClient.connect(new GavelClient.Context().members(first.members().toString())
+            .participant("eve").password(PASSWORD.toCharArray())))
+        {
+            assertFalse(old.isSharded());
+            says("shard move AAPL 1 --dry-run", "afterwards: eve\nAAPL would move from shard 0 to shard 1");
+        }
 
         says("shard move AAPL 1", "AAPL is on shard 1");
         says("shard move AAPL 1", "AAPL is on shard 1");
@@ -95,15 +105,106 @@ class ShardCommandsTest
     }
 
     @Test
-    @Order(4)
-    void shouldFundAnOrderOnTheOtherShard()
+    @Order(3)
+    void shouldSayWhatWaitsForACourier() throws IOException
     {
+        says("asset add EUR --decimals 2", "shard 1 lacks changes of reference data");
+        says("kill participant bob --why test", "on shards 0, 1: participant bob is killed");
+        refused("order new AAPL buy 1 50.00" + as("bob"), "KILLED");
+        await().atMost(PATIENCE).until(() -> done("status").out().contains("No courier runs"));
+        says("status", "Shard 1 lacks changes of reference data: 2.");
+
         first.serve("courier");
-        done("order new AAPL sell 10 50.00" + as("eve"));
-        says("order new AAPL buy 10 50.00" + as("bob"), "FILLED");
+        await().atMost(PATIENCE).until(() -> done("status").out().startsWith("OK"));
+        done("release participant bob --why test");
+        assertEquals(1, done("status --json").json().at("/shards/0/shardId").asInt());
+        says("top --for 1s", "shard 1\na second:");
+    }
+
+    @Test
+    @Order(4)
+    void shouldRouteOrdersPaymentsAndBusts()
+    {
+        done("order new AAPL sell 12 50.00" + as("eve"));
+        says("order new AAPL buy 10 50.00 --cl-ord-id funded" + as("bob"), "FILLED");
+        says("order new AAPL buy 2 50.00" + as("bob"), "FILLED");
+        assertFalse(done("why funded").out().contains("NEEDS_FUNDS"));
+        refused("bust 2 --why test", "symbol");
+        says("bust 2 --symbol AAPL --why test", "trade 2 is void");
+
         says("shard fund 2 100 USD --from 1 --to 0", "sent 100.00 USD");
         refused("shard fund 2 1 MSFT --to 1", "WRONG_SHARD");
         says("account withdraw 2 450 USD", "account 2 has 50.00 USD");
+        says("corporate-action dividend AAPL 1.00 --payer 2 --why test", "1 holder, 10.00 USD paid");
+        says("corporate-action list", "1 of shard 1");
+    }
+
+    @Test
+    @Order(5)
+    void shouldPlaceNewAssetsAsTheMarketFileSays() throws IOException
+    {
+        final Path file = dir.resolve("market.yaml");
+        Files.writeString(file, "instruments:\n  - {symbol: IBM, shard: 1}\n");
+        says("apply " + file, "put IBM on shard 1");
+        says("shard list", "AAPL IBM");
+
+        Files.writeString(file, done("export").out());
+        assertTrue(Files.readString(file).contains("{symbol: IBM, decimals: 0, shard: 1}"));
+        says("apply " + file, "nothing to do");
+        Files.writeString(file, "instruments:\n  - {symbol: MSFT, shard: 1}\n");
+        refused("apply " + file, "./gavel shard move MSFT 1");
+        Files.writeString(file, "assets:\n  - {symbol: GBP, decimals: 2, shard: 2}\n");
+        refused("apply " + file, "the venue has no shard 2");
+    }
+
+    @Test
+    @Order(6)
+    void shouldBackUpEachShardAndReconcileARestoredOne() throws IOException
+    {
+        says("snapshot", "this is about shard 0 alone");
+        refused("snapshot --shard 2", "no such shard");
+        done("snapshot --shard 1");
+        assertEquals(1, second.cluster().statusLong(0, "snapshotCount"));
+        final Path backup = dir.resolve("backup");
+        await().atMost(PATIENCE).until(() -> done("backup --any-node --for 3s --dir " + backup).out()
+            .matches("(?s).*shard 0: following.*shard 1: following[^\\n]*snapshots 1[^\\n]*\\n"));
+
+        // The backup lacks the sale from which eve sends these.
+        done("order new AAPL sell 5 50.00" + as("eve"));
+        says("order new AAPL buy 5 50.00" + as("bob"), "FILLED");
+        says("account withdraw 2 290 USD", "account 2 has 0.00 USD");
+        second.cluster().stop(0);
+        refused("status", "CRITICAL: Shard 1: No node answers");
+        refused("shard reconcile", "no answer from shard 1");
+        final Path data = second.cluster().dataDir(0);
+        Files.move(data, dir.resolve("lost"));
+        says("restore --from " + backup.resolve("shard1") + " --to " + data, "./gavel shard reconcile");
+        second.start(second.members().nodes().get(0));
+        await().atMost(PATIENCE).until(() -> gavel("status").out().contains("Shard 1 refuses orders"));
+
+        says("shard reconcile", "reconciled shard 1\nSHARD  ACCOUNT  ASSET    DEBT\n    1        2  USD    250.00");
+        await().atMost(PATIENCE).until(() -> gavel("status").out().contains("Shard 1 has lent"));
+        refused("shard settle 2 USD --why test", "still owes 250.00 USD");
+        done("account deposit 2 300 USD");
+        await().atMost(PATIENCE).until(() -> gavel("shard settle 2 USD --why test").status() == 0);
+        says("account show 2", "50.00");
+    }
+
+    @Test
+    @Order(7)
+    void shouldStopTradingWhileShardZeroIsDown()
+    {
+        first.cluster().stop(0);
+
+        refused("kill participant bob --why test", "not done on shard 0");
+        says("halt AAPL --why test", "on shard 1: AAPL is halted");
+
+        refused("status", "shard 1\nNODE");
+        try (GavelClient shard = second.connectOperator())
+        {
+            assertTrue(shard.tradingStates().join().instruments().get(0).isHalted());
+            assertTrue(shard.operator().participants().join().get(1).isKilled());
+        }
     }
 
     private static String as(final String trader)
@@ -113,7 +214,7 @@ class ShardCommandsTest
 
     private static Run gavel(final String line)
     {
-        final Run run = Run.of(Run.words(line + " --venue " + first.venueFile()));
+        final Run run = Run.of(Run.words(line + (line.startsWith("restore") ? "" : " --venue " + first.venueFile())));
         System.out.println("$ gavel " + line + "\n" + run.err() + run.out());
         return run;
     }

@@ -1,6 +1,7 @@
 package io.gavel.ops.apply;
 
 import io.gavel.client.GavelClient;
+import io.gavel.client.shard.Placement;
 import io.gavel.engine.Limits;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.VenueOptions;
@@ -9,11 +10,15 @@ import io.gavel.symbols.OutsideIds;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.ShardMap;
 import io.gavel.venue.Symbols;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** Money, shares and coins. */
 final class Assets implements Part
@@ -23,10 +28,20 @@ final class Assets implements Part
     private final Map<String, String> outsideIdBySymbol = new HashMap<>();
     private final Map<String, String> symbolByOutsideId = new HashMap<>();
     private final int behaviour;
+    private final Placement placement;
+    // What is listed or was can't move without cancelling orders.
+    private final Set<String> everListed = new HashSet<>();
+    // As the file gives them.
+    private final Map<String, Integer> shardBySymbol = new HashMap<>();
 
     Assets(final GavelClient client) throws InterruptedException
     {
         behaviour = client.behaviourVersion();
+        placement = client.isSharded() ? client.shards().placement() : Placement.NONE;
+        if (client.isSharded())
+        {
+            VenueOptions.await(client.listings()).forEach(each -> everListed.add(each.listing().base().symbol()));
+        }
         final Map<Integer, String> outsideIds = VenueOptions.await(client.outsideIds());
         for (final Asset asset : VenueOptions.await(client.assets()))
         {
@@ -80,7 +95,45 @@ final class Assets implements Part
                     symbol + " has " + assets.get(symbol).decimals() + " decimals, and an asset can't be changed");
             }
             planOutsideId(plan, entry, symbol);
+            place(plan, entry, symbol);
         });
+    }
+
+    /** Gives an asset the shard that an entry names: its own, or that of one of its instruments. */
+    void place(final Plan plan, final Entry entry, final String symbol)
+    {
+        final int shardId = entry.whole("shard", 0, ShardMap.SHARDS_MAX - 1, -1);
+        if (shardId >= placement.map().count())
+        {
+            throw entry.mistake("shard", "the venue has no shard " + shardId + ": add it by ./gavel shard add");
+        }
+        final Integer given = shardId < 0 ? null : shardBySymbol.putIfAbsent(symbol, shardId);
+        if (given != null && given != shardId)
+        {
+            throw entry.mistake("shard", "the file puts " + symbol + " on shard " + given + " too, and all " +
+                "instruments " +
+                "of an asset are on one shard");
+        }
+        final int now = shardOf(assets.get(symbol));
+        if (shardId < 0 || given != null || shardId == now)
+        {
+            return;
+        }
+        if (everListed.contains(symbol))
+        {
+            throw entry.mistake("shard", symbol + " is on shard " + now + ": write that, or move it between days by " +
+                "./gavel shard move " + symbol + " " + shardId);
+        }
+        // One that nobody holds is there at once. Else a courier carries the balances.
+        plan.add(Stage.SHARDS, entry, "put " + symbol + " on shard " + shardId, operator ->
+            operator.shards().move(symbol, shardId)
+            .thenCompose(report -> report.resultId() == 0 || report.isRejected() ?
+            CompletableFuture.completedFuture(report) : operator.shards().settled().thenApply(done -> report)));
+    }
+
+    private int shardOf(final Asset asset)
+    {
+        return placement.home(asset.assetId()).shardId();
     }
 
     /** Null where the entry gives none, and empty where it takes it away. */
@@ -168,6 +221,7 @@ final class Assets implements Part
     public void export(final Export export)
     {
         assets.values().forEach(asset ->
-            export.add(Section.ASSETS, asset.symbol(), asset.decimals(), outsideIdBySymbol.get(asset.symbol()), null));
+            export.add(Section.ASSETS, asset.symbol(), asset.decimals(), outsideIdBySymbol.get(asset.symbol()), null,
+            shardOf(asset) == 0 ? null : shardOf(asset)));
     }
 }

@@ -159,6 +159,7 @@ final class Instruments implements Part
             atVenue.quoteClash(listing).ifPresent(clash -> refuse(entry, clash, "quote", quote));
         }
         Listing.checkSteps(quote, tick, lot);
+        assets.place(plan, entry, baseSymbol);
         final boolean isIdentified = assets.identify(plan, entry, baseSymbol);
         if (!isListed && !isIdentified && old != null)
         {
@@ -288,7 +289,7 @@ final class Instruments implements Part
             export.add(Section.INSTRUMENTS, listing.symbol(), listing.base().symbol(), listing.quote().symbol(),
                 listing.tick(), listing.lot(), state.groupId(), state.feeClass(),
                 state.referencePriceTicks() == 0 ? null : state.referencePrice(), state.staticBandBps(),
-                state.dynamicBandBps(), state.pause().isZero() ? null : text(state.pause()), null, null, null);
+                state.dynamicBandBps(), state.pause().isZero() ? null : text(state.pause()), null, null, null, null);
         }
     }
 }

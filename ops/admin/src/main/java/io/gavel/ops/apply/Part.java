@@ -1,6 +1,7 @@
 package io.gavel.ops.apply;
 
 import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 
 import java.nio.file.Path;
@@ -20,6 +21,11 @@ interface Part
     /** Each part may name things of those before it. */
     static List<Part> allOf(final GavelClient client, final Path fixDirectory) throws InterruptedException
     {
+        if (client.isSharded())
+        {
+            // The terms of an instrument are on its shard alone.
+            ShardCalls.requireAll(client);
+        }
         final Assets assets = new Assets(client);
         final Instruments instruments = new Instruments(client, assets);
         final People people = new People(client);

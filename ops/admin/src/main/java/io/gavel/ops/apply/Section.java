@@ -6,11 +6,12 @@ import java.util.stream.Stream;
 /** The lists of a market file, with the keys of their entries. */
 enum Section
 {
-    ASSETS("assets", "symbol decimals", "outsideId isin"),
+    ASSETS("assets", "symbol decimals", "outsideId isin shard"),
     CALENDARS("calendars", "group",
         "zone preOpen openingAuction continuous closingAuction postClose closed weekdays holidays halfDays"),
     INSTRUMENTS("instruments", "symbol",
-        "base quote tick lot group feeClass referencePrice staticBand dynamicBand pause delisted outsideId isin"),
+        "base quote tick lot group feeClass referencePrice staticBand dynamicBand pause delisted outsideId isin " +
+        "shard"),
     PARTICIPANTS("participants", "name", "role of disabled"),
     ACCOUNTS("accounts", "name", "status"),
     OPENING_BALANCES("openingBalances", "account asset amount", ""),

@@ -15,6 +15,7 @@ final class Step
     {
         ASSETS("assets"),
         OUTSIDE_IDS("outside ids"),
+        SHARDS("assets on shards"),
         DAYS("calendars"),
         LISTINGS("listings"),
         TERMS("terms of instruments"),

@@ -8,7 +8,6 @@ import io.gavel.venue.ShardMap;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,15 +22,6 @@ final class ShardFindings
 
     private ShardFindings()
     {
-    }
-
-    /** The map as the leader has it, or else the one with most shards. Nothing where no node tells of shards. */
-    static Optional<ShardMap> map(final VenueStatus status)
-    {
-        return status.leader().map((id) -> status.nodes().get(id).stream()).orElseGet(() -> status.answers().stream())
-            .filter((node) -> node.document().has("shard"))
-            .map((node) -> ShardMap.parse(node.document().at("/shard/map").asText()))
-            .max(Comparator.comparingInt(ShardMap::count));
     }
 
     private static JsonNode figures(final Sample shard)
@@ -94,7 +84,7 @@ final class ShardFindings
     /** In the order of their urgency. */
     static Stream<Verdict> of(final Sample venue)
     {
-        final Optional<ShardMap> map = map(venue.status());
+        final Optional<ShardMap> map = venue.status().shardMap();
         final List<Sample> shards = venue.clusters();
         final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
         return Stream.of(
@@ -110,7 +100,7 @@ final class ShardFindings
         return map.shards().stream()
             .filter((each) -> map.ownId() == 0 && !each.isJoining() && each.shardId() < shards.size())
             .filter((each) -> shards.get(each.shardId()).leader().isPresent() &&
-                map(shards.get(each.shardId()).status()).filter((its) -> its.ownId() == each.shardId() &&
+                shards.get(each.shardId()).status().shardMap().filter((its) -> its.ownId() == each.shardId() &&
                     its.ownId() < its.shards().size() && its.shards().get(its.ownId()).venueId() == each.venueId())
                     .isEmpty())
             .map((each) -> new Verdict(Verdict.Level.CRITICAL, "Shard " + each.shardId() + " is not at its members.",

@@ -8,9 +8,11 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,15 @@ public record VenueStatus(
             }
         }
         return Optional.ofNullable(leader);
+    }
+
+    /** The map as the leader has it, or else the one with most shards. Nothing where no node tells of shards. */
+    public Optional<ShardMap> shardMap()
+    {
+        return leader().map(id -> nodes.get(id).stream()).orElseGet(() -> answers().stream())
+            .filter(node -> node.document().has("shard"))
+            .map(node -> ShardMap.parse(node.document().at("/shard/map").asText()))
+            .max(Comparator.comparingInt(ShardMap::count));
     }
 
     /** What the nodes said that answered, by node id. */

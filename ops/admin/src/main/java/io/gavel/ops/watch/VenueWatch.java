@@ -70,7 +70,7 @@ public final class VenueWatch
     // While no node of shard 0 tells the map, the last one holds. The first is that of the file.
     private void followMap(final VenueStatus status)
     {
-        final Optional<ShardMap> told = ShardFindings.map(status);
+        final Optional<ShardMap> told = status.shardMap();
         if (told.isPresent() || status.leader().isPresent())
         {
             watchShards(told.filter(map -> map.ownId() == 0).orElse(ShardMap.NONE).shards().stream().skip(1)
