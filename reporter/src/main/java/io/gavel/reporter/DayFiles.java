@@ -49,7 +49,7 @@ final class DayFiles
     DayFiles(final Reports reports, final Path directory, final Runnable checkRoom) throws IOException
     {
         this.checkRoom = checkRoom;
-        this.reports = reports;
+        this.reports = reports.alone();
         this.directory = Files.createDirectories(directory);
         mark = directory.resolve(".written");
         if (Files.exists(mark))

@@ -76,6 +76,12 @@ public enum Kind
         return TAX != this && JOURNAL != this;
     }
 
+    /** Whether it is made of events, which only each shard by itself has in order. */
+    boolean isOfEvents()
+    {
+        return ORDERS == this || SURVEILLANCE == this;
+    }
+
     Report report()
     {
         return report.get();

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.client.transport.Message;
 import io.gavel.events.EventSource;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
@@ -12,16 +13,20 @@ import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.math.BigDecimal;
+import java.nio.ByteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -35,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -57,6 +63,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
     // Guarded by the batches.
     private Epochs lineage = Epochs.NONE;
     private final int behaviour;
+    private Consumer<DirectBuffer> replies = reply -> {};
     private Exchange exchange;
     private RejectReason reason;
     private long nowNs;
@@ -75,12 +82,18 @@ public final class ReportedVenue implements EngineOutput, EventSource
 
     public ReportedVenue(final String time, final int behaviour)
     {
+        this(Instant.parse(time), behaviour);
+        addAsset("USD", 2);
+    }
+
+    /** An empty one, which can become a shard. */
+    public ReportedVenue(final Instant time, final int behaviour)
+    {
         this.behaviour = behaviour;
         exchange = new Exchange(this, behaviour);
-        nowNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(time));
+        nowNs = ChronoUnit.NANOS.between(Instant.EPOCH, time);
         exchange.onNewLeadershipTerm(nowNs, behaviour);
         connect(0);
-        addAsset("USD", 2);
     }
 
     @Override
@@ -214,10 +227,14 @@ public final class ReportedVenue implements EngineOutput, EventSource
         advanceTo(now().plus(duration));
     }
 
-    private void connect(final int participantId)
+    /** As a client of all shards. */
+    public void connect(final int participantId)
     {
         exchange.onSessionOpened(participantId, participantId, nowNs);
-        send(participantId, encoder.resume(0, 0));
+        final int length = encoder.resume(0, 0);
+        new ResumeEncoder().wrap(encoder.buffer, MessageHeaderEncoder.ENCODED_LENGTH)
+            .sdkVersion(ShardMap.ALL_SHARDS_BIT);
+        send(participantId, length);
     }
 
     long seq(final int participantId)
@@ -232,6 +249,35 @@ public final class ReportedVenue implements EngineOutput, EventSource
         nowNs += 1_000_000;
         exchange.onMessage(participantId, encoder.buffer, 0, length, nowNs);
         return reason;
+    }
+
+    @Override
+    public void onSessionMessage(final long sessionId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+        copy.putBytes(0, buffer, offset, length);
+        replies.accept(copy);
+    }
+
+    /** The listener gets what the venue tells its sessions. */
+    public void onReplies(final Consumer<DirectBuffer> listener)
+    {
+        replies = listener;
+    }
+
+    /** Sends the operator's query, which takes no time. */
+    public void ask(final DirectBuffer query)
+    {
+        exchange.onMessage(0, query, 0, query.capacity(), nowNs);
+    }
+
+    /** Sends any command of the operator, and gives it its number. */
+    public RejectReason command(final MessageEncoderFlyweight command)
+    {
+        final UnsafeBuffer bytes = Message.bytes(command);
+        bytes.putLong(MessageHeaderEncoder.ENCODED_LENGTH, seq(0), ByteOrder.LITTLE_ENDIAN);
+        encoder.buffer.putBytes(0, bytes, 0, bytes.capacity());
+        return send(0, bytes.capacity());
     }
 
     private void must(final int length)

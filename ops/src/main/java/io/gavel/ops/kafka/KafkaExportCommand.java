@@ -12,12 +12,16 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.text.TextFile;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import io.gavel.venue.ShardPage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,8 +45,9 @@ public final class KafkaExportCommand extends ServerCommand
         description = "Properties of Kafka's clients, such as those of TLS and SASL.")
     private Path clientProperties;
 
-    @Option(names = "--prefix", defaultValue = "gavel", paramLabel = "NAME",
-        description = "The topics are NAME.public, NAME.private and NAME.position (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--prefix", paramLabel = "NAME",
+        description = "The topics are NAME.public, NAME.private and NAME.position (default: gavel, and gavel.shardN " +
+        "for a shard from 1 on).")
     private String prefix;
 
     @Option(names = "--partitions", paramLabel = "N", description = "Of a new topic of events (default: 8).")
@@ -71,7 +76,7 @@ public final class KafkaExportCommand extends ServerCommand
         quietenClients();
         try (VenueEvents events = new VenueEvents(venue.members(output), venue.followerCredentials(output));
             KafkaExporter exporter =
-                new KafkaExporter(context.source(source(events)).venueId(() -> venueId(events))))
+                new KafkaExporter(named(context, events).source(source(events)).venueId(() -> venueId(events))))
         {
             if (!"none".equals(consumer))
             {
@@ -99,7 +104,7 @@ public final class KafkaExportCommand extends ServerCommand
         {
             throw output.wrongArgument("--bootstrap: expected HOST:PORT, or several with commas between them");
         }
-        if (!prefix.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}"))
+        if (null != prefix && !prefix.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}"))
         {
             throw output.wrongArgument("--prefix " + prefix + ": expected up to 40 of a-z, A-Z, 0-9, '.', '_' and " +
                 "'-', beginning with a letter or a digit");
@@ -107,11 +112,31 @@ public final class KafkaExportCommand extends ServerCommand
         output.checkRange("--partitions", Objects.requireNonNullElse(partitions, 1), 1, PARTITIONS_MAX);
         output.checkRange("--replicas", Objects.requireNonNullElse(replicas, 1), 1, REPLICAS_MAX);
         output.checkRange("--skip-after", Objects.requireNonNullElse(skipAfterSeq, 0L), 0, Long.MAX_VALUE);
-        return new KafkaExporter.Context().bootstrap(bootstrap).prefix(prefix)
+        return new KafkaExporter.Context().bootstrap(bootstrap)
             .clientProperties(null == clientProperties ? new Properties() : TextFile.properties(clientProperties))
             .partitions(Objects.requireNonNullElse(partitions, 0))
             .replicas(Objects.requireNonNullElse(replicas, 0))
             .skipAfter(Objects.requireNonNullElse(skipAfterSeq, -1L));
+    }
+
+    /** Gives the topics their names. By default each shard has its own. */
+    private KafkaExporter.Context named(final KafkaExporter.Context context, final VenueEvents events)
+        throws IOException
+    {
+        if (null == prefix)
+        {
+            final Members members = venue.members(output);
+            final Optional<Integer> told = ShardPage.ask(members).map(ShardMap::ownId);
+            final int shardId = told.orElse(0);
+            prefix = 0 == shardId ? "gavel" : "gavel.shard" + shardId;
+            context.shard(shardId, () -> told.orElseGet(() ->
+            {
+                // No node was up. Once one gives its events, it can say which shard it is of.
+                venueId(events);
+                return ShardPage.ask(members).map(ShardMap::ownId).orElse(0);
+            }));
+        }
+        return context.prefix(prefix);
     }
 
     // The clients log their whole configuration, and each try to connect. The exporter tells each failure once.

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks a reporter's ledger. All but a reconciliation with the engine work without the venue. */
@@ -52,6 +53,9 @@ public final class ReportCommand extends VenueCommand
 
     @Mixin
     private ShardReportsOption shardReports;
+
+    @Option(names = "--alone", description = "On a venue with shards: only the part of the ledger in --reports.")
+    private boolean isAlone;
 
     @Option(names = "--format", paramLabel = "FORMAT",
         description = "table, csv, json or html (default: by the ending of --output, else table).")
@@ -220,16 +224,21 @@ public final class ReportCommand extends VenueCommand
     {
         // A snapshot pauses trading, so all that can be refused is refused before.
         asked.checkNames(Reconciliation.LABEL + " with the engine", Reconciliation.ENGINE_NAMES);
-        reports.open().close();
-        long eventSeq = 0;
+        reports.openAll().close();
+        final Map<Integer, Long> eventSeqs = new HashMap<>();
         if (!takesNoSnapshot)
         {
             try (GavelClient client = venue.connectOperator(output))
             {
-                eventSeq = AdminReports.accepted(client.operator().takeSnapshot()).eventSeq();
+                final int shards = isAlone ? 1 : client.shards().placement().map().count();
+                final List<GavelClient> each = IntStream.range(0, shards).mapToObj(client::shard).toList();
+                for (final GavelClient shard : each)
+                {
+                    eventSeqs.put(eventSeqs.size(), AdminReports.accepted(shard.operator().takeSnapshot()).eventSeq());
+                }
             }
         }
-        return EngineBalances.await(venue.members(output), venue.followerCredentials(output), eventSeq, reports);
+        return EngineBalances.await(venue.members(output), venue.followerCredentials(output), eventSeqs, reports);
     }
 
     private Reports reports() throws IOException
@@ -239,8 +248,9 @@ public final class ReportCommand extends VenueCommand
         {
             throw output.wrongArgument("name the reporter's directory or database by --reports");
         }
-        return shardReports.join(
+        final Reports all = shardReports.join(
             Reports.at(named), null != place ? Map.of() : venue.venue(output).shardReports(), output);
+        return isAlone ? all.alone() : all;
     }
 
     private Format format()

@@ -114,8 +114,9 @@ public final class OrderTrail implements Report
 
     private void onReport(final ExecutionReportDecoder event)
     {
-        // That is a copy of the report before it, for another connection.
-        if (ExecType.ORDER_STATUS.value() == event.execTypeRaw())
+        // The first copies the report before it for another connection. The second asks for funds, and decides nothing.
+        if (ExecType.ORDER_STATUS.value() == event.execTypeRaw() ||
+            RejectReason.NEEDS_FUNDS.value() == event.rejectReasonRaw())
         {
             return;
         }
@@ -258,7 +259,7 @@ public final class OrderTrail implements Report
             return;
         }
 
-        final long eventSeq = selection.ledger().snapshotSeq();
+        final long eventSeq = selection.reader().snapshotSeq();
         final long openLots = order.orderQtyLots() - order.cumQtyLots();
         row = new TrailRow(timeNs, eventSeq, "BROUGHT_FORWARD", steps.get(held.instrumentId()))
             .set(Column.PARTICIPANT, selection.participant(ownerId)).id(Column.ACCOUNT, order.accountId())

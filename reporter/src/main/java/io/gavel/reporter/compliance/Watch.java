@@ -4,6 +4,7 @@ import io.gavel.client.query.WireEnum;
 import io.gavel.events.TypedEvents;
 import io.gavel.reporter.report.Selection;
 import io.gavel.schema.*;
+import io.gavel.schema.DayClosedDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -71,6 +72,7 @@ final class Watch
             .on(new DayStatisticsDecoder(), this::onStatistics)
             .on(new InstrumentAdjustedDecoder(),
                 event -> market(event.instrumentId()).close.onAdjusted(event.lastPriceTicks()))
+            .on(new DayClosedDecoder(), closed -> closedNs = closed.timeNs())
             .on(new AdminReportDecoder(), this::onAdminReport);
     }
 

@@ -9,6 +9,8 @@ import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
@@ -203,6 +205,11 @@ final class ExportSession implements EventListener, AutoCloseable
         if (eventSeq != lastSeq + 1)
         {
             throw new ExportException("the events have a hole: expected " + (lastSeq + 1) + ", actual " + eventSeq);
+        }
+        if (ShardsChangedDecoder.TEMPLATE_ID == templateId)
+        {
+            context.checkShard(
+                new ShardsChangedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).shardId());
         }
         records.onEvent(buffer, offset, length, eventSeq);
         lastSeq = eventSeq;

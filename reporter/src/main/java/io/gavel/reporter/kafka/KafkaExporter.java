@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -44,6 +45,9 @@ public final class KafkaExporter implements Monitored, AutoCloseable
         int replicas;
         long skipAfterSeq = -1;
         LongSupplier venueId = () -> 0;
+        // Negative where the topics may have any shard's events.
+        int shardId = -1;
+        IntSupplier shardOfSource = () -> -1;
 
         /** Must stop at a restore. To allow a skip, it gives a snapshot to a listener that bridges a purge. */
         public Context source(final EventSource events)
@@ -57,6 +61,29 @@ public final class KafkaExporter implements Monitored, AutoCloseable
         {
             venueId = ofSource;
             return this;
+        }
+
+        /**
+         * Keeps the topics for one shard. The export stops before it touches them where the source is another shard,
+         * and at any event that says so.
+         *
+         * @param ofSource may wait.
+         */
+        public Context shard(final int id, final IntSupplier ofSource)
+        {
+            shardId = id;
+            shardOfSource = ofSource;
+            return this;
+        }
+
+        void checkShard(final int actualId)
+        {
+            if (shardId >= 0 && actualId != shardId)
+            {
+                throw new ExportException("the topics of " + prefix + " are for shard " + shardId + ", and these " +
+                    "nodes " +
+                    "are shard " + actualId + ": start the exporter again, and it takes that shard's topics");
+            }
         }
 
         /** Brokers, as {@code host:port,host:port}. */

@@ -100,6 +100,7 @@ final class Topics implements AutoCloseable
         else
         {
             final Set<String> existing = await(admin.listTopics().names());
+            context.checkShard(context.shardOfSource.getAsInt());
             final Replication replication = new Replication(admin);
             createMissing(existing, replication);
             check(replication);

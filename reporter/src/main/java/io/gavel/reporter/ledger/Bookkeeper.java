@@ -9,12 +9,16 @@ import io.gavel.reporter.ledger.Entry.Party;
 import io.gavel.reporter.ledger.Entry.Terms;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.FundsReceivedDecoder;
+import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.SnapshotBalancesDecoder;
+import io.gavel.schema.SnapshotFundsDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
@@ -38,10 +42,18 @@ final class Bookkeeper
         .on(new TradeBustedDecoder(), this::keepAsHalf)
         .on(new TradeCorrectedDecoder(), this::keepAsHalf)
         .on(new TradeReversedDecoder(), this::onReversed)
-        .on(new BalanceAdjustedDecoder(), this::onAdjusted)
+        .on(new BalanceAdjustedDecoder(), event ->
+            adjust(Kind.DEPOSIT, Kind.WITHDRAWAL, event.accountId(), event.assetId(), event.deltaMinor()))
         .on(new TransferredDecoder(), moved ->
             move(Kind.TRANSFER, moved.fromAccountId(), moved.toAccountId(), moved.assetId(), moved.amountMinor()))
         .on(new EntitlementDecoder(), this::onEntitlement)
+        .on(new FundsSentDecoder(), sent ->
+            book(new Funds(sent.accountId(), sent.assetId(), sent.shardId(), true), sent.amountMinor()))
+        .on(new FundsReceivedDecoder(), came ->
+            book(new Funds(came.accountId(), came.assetId(), came.shardId(), false), came.amountMinor()))
+        .on(new DebtChangedDecoder(), debt ->
+            adjust(Kind.DEBT, Kind.DEBT_PAID, debt.accountId(), debt.assetId(), debt.deltaMinor()))
+        .on(new SnapshotFundsDecoder(), held -> held.rows().forEach(this::bringForward))
         .on(new SnapshotBalancesDecoder(), held -> held.rows().forEach(row ->
             move(Kind.BROUGHT_FORWARD, Entry.OUTSIDE, row.accountId(), row.assetId(), row.balanceMinor())));
     // The event whose entry needs the next one of its kind: a trade's first execution, a bust or a correction.
@@ -146,16 +158,38 @@ final class Bookkeeper
             Party.of(event.sellAccountId(), quoteMinor - event.sellerMinor()));
     }
 
-    private void onAdjusted(final BalanceAdjustedDecoder event)
+    private void adjust(
+        final Kind ofMore, final Kind ofLess, final long accountId, final int assetId, final long deltaMinor)
     {
-        if (event.deltaMinor() > 0)
+        if (deltaMinor > 0)
         {
-            move(Kind.DEPOSIT, Entry.OUTSIDE, event.accountId(), event.assetId(), event.deltaMinor());
+            move(ofMore, Entry.OUTSIDE, accountId, assetId, deltaMinor);
         }
         else
         {
-            move(Kind.WITHDRAWAL, event.accountId(), Entry.OUTSIDE, event.assetId(), -event.deltaMinor());
+            move(ofLess, accountId, Entry.OUTSIDE, assetId, -deltaMinor);
         }
+    }
+
+    private void book(final Funds funds, final long minor)
+    {
+        final Party account = Party.of(funds.accountId(), 0);
+        final Party outside = Party.of(Entry.OUTSIDE, 0);
+        if (0 != minor)
+        {
+            book.add(funds.isSent() ? Kind.FUNDS_SENT : Kind.FUNDS_RECEIVED, new Terms(funds.shardId(), 0, 0, 0, 0),
+                new Amount(funds.assetId(), minor), Amount.NONE,
+                funds.isSent() ? outside : account, funds.isSent() ? account : outside);
+        }
+    }
+
+    // These leave the balance as it is. They give the totals, and the shard's part of the whole venue's balance.
+    private void bringForward(final SnapshotFundsDecoder.RowsDecoder row)
+    {
+        book(new Funds(row.accountId(), row.assetId(), row.shardId(), false), row.receivedLow());
+        adjust(Kind.BROUGHT_FORWARD, Kind.BROUGHT_FORWARD, row.accountId(), row.assetId(),
+            row.sentLow() - row.receivedLow());
+        book(new Funds(row.accountId(), row.assetId(), row.shardId(), true), row.sentLow());
     }
 
     // The cash for a fraction comes before its split, so the lots know by then what it was sold for.

@@ -7,10 +7,13 @@ import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.schema.SnapshotShardDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.trading.records.Statements;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -21,6 +24,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +48,7 @@ public final class Catalog
     private final Set<Long> feeAccountIds = new HashSet<>();
     private final DayEnds dayEnds = new DayEnds();
     private long feeAccountId;
+    private Shard shard = new Shard(0, 0, 0);
 
     // These apply even where a restore has lost them, as lost entries still need their names.
     private final TypedEvents additions = new TypedEvents()
@@ -62,12 +67,47 @@ public final class Catalog
         .on(new FeeAccountSetDecoder(), set -> feeAccountId = set.accountId())
         .on(new SnapshotMarketDecoder(), market -> feeAccountId = market.feeAccountId())
         .on(new ParticipantAddedDecoder(), added -> lostParticipantIds.remove(added.participantId()))
+        .on(new ShardsChangedDecoder(), map -> shard = new Shard(map.shardId(), map.shardCount(), map.firstVenueId()))
+        .on(new SnapshotShardsDecoder(), held -> shard = new Shard(held.shardId(), 0, 0))
+        .on(new SnapshotShardDecoder(), held -> shard =
+            new Shard(shard.id, held.shardId() + 1, 0 == held.shardId() ? held.venueId() : shard.firstVenueId))
         .on(new AssetRenamedDecoder(), this::onRenamed)
         .on(new InstrumentRenamedDecoder(), this::onRenamed);
 
     /** Who owns accounts, and since what log time. */
     public record Participant(int id, String name, long addedNs)
     {
+    }
+
+    /**
+     * Which shard a ledger is of.
+     *
+     * @param count        of the venue's shards; 0 where it has none.
+     * @param firstVenueId the id of shard 0, which names the venue.
+     */
+    public record Shard(int id, int count, long firstVenueId)
+    {
+        /** Whether other shards have part of the venue's balances. */
+        public boolean hasOthers()
+        {
+            return 0 != id || count > 1;
+        }
+    }
+
+    /** The names that any shard has. Shard 0's count where they differ, as the others get them later. */
+    Catalog(final List<Catalog> byShard)
+    {
+        for (final Catalog each : byShard)
+        {
+            each.assets.forEach(assets::putIfAbsent);
+            each.assetIds.forEach(assetIds::putIfAbsent);
+            each.instruments.forEach(instruments::putIfAbsent);
+            each.formerInstrumentIds.forEach(formerInstrumentIds::putIfAbsent);
+            each.participants.forEach(participants::putIfAbsent);
+            feeAccountIds.addAll(each.feeAccountIds);
+        }
+        lostParticipantIds.addAll(byShard.get(0).lostParticipantIds);
+        shard = byShard.get(0).shard;
     }
 
     /** Reads what the days before one have told. */
@@ -196,6 +236,11 @@ public final class Catalog
     {
         return participants.values().stream().filter(participant -> participant.name.equals(name))
             .max(Comparator.comparingLong(Participant::addedNs));
+    }
+
+    public Shard shard()
+    {
+        return shard;
     }
 
     long feeAccountId()

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -43,22 +45,23 @@ final class Entries
         sql.updateEach(INSERT, entries, Entries::values);
     }
 
-    /** From one id to before another. */
-    void all(final long firstId, final long endId, final Consumer<Entry> consumer)
+    /** From one id to before another, in pages that are read when they are reached. */
+    Stream<List<Entry>> all(final long firstId, final long endId)
     {
-        for (long id = firstId; id < endId; id += PAGE_ENTRIES)
+        return LongStream.iterate(firstId, id -> id < endId, id -> id + PAGE_ENTRIES).mapToObj(id ->
         {
-            sql.list(Entries::read, SELECT + "id >= ? AND id < ? ORDER BY id", id, Math.min(endId, id + PAGE_ENTRIES))
-                .forEach(consumer);
             betweenPages.run();
-        }
+            return sql.list(
+                Entries::read, SELECT + "id >= ? AND id < ? ORDER BY id", id, Math.min(endId, id + PAGE_ENTRIES));
+        });
     }
 
     /** The same of some accounts, without the fees that they earn. */
-    void of(final Collection<Long> accountIds, final long firstId, final long endId, final Consumer<Entry> consumer)
+    Stream<List<Entry>> of(final Collection<Long> accountIds, final long firstId, final long endId)
     {
-        for (long segment = firstId / SEGMENT_ENTRIES; segment * SEGMENT_ENTRIES < endId; segment++)
+        return LongStream.range(firstId / SEGMENT_ENTRIES, (endId - 1) / SEGMENT_ENTRIES + 1).mapToObj(segment ->
         {
+            betweenPages.run();
             final Map<Long, Entry> found = new TreeMap<>();
             for (final long accountId : accountIds)
             {
@@ -68,9 +71,8 @@ final class Entries
                         "id < ?", segment, accountId, firstId, endId).forEach(entry -> found.put(entry.id(), entry));
                 }
             }
-            found.values().forEach(consumer);
-            betweenPages.run();
-        }
+            return List.copyOf(found.values());
+        });
     }
 
     /** All of a kind that is not TRADE. */

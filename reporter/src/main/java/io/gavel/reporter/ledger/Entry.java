@@ -26,7 +26,17 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
     {
         TRADE, BUST, CORRECTION, DEPOSIT, WITHDRAWAL, TRANSFER, SPLIT, CASH_IN_LIEU, DIVIDEND,
         /** A balance of the snapshot that the ledger began with. */
-        BROUGHT_FORWARD;
+        BROUGHT_FORWARD,
+        /** To or from the same account on another shard. */
+        FUNDS_SENT, FUNDS_RECEIVED,
+        /** What a restored shard lends an account that had sent it away, and what the account pays back. */
+        DEBT, DEBT_PAID;
+
+        /** Whether it only changes which shard has an amount. */
+        public boolean isBetweenShards()
+        {
+            return FUNDS_SENT == this || FUNDS_RECEIVED == this;
+        }
 
         /** Whether it is a trade, or changes one. */
         public boolean isOfTrade()
@@ -35,9 +45,19 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
         }
     }
 
-    /** The event that made an entry, and its {@link Day}. */
-    public record Stamp(int dayId, long timeNs, long eventSeq, int epoch)
+    /**
+     * The event that made an entry, and its {@link Day}.
+     *
+     * @param shardId in a {@link JoinedLedger}, as each shard counts its own events, entries and trades; else 0.
+     */
+    public record Stamp(int dayId, long timeNs, long eventSeq, int epoch, int shardId)
     {
+        /** In a single ledger. */
+        public Stamp(final int dayId, final long timeNs, final long eventSeq, final int epoch)
+        {
+            this(dayId, timeNs, eventSeq, epoch, 0);
+        }
+
         public long eventId()
         {
             return Epochs.id(epoch, eventSeq);
@@ -47,7 +67,7 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
     /**
      * What a trade or a corporate action says beyond its amounts; 0 where it does not apply.
      *
-     * @param matchId the trade's id, or the action's.
+     * @param matchId the trade's id, the action's, or for funds the other shard's.
      */
     public record Terms(long matchId, int instrumentId, long priceTicks, int newShares, int oldShares)
     {

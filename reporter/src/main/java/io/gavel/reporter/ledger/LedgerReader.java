@@ -10,9 +10,12 @@ import org.agrona.CloseHelper;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Reads the ledger as of one commit, from any process. A failure is a {@link DatabaseException}. For one thread. */
-public final class LedgerReader implements AutoCloseable
+public final class LedgerReader implements LedgerView
 {
     // For more accounts, reading all entries is quicker than looking each one's up.
     private static final int LOOKED_UP_MAX = 200;
@@ -35,6 +38,9 @@ public final class LedgerReader implements AutoCloseable
     private final Entries entries;
     private final Map<Long, Integer> owners = new HashMap<>();
     private boolean readsOnlyThePast;
+    // Both are null until they are asked for.
+    private List<Day> knownDays;
+    private Catalog newest;
 
     /** The days from one id to before another. */
     public record Range(int firstDayId, int endDayId)
@@ -104,19 +110,50 @@ public final class LedgerReader implements AutoCloseable
         return sql.number("SELECT snapshot_seq FROM report_state");
     }
 
-    /** Oldest first, so a day's id is its index plus 1. */
+    @Override
+    public List<LedgerReader> parts()
+    {
+        return List.of(this);
+    }
+
+    @Override
+    public Range rangeOf(final int part, final Range days)
+    {
+        return days;
+    }
+
+    @Override
     public List<Day> days()
     {
-        return sql.list(Day::of, Day.SELECT + "ORDER BY id");
+        knownDays = null == knownDays ? sql.list(Day::of, Day.SELECT + "ORDER BY id") : knownDays;
+        return knownDays;
     }
 
-    /** As it stood before a day. */
+    @Override
+    public Range daysAt(final long timeNs)
+    {
+        final int id = (int)days().stream().filter(day -> day.beginNs() <= timeNs).count();
+        return new Range(Math.max(1, id), id + 1);
+    }
+
+    @Override
     public Catalog catalog(final int endDayId)
     {
-        return new Catalog(sql, endDayId);
+        if (Integer.MAX_VALUE != endDayId)
+        {
+            return new Catalog(sql, endDayId);
+        }
+        newest = null == newest ? new Catalog(sql, endDayId) : newest;
+        return newest;
     }
 
-    /** The owner's id; -1 where there is no such account. */
+    /** Which shard the ledger is of, as far as its events have told. */
+    public Catalog.Shard shard()
+    {
+        return catalog(Integer.MAX_VALUE).shard();
+    }
+
+    @Override
     public int participantId(final long accountId)
     {
         if (owners.size() > CACHED_OWNERS_MAX)
@@ -127,14 +164,20 @@ public final class LedgerReader implements AutoCloseable
             sql.first(row -> row.getInt(1), "SELECT participant_id FROM report_accounts WHERE id = ?", id).orElse(-1));
     }
 
-    /** The accounts of a participant, or of all for -1, by id. Those that a restore has lost are below 0. */
+    @Override
     public void accounts(final int participantId, final LongConsumer consumer)
     {
-        long afterId = Long.MIN_VALUE;
+        accounts(participantId, Long.MIN_VALUE, Long.MAX_VALUE, consumer);
+    }
+
+    /** Those between two ids. */
+    void accounts(final int participantId, final long aboveId, final long belowId, final LongConsumer consumer)
+    {
+        long afterId = aboveId;
         List<Long> page;
         while (!(page = sql.list(row -> row.getLong(1), "SELECT id FROM report_accounts WHERE participant_id " +
-            (participantId < 0 ? "<>" : "=") + " ? AND id > ? ORDER BY id LIMIT ?", participantId, afterId,
-            PAGE_ACCOUNTS)).isEmpty())
+            (participantId < 0 ? "<>" : "=") + " ? AND id > ? AND id < ? ORDER BY id LIMIT ?", participantId, afterId,
+            belowId, PAGE_ACCOUNTS)).isEmpty())
         {
             page.forEach(consumer::accept);
             afterId = page.get(page.size() - 1);
@@ -142,7 +185,7 @@ public final class LedgerReader implements AutoCloseable
         }
     }
 
-    /** What an account had before a day, by asset id, in minor units. Balances of 0 are left out. */
+    @Override
     public SortedMap<Integer, Long> balances(final long accountId, final int endDayId)
     {
         final SortedMap<Integer, Long> balances = new TreeMap<>();
@@ -152,41 +195,67 @@ public final class LedgerReader implements AutoCloseable
         return balances;
     }
 
-    /** All entries of some days, in order. */
-    public void entries(final Range days, final Consumer<Entry> consumer)
+    /** An account's totals with other shards before a day. */
+    Map<Funds, Long> funds(final long accountId, final int endDayId)
     {
-        entries.all(firstEntryId(days.firstDayId), firstEntryId(days.endDayId), consumer);
+        return new FundsTotals(sql).of(accountId, endDayId);
     }
 
-    /** The same for those that name one of some accounts. */
+    /** All totals with other shards, as of the last event. */
+    public Map<Funds, Long> funds()
+    {
+        return new FundsTotals(sql).all();
+    }
+
+    @Override
+    public void entries(final Range days, final Consumer<Entry> consumer)
+    {
+        pages(days).forEachRemaining(page -> page.forEach(consumer));
+    }
+
+    @Override
     public void entries(
         final Range days, final Set<Long> accountIds, final Catalog catalog, final Consumer<Entry> consumer)
     {
-        final Set<Integer> activeDayIds = new TreeSet<>();
-        accountIds.forEach(accountId -> activeDayIds.addAll(sql.list(row -> row.getInt(1),
-            "SELECT DISTINCT day_id FROM report_changes WHERE account_id = ? AND day_id >= ? AND day_id < ?",
-            accountId, days.firstDayId, days.endDayId)));
-        final boolean isLookedUp =
-            accountIds.size() <= LOOKED_UP_MAX && accountIds.stream().noneMatch(catalog::hasEarnedFees);
-        for (final int dayId : activeDayIds)
-        {
-            if (isLookedUp)
-            {
-                entries.of(accountIds, firstEntryId(dayId), firstEntryId(dayId + 1), consumer);
-                continue;
-            }
-            entries(new Range(dayId, dayId + 1), entry ->
-            {
-                if (accountIds.contains(entry.to().accountId()) || accountIds.contains(entry.from().accountId()) ||
-                    accountIds.contains(entry.feeAccountId()))
-                {
-                    consumer.accept(entry);
-                }
-            });
-        }
+        activeDayIds(days, accountIds).forEach(dayId ->
+            pages(new Range(dayId, dayId + 1), accountIds, catalog).forEachRemaining(page -> page.forEach(consumer)));
     }
 
-    /** All entries of a kind other than TRADE, in order. */
+    /** The days on which one of some accounts has an entry. */
+    NavigableSet<Integer> activeDayIds(final Range days, final Set<Long> accountIds)
+    {
+        final NavigableSet<Integer> ids = new TreeSet<>();
+        accountIds.forEach(accountId -> ids.addAll(sql.list(row -> row.getInt(1),
+            "SELECT DISTINCT day_id FROM report_changes WHERE account_id = ? AND day_id >= ? AND day_id < ?",
+            accountId, days.firstDayId, days.endDayId)));
+        return ids;
+    }
+
+    Iterator<List<Entry>> pages(final Range days)
+    {
+        return entries.all(firstEntryId(days.firstDayId), firstEntryId(days.endDayId)).iterator();
+    }
+
+    Iterator<List<Entry>> pages(final Range days, final Set<Long> accountIds, final Catalog catalog)
+    {
+        final long firstId = firstEntryId(days.firstDayId);
+        final long endId = firstEntryId(days.endDayId);
+        if (accountIds.size() <= LOOKED_UP_MAX && accountIds.stream().noneMatch(catalog::hasEarnedFees))
+        {
+            return entries.of(accountIds, firstId, endId).iterator();
+        }
+        return entries.all(firstId, endId).map(page -> page.stream().filter(entry ->
+            accountIds.contains(entry.to().accountId()) || accountIds.contains(entry.from().accountId()) ||
+            accountIds.contains(entry.feeAccountId())).toList()).iterator();
+    }
+
+    @Override
+    public Comparator<Entry> order()
+    {
+        return Comparator.comparingLong(Entry::id);
+    }
+
+    @Override
     public void entries(final Entry.Kind kind, final Consumer<Entry> consumer)
     {
         entries.of(kind, consumer);

@@ -13,6 +13,7 @@ import io.gavel.reporter.ledger.Entry.Terms;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CloseDayDecoder;
+import io.gavel.schema.DayClosedDecoder;
 import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.EpochBeganEncoder;
@@ -53,8 +54,10 @@ final class LedgerWriter implements ProjectionWriter
     private final Bookkeeper bookkeeper;
     private final List<Entry> newEntries = new ArrayList<>();
     private final Map<Balance, Long> changes = new TreeMap<>();
+    private final Map<Funds, Long> funds = new TreeMap<>();
     private final TypedEvents others = new TypedEvents()
         .on(new AdminReportDecoder(), this::onAdminReport)
+        .on(new DayClosedDecoder(), closed -> endDay())
         .on(new DayRolledDecoder(), this::onRolled)
         .on(new AccountAddedDecoder(), added -> addAccount(added.accountId(), added.participantId()))
         .on(new SnapshotAccountsDecoder(),
@@ -272,6 +275,10 @@ final class LedgerWriter implements ProjectionWriter
         newEntries.add(entry);
         entry.postings().forEach(posting ->
             changes.merge(new Balance(posting.accountId(), posting.assetId()), posting.minor(), Long::sum));
+        if (entry.kind().isBetweenShards())
+        {
+            funds.merge(Funds.of(entry), entry.base().minor(), Long::sum);
+        }
         if (newEntries.size() >= UNWRITTEN_ENTRIES_MAX)
         {
             writeEntries();
@@ -294,6 +301,8 @@ final class LedgerWriter implements ProjectionWriter
             "DO UPDATE SET minor = report_changes.minor + excluded.minor", changes.entrySet(),
             each -> new Object[]{each.getKey().accountId(), day.id(), each.getKey().assetId(), each.getValue()});
         changes.clear();
+        new FundsTotals(sql).add(day.id(), funds);
+        funds.clear();
     }
 
     private void reverseBehind(final long keptSeq)
@@ -327,6 +336,7 @@ final class LedgerWriter implements ProjectionWriter
         final long newId = Math.min(0, sql.number("SELECT MIN(id) FROM report_accounts")) - 1;
         sql.update("UPDATE report_accounts SET id = ? WHERE id = ?", newId, accountId);
         sql.update("UPDATE report_changes SET account_id = ? WHERE account_id = ?", newId, accountId);
+        sql.update("UPDATE report_funds SET account_id = ? WHERE account_id = ?", newId, accountId);
         for (final String column : List.of("to_account_id", "from_account_id", "fee_account_id"))
         {
             sql.update("UPDATE report_entries SET %1$s = ? WHERE id >= ? AND %1$s = ?".formatted(column),

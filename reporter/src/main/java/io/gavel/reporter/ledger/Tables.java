@@ -49,7 +49,11 @@ final class Tables
             "CREATE TABLE report_state (half BYTEA, is_restored INTEGER NOT NULL, snapshot_seq BIGINT NOT NULL, " +
             "next_block_id BIGINT NOT NULL, block_bytes BIGINT NOT NULL)",
             "INSERT INTO report_state VALUES (NULL, 0, 0, 1, 0)"),
-            REACHED.epochStep()));
+            REACHED.epochStep(),
+            // What a day has added to a total of funds between shards.
+            Migration.additive("CREATE TABLE report_funds (account_id BIGINT, day_id INTEGER, asset_id INTEGER, " +
+            "shard_id INTEGER, is_sent INTEGER, high BIGINT NOT NULL, low BIGINT NOT NULL, " +
+            "PRIMARY KEY (account_id, day_id, asset_id, shard_id, is_sent))")));
     }
 
     private static String party(final String side)

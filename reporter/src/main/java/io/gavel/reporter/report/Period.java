@@ -2,6 +2,7 @@ package io.gavel.reporter.report;
 
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.ledger.LedgerView;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -20,19 +21,21 @@ final class Period
     private static final Pattern PART = Pattern.compile("(.*)\\.([0-9]{1,6})");
 
     private final Query query;
+    private final LedgerView ledger;
     private final List<Day> days;
     private final LocalDate today;
 
     /** Today is the date of the ledger's newest event. */
-    Period(final Query query, final List<Day> days)
+    Period(final Query query, final LedgerView ledger)
     {
         this.query = query;
-        this.days = days;
+        this.ledger = ledger;
+        days = ledger.days();
         today = days.get(days.size() - 1).date();
     }
 
-    /** The days, and what to call them. */
-    record Found(LedgerReader.Range range, String name)
+    /** The days, what to call them, and the last date that is meant and has begun. */
+    record Found(LedgerReader.Range range, String name, LocalDate last)
     {
     }
 
@@ -43,16 +46,21 @@ final class Period
         if (query.text("at").isPresent())
         {
             final long atNs = atNs(query).orElseThrow();
-            final int id = (int)days.stream().filter(day -> day.beginNs() <= atNs).count();
-            return new Found(new LedgerReader.Range(Math.max(1, id), id + 1), Selection.time(atNs).toString());
+            final LedgerReader.Range range = ledger.daysAt(atNs);
+            return new Found(
+                range, Selection.time(atNs).toString(), days.get(Math.max(0, range.endDayId() - 2)).date());
         }
         final Matcher part = PART.matcher(query.text("day").orElse(""));
+        if (part.matches() && ledger.parts().size() > 1)
+        {
+            throw query.wrong("day", "a whole date, as each shard counts its own parts");
+        }
         if (part.matches())
         {
             final Day found = query.read("day", "a day that the ledger has", text -> days.stream()
                 .filter(day -> day.date().equals(date(part.group(1))) && day.part() == Integer.parseInt(part.group(2)))
                 .findAny().orElse(null)).orElseThrow();
-            return new Found(new LedgerReader.Range(found.id(), found.id() + 1), found.name());
+            return new Found(new LedgerReader.Range(found.id(), found.id() + 1), found.name(), found.date());
         }
         final Optional<LocalDate> year =
             query.read("year", "a year such as 2026", text -> LocalDate.parse(text + "-01-01"));
@@ -91,6 +99,6 @@ final class Period
         final int firstId = 1 + (int)days.stream().filter(day -> day.date().isBefore(first)).count();
         final int endId = 1 + (int)days.stream().filter(day -> !day.date().isAfter(last)).count();
         return new Found(new LedgerReader.Range(firstId, endId),
-            first.equals(last) ? first.toString() : first + " to " + last);
+            first.equals(last) ? first.toString() : first + " to " + last, last.isAfter(today) ? today : last);
     }
 }

@@ -6,8 +6,11 @@ import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.ops.csv.CsvFile;
 import io.gavel.ops.csv.CsvRow;
 import io.gavel.reporter.ledger.Balance;
+import io.gavel.reporter.ledger.Funds;
 import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.schema.SnapshotBalancesDecoder;
+import io.gavel.schema.SnapshotShardDecoder;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Asset;
@@ -17,6 +20,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +28,10 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Holds the ledger's balances against the engine's, or against a broker's file. Each row is a break. */
 public final class Reconciliation implements Report
@@ -38,7 +45,9 @@ public final class Reconciliation implements Report
     private static final List<String> COLUMNS = List.of("account", "asset", "balance");
     private static final int ROWS_MAX = 5_000_000;
 
-    private final VenueSnapshot snapshot;
+    // By shard id; empty for a file.
+    private final List<VenueSnapshot> snapshots;
+    private final boolean hasShards;
     private final Path file;
     // What the other side says, until it is compared.
     private final Map<Balance, Claim> claims = new TreeMap<>();
@@ -50,16 +59,31 @@ public final class Reconciliation implements Report
     {
     }
 
-    private Reconciliation(final VenueSnapshot snapshot, final Path file)
+    private Reconciliation(final List<VenueSnapshot> snapshots, final Path file)
     {
-        this.snapshot = snapshot;
+        this.snapshots = List.copyOf(snapshots);
+        hasShards = !snapshots.isEmpty() && !shardMembers(snapshots.get(0)).isEmpty();
         this.file = file;
     }
 
     /** Compares at the event of a snapshot that has the accounts. The ledger must have reached that. */
     public static Reconciliation withEngine(final VenueSnapshot snapshot)
     {
-        return new Reconciliation(snapshot, null);
+        return withEngines(List.of(snapshot));
+    }
+
+    /** The same with a snapshot of each shard, by id. It also compares the totals of the funds between them. */
+    public static Reconciliation withEngines(final List<VenueSnapshot> snapshots)
+    {
+        return new Reconciliation(snapshots, null);
+    }
+
+    /** The members of each shard that a snapshot knows, by id. Those of shard 0 are an empty text. */
+    public static List<String> shardMembers(final VenueSnapshot snapshot)
+    {
+        final List<String> members = new ArrayList<>();
+        new TypedEvents().on(new SnapshotShardDecoder(), shard -> members.add(shard.members())).onSnapshot(snapshot);
+        return members;
     }
 
     /**
@@ -68,7 +92,7 @@ public final class Reconciliation implements Report
      */
     public static Reconciliation withFile(final Path file)
     {
-        return new Reconciliation(null, file);
+        return new Reconciliation(List.of(), file);
     }
 
     /** What its {@link Query} may have. */
@@ -77,12 +101,26 @@ public final class Reconciliation implements Report
         return null == file ? ENGINE_NAMES : List.of("day", "at", "participant", "account", "asset");
     }
 
-    /** Whether the ledger has come as far as is needed. */
-    public boolean isReady(final LedgerReader ledger)
+    /** Whether each ledger has come as far as is needed. */
+    public boolean isReady(final LedgerView ledger)
     {
-        final Checkpoint reached = ledger.reached();
-        return null == snapshot ||
-            reached.epoch() >= snapshot.place().epoch() && reached.eventSeq() >= snapshot.place().eventSeq();
+        final List<LedgerReader> parts = ledger.parts();
+        return parts.size() >= snapshots.size() && IntStream.range(0, snapshots.size()).allMatch(id ->
+        {
+            final Checkpoint reached = parts.get(id).reached();
+            final Checkpoint place = snapshots.get(id).place();
+            return reached.epoch() >= place.epoch() && reached.eventSeq() >= place.eventSeq();
+        });
+    }
+
+    /**
+     * Whether the ledgers have a send for all that the snapshots have received. A send may be newer than its own
+     * shard's
+     * snapshot, so a ledger that {@link #isReady} can lack it for a moment. One that stays away is a break.
+     */
+    public boolean hasAllSends(final LedgerView ledger)
+    {
+        return snapshots.size() < 2 || new FundsComparison(snapshots, ledger.parts()).unsent().isEmpty();
     }
 
     public long breaks()
@@ -93,15 +131,67 @@ public final class Reconciliation implements Report
     @Override
     public List<String> columns()
     {
-        return List.of(">account", "participant", "asset", ">ours", ">theirs", ">difference", ">line");
+        final List<String> columns = List.of(">account", "participant", "asset", ">ours", ">theirs", ">difference");
+        return hasShards ? ShardRows.columns(Stream.concat(columns.stream(), Stream.of("what")).toList()) :
+            Stream.concat(columns.stream(), Stream.of(">line")).toList();
     }
 
     @Override
     public void write(final Selection selection, final Rows rows)
     {
+        final List<Selection> parts = selection.parts();
+        if (null != file)
+        {
+            compare(selection, readFile(selection, rows), rows);
+        }
+        else if (parts.size() != snapshots.size())
+        {
+            throw ReportException.missing("the ledgers are of " + parts.size() + " shards, and the snapshots of " +
+                snapshots.size() + ": take new snapshots");
+        }
+        for (int id = 0; id < snapshots.size(); id++)
+        {
+            final Selection part = parts.get(id);
+            final Rows ofPart = hasShards ? new ShardRows(rows, part.reader().shard().id()) : rows;
+            compare(part, readEngine(part, snapshots.get(id), ofPart), ofPart);
+        }
+        final String totals = hasShards ? compareFunds(selection, rows) + " totals of funds, " : "";
+        rows.note("reconciled: " + balances + " balances, " + totals + breaks + " breaks");
+    }
+
+    /** Gives how many totals there are. */
+    private long compareFunds(final Selection selection, final Rows rows)
+    {
+        final FundsComparison funds = new FundsComparison(snapshots, selection.ledger().parts());
         final IntPredicate assets = selection.assets();
-        final NavigableMap<Balance, Long> later =
-            null == file ? readEngine(selection, rows) : readFile(selection, rows);
+        final Predicate<Funds> isMeant = key -> assets.test(key.assetId()) && isMeant(selection, key.accountId());
+        Stream.concat(funds.unlike().stream(), funds.unsent().stream()).filter(each -> isMeant.test(each.key()))
+            .forEach(each ->
+        {
+            final Asset asset = selection.catalog().asset(each.key().assetId());
+            breaks++;
+            rows.add(each.key().accountId(), selection.owner(each.key().accountId()), asset.symbol(),
+                asset.toDecimal(each.oursMinor()), asset.toDecimal(each.theirsMinor()),
+                asset.toDecimal(each.theirsMinor() - each.oursMinor()), each.what(), each.shardId());
+        });
+        funds.inTransit(isMeant).forEach((assetId, minor) ->
+        {
+            final Asset asset = selection.catalog().asset(assetId);
+            rows.note("In transit between shards: " + asset.toDecimal(minor)
+                .toPlainString() + " " + asset.symbol() + ".");
+        });
+        return funds.count(isMeant);
+    }
+
+    // An account that the ledger lacks is nobody's, and always a break.
+    private static boolean isMeant(final Selection selection, final long accountId)
+    {
+        return selection.includes(accountId) || selection.ledger().participantId(accountId) < 0;
+    }
+
+    private void compare(final Selection selection, final NavigableMap<Balance, Long> later, final Rows rows)
+    {
+        final IntPredicate assets = selection.assets();
         final Set<Integer> owners = claims.keySet().stream()
             .map(balance -> selection.ledger().participantId(balance.accountId())).collect(Collectors.toSet());
         final boolean isOfAllMeant = null == file || selection.query().text("participant").isPresent() ||
@@ -115,7 +205,7 @@ public final class Reconciliation implements Report
             }
         });
         claims.forEach((balance, claim) -> compare(selection, balance, 0, claim, rows));
-        rows.note("reconciled: " + balances + " balances, " + breaks + " breaks");
+        claims.clear();
     }
 
     private void compare(
@@ -129,13 +219,15 @@ public final class Reconciliation implements Report
         {
             breaks++;
             rows.add(balance.accountId(), selection.owner(balance.accountId()), asset.symbol(), ours,
-                null == claim ? null : claim.amount, difference, null == claim || 0 == claim.line ? null : claim.line);
+                null == claim ? null : claim.amount, difference,
+                hasShards ? "balance" : null == claim || 0 == claim.line ? null : claim.line);
         }
     }
 
-    private NavigableMap<Balance, Long> readEngine(final Selection selection, final Rows rows)
+    private NavigableMap<Balance,
+        Long> readEngine(final Selection selection, final VenueSnapshot snapshot, final Rows rows)
     {
-        final long venueId = selection.ledger().reached().venueId();
+        final long venueId = selection.reader().reached().venueId();
         if (0 != venueId && 0 != snapshot.place().venueId() && venueId != snapshot.place().venueId())
         {
             throw ReportException.missing("the ledger is that of another venue");
@@ -143,16 +235,14 @@ public final class Reconciliation implements Report
         final IntPredicate assets = selection.assets();
         new TypedEvents().on(new SnapshotBalancesDecoder(), record -> record.rows().forEach(row ->
         {
-            final boolean isMeant = selection.includes(row.accountId()) ||
-                selection.ledger().participantId(row.accountId()) < 0;
-            if (0 != row.balanceMinor() && assets.test(row.assetId()) && isMeant)
+            if (0 != row.balanceMinor() && assets.test(row.assetId()) && isMeant(selection, row.accountId()))
             {
                 claims.put(new Balance(row.accountId(), row.assetId()),
                     new Claim(selection.catalog().asset(row.assetId()).toDecimal(row.balanceMinor()), 0));
             }
         })).onSnapshot(snapshot);
         final NavigableMap<Balance, Long> later = new TreeMap<>();
-        selection.ledger().entriesBehind(snapshot.place().eventSeq(), entry -> Holders.add(entry, later));
+        selection.reader().entriesBehind(snapshot.place().eventSeq(), entry -> Holders.add(entry, later));
         rows.note("Theirs are the engine's balances at event " + snapshot.place().eventSeq() + ".");
         return later;
     }

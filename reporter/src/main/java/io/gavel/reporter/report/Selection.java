@@ -4,10 +4,14 @@ import io.gavel.events.TypedEvents;
 import io.gavel.reporter.ledger.Catalog;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.Entry;
+import io.gavel.reporter.ledger.JoinedLedger;
 import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.venue.Asset;
 
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The part of the ledger that a query means: its days, and the accounts that it may see. For one thread. */
@@ -22,7 +27,7 @@ public final class Selection
 {
     private static final int ALL = -1;
 
-    private final LedgerReader ledger;
+    private final LedgerView ledger;
     private final Query query;
     private final List<Day> days;
     private final Period.Found period;
@@ -35,7 +40,7 @@ public final class Selection
     private final long accountId;
 
     /** Checks the names {@code day}, {@code from}, {@code to}, {@code year}, {@code at} and those of owners. */
-    public Selection(final LedgerReader ledger, final Query query, final boolean isYearByDefault)
+    public Selection(final LedgerView ledger, final Query query, final boolean isYearByDefault)
     {
         this.ledger = ledger;
         this.query = query;
@@ -44,13 +49,10 @@ public final class Selection
         {
             throw ReportException.missing("the ledger has no event yet: see that the reporter runs");
         }
-        period = new Period(query, days).find(isYearByDefault);
-        if (1 == range().endDayId() && 0 != ledger.snapshotSeq())
-        {
-            throw ReportException.missing("the ledger begins on " + days.get(0).date() + ", with a snapshot");
-        }
-        catalog = ledger.catalog(range().endDayId());
-        newest = range().endDayId() > days.size() ? catalog : ledger.catalog(Integer.MAX_VALUE);
+        period = new Period(query, ledger).find(isYearByDefault);
+        newest = ledger.catalog(Integer.MAX_VALUE);
+        catalog = range().endDayId() > days.size() ? newest : ledger.catalog(range().endDayId());
+        checkBegun();
         if (isForTrader() && query.text("participant").isPresent())
         {
             throw ReportException.wrong("participant: a trader gets its own reports only");
@@ -62,14 +64,55 @@ public final class Selection
             text -> isOwned(Long.parseLong(text)) ? Long.valueOf(text) : null).orElse(0L);
     }
 
+    private Selection(final Selection whole, final int shardId)
+    {
+        ledger = whole.ledger.parts().get(shardId);
+        query = whole.query;
+        days = ledger.days();
+        period = new Period.Found(whole.ledger.rangeOf(shardId, whole.range()), whole.name(), whole.period.last());
+        final Catalog own = ledger.catalog(Integer.MAX_VALUE);
+        catalog = range().endDayId() > days.size() ? own : ledger.catalog(range().endDayId());
+        newest = whole.newest;
+        participantId = whole.participantId;
+        participantAddedNs = ALL == participantId ? Long.MIN_VALUE : own.ownedSinceNs(participantId);
+        accountId = whole.accountId;
+    }
+
+    // A shard that was added after the days has nothing of them.
+    private void checkBegun()
+    {
+        for (int id = 0; id < Math.min(ledger.parts().size(), Math.max(1, catalog.shard().count())); id++)
+        {
+            final LedgerReader part = ledger.parts().get(id);
+            if (1 == ledger.rangeOf(id, range()).endDayId() && 0 != part.snapshotSeq())
+            {
+                throw ReportException.missing("the ledger" + (part == ledger ? "" : " of shard " + id) + " begins on " +
+                    part.days().get(0).date() + ", with a snapshot");
+            }
+        }
+    }
+
+    /** The same days and accounts in each shard's own ledger, by shard id. A single ledger's gives itself. */
+    public List<Selection> parts()
+    {
+        return ledger instanceof LedgerReader ? List.of(this) :
+            IntStream.range(0, ledger.parts().size()).mapToObj(id -> new Selection(this, id)).toList();
+    }
+
     public static Instant time(final long timeNs)
     {
         return Instant.ofEpochSecond(0, timeNs);
     }
 
-    public LedgerReader ledger()
+    public LedgerView ledger()
     {
         return ledger;
+    }
+
+    /** Of a selection that is one of the {@link #parts()}. */
+    public LedgerReader reader()
+    {
+        return (LedgerReader)ledger;
     }
 
     public Query query()
@@ -104,10 +147,18 @@ public final class Selection
         return day(days.size());
     }
 
+    /** The date that every ledger has come to. */
+    public LocalDate reachedDate()
+    {
+        return ledger.parts().stream().map(LedgerReader::days).map(own -> own.get(own.size() - 1).date())
+            .min(Comparator.naturalOrder()).orElseThrow();
+    }
+
     /** Whether nothing more will be added to the days. */
     public boolean isOver()
     {
-        return range().endDayId() <= days.size() || newestDay().isOver();
+        return ledger instanceof JoinedLedger joined ? joined.isOver(period.last()) :
+            range().endDayId() <= days.size() || newestDay().isOver();
     }
 
     /** Whether other participants' ids and names have to be left out. */
@@ -223,7 +274,7 @@ public final class Selection
 
     private void events(final LedgerReader.Range someDays, final TypedEvents listener)
     {
-        if (!ledger.events(someDays, listener))
+        if (!reader().events(someDays, listener))
         {
             throw ReportException.missing("the events of " + name() + " are not all kept any more: " +
                 "each day's files have its orders");

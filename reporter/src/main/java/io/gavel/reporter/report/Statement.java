@@ -1,7 +1,7 @@
 package io.gavel.reporter.report;
 
 import io.gavel.reporter.ledger.Entry;
-import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.venue.Asset;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Listing;
@@ -41,7 +41,7 @@ public final class Statement implements Report
 
     private void write(final long accountId, final IntPredicate assets)
     {
-        final LedgerReader ledger = selection.ledger();
+        final LedgerView ledger = selection.ledger();
         final Map<Integer, Long> balances = ledger.balances(accountId, selection.range().firstDayId());
         writeBalances(accountId, Line.OPENING, balances, assets);
         ledger.entries(selection.range(), Set.of(accountId), selection.catalog(), entry ->
@@ -118,6 +118,8 @@ public final class Statement implements Report
         return switch (entry.kind())
         {
             case TRANSFER -> posting.party() == entry.to() ? "from " + name(entry.from()) : "to " + name(entry.to());
+            case FUNDS_SENT -> "to shard " + entry.terms().matchId();
+            case FUNDS_RECEIVED -> "from shard " + entry.terms().matchId();
             case SPLIT -> entry.terms().newShares() + " for " + entry.terms().oldShares();
             case DIVIDEND, CASH_IN_LIEU -> "on " + selection.catalog().asset(entry.base().assetId()).symbol();
             default -> null;

@@ -3,6 +3,7 @@ package io.gavel.reporter.tax;
 import io.gavel.reporter.ledger.Catalog;
 import io.gavel.reporter.ledger.Entry;
 import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.reporter.report.ReportException;
 import io.gavel.reporter.report.Selection;
 import io.gavel.venue.Asset;
@@ -10,16 +11,13 @@ import io.gavel.venue.Listing;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -30,17 +28,27 @@ final class Books
     private final Catalog catalog;
     private final Asset currency;
     private final Set<Integer> assetsWithLots = new HashSet<>();
-    private final Map<Long, List<Entry>> changesByMatchId = new HashMap<>();
-    private final Set<Long> splitActionIds = new HashSet<>();
-    // One entry of each, by its id.
-    private final NavigableMap<Long, Entry> splits = new TreeMap<>();
+    private final Map<Match, List<Entry>> changes = new HashMap<>();
+    private final Set<Match> splitActions = new HashSet<>();
+    // One entry of each.
+    private final NavigableSet<Entry> splits;
     // Accounts of one participant that have passed lots between them share a set.
     private final Map<Long, NavigableSet<Long>> groups = new HashMap<>();
+
+    /** Names a trade or a corporate action. Each shard counts its own. */
+    record Match(int shardId, long id)
+    {
+        Match(final Entry entry)
+        {
+            this(entry.stamp().shardId(), entry.terms().matchId());
+        }
+    }
 
     Books(final Selection selection)
     {
         this.selection = selection;
-        final LedgerReader ledger = selection.ledger();
+        final LedgerView ledger = selection.ledger();
+        splits = new TreeSet<>(ledger.order());
         catalog = ledger.catalog(Integer.MAX_VALUE);
         currency = selection.asset("currency").or(() -> catalog.asset("USD"))
             .or(() -> catalog.instruments().stream().map(Listing::quote).findFirst())
@@ -57,22 +65,31 @@ final class Books
     {
         if (change.holds())
         {
-            changesByMatchId.computeIfAbsent(change.terms().matchId(), id -> new ArrayList<>()).add(change);
+            changes.computeIfAbsent(new Match(change), id -> new ArrayList<>()).add(change);
         }
     }
 
     private void addSplit(final Entry split)
     {
-        if (split.holds() && splitActionIds.add(split.terms().matchId()))
+        if (split.holds() && splitActions.add(new Match(split)))
         {
-            splits.put(split.id(), split);
+            splits.add(split);
         }
     }
 
-    /** The splits that began behind one entry, and no later than another. */
-    Collection<Entry> splits(final long afterId, final long lastId)
+    /** The splits that began behind one, or from the first on for null, and no later than an entry. */
+    List<Entry> splits(final Entry after, final Entry last)
     {
-        return splits.subMap(afterId, false, lastId, true).values();
+        final List<Entry> begun = new ArrayList<>(0);
+        for (final Entry split : null == after ? splits : splits.tailSet(after, false))
+        {
+            if (splits.comparator().compare(split, last) > 0)
+            {
+                break;
+            }
+            begun.add(split);
+        }
+        return begun;
     }
 
     private void join(final Entry transfer)
@@ -142,6 +159,6 @@ final class Books
     Entry asItStands(final Entry entry)
     {
         return Entry.Kind.TRADE != entry.kind() ? entry :
-            changesByMatchId.getOrDefault(entry.terms().matchId(), List.of()).stream().reduce(entry, Entry::plus);
+            changes.getOrDefault(new Match(entry), List.of()).stream().reduce(entry, Entry::plus);
     }
 }

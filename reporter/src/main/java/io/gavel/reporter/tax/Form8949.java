@@ -148,7 +148,7 @@ public final class Form8949 implements Report
 
     private String note(final Sale sale)
     {
-        if (mayChange(sale, selection.newestDay().date()))
+        if (mayChange(sale, selection.reachedDate()))
         {
             return "provisional through " + sale.sold.plusDays(WashSales.WINDOW_DAYS);
         }

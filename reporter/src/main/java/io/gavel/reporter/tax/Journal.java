@@ -196,7 +196,7 @@ public final class Journal implements Report
         {
             case DEPOSIT, WITHDRAWAL -> DEPOSITS;
             case BROUGHT_FORWARD -> OPENING;
-            case TRANSFER -> TRANSFERS;
+            case TRANSFER, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID -> TRANSFERS;
             case SPLIT, CASH_IN_LIEU -> ACTIONS;
             case DIVIDEND -> DIVIDENDS;
             case TRADE, BUST, CORRECTION ->

@@ -28,11 +28,13 @@ final class Lots
     private final Set<Long> accountIds;
     private final IntPredicate hasWashSales;
     private final Map<Balance, Position> positions = new TreeMap<>();
-    private final Set<Long> changedMatchIds = new HashSet<>();
+    private final Set<Books.Match> changedTrades = new HashSet<>();
     private Orders orders = new Orders();
     private long lotNumber;
     // The cash for the fraction of the split that comes next.
     private long cashInLieuMinor;
+    // The newest that has scaled the losses.
+    private Entry lastSplit;
     private Entry entry;
     private LocalDate date;
     private Change change;
@@ -94,25 +96,26 @@ final class Lots
     Change apply(final Entry booked)
     {
         change = new Change();
-        books.splits(null == entry ? 0 : entry.id(), booked.id()).forEach(this::scaleLosses);
+        books.splits(lastSplit, booked).forEach(this::scaleLosses);
         entry = books.asItStands(booked);
         date = books.date(entry);
         if (entry != booked)
         {
-            changedMatchIds.add(entry.terms().matchId());
+            changedTrades.add(new Books.Match(entry));
         }
         if (entry.holds())
         {
             switch (entry.kind())
             {
                 case TRADE -> onTrade();
-                case DEPOSIT, WITHDRAWAL, TRANSFER, BROUGHT_FORWARD -> onMove();
+                case DEPOSIT, WITHDRAWAL, TRANSFER, BROUGHT_FORWARD, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID ->
+                    onMove();
                 case CASH_IN_LIEU -> onCashInLieu();
                 case SPLIT -> onSplit();
                 case DIVIDEND -> post(entry.postings());
                 // A trade that was seen has counted this already. Others are from before the ledger began.
                 case BUST, CORRECTION ->
-                    post(changedMatchIds.contains(entry.terms().matchId()) ? List.of() : entry.postings());
+                    post(changedTrades.contains(new Books.Match(entry)) ? List.of() : entry.postings());
             }
         }
         return change;
@@ -121,6 +124,7 @@ final class Lots
     // Who has sold all has no entry of the split, and its losses still wait for so many shares.
     private void scaleLosses(final Entry split)
     {
+        lastSplit = split;
         positions.forEach((balance, position) ->
         {
             if (balance.assetId() == split.base().assetId() && null != position.washSales)
