@@ -596,6 +596,8 @@
         <field name="shardId" id="3" type="int32" description="of this shard"/>
         <field name="shardCount" id="4" type="int32" description="0 where the venue has no shards"/>
         <field name="firstVenueId" id="5" type="int64" description="the id of shard 0, which names the venue"/>
+        <field name="assetId" id="6" type="int32" description="that has got another home; else 0"/>
+        <field name="homeShardId" id="7" type="int32" description="of that asset"/>
     </sbe:message>
 
     <sbe:message name="EventsMerged" id="93" sinceVersion="10" description="Private, on shard 0: a shard&apos;s further events come next in the one sequence of the venue">

@@ -35,6 +35,7 @@ public final class VenueLink
     private final Duration patience;
     private final IntConsumer onEpoch;
     private volatile Epochs epochs = Epochs.NONE;
+    private volatile Epochs ofFirstShard = Epochs.NONE;
     // Null where the client sees one cluster.
     private ShardDesk shards;
 
@@ -203,9 +204,14 @@ public final class VenueLink
             return self.epoch() <= epochs.current() && (epochs.venueId() != 0 || !hasId) ?
                 CompletableFuture.completedFuture(self) : client.epochs().thenCompose(told ->
                 {
-                    onEpoch.accept(told.current());
-                    epochs = told;
-                    return self();
+                    return (client.isSharded() ? client.shard(0).epochs() : CompletableFuture.completedFuture(told))
+                        .thenCompose(first ->
+                        {
+                            onEpoch.accept(told.current());
+                            ofFirstShard = first;
+                            epochs = told;
+                            return self();
+                        });
                 });
         });
     }
@@ -214,6 +220,12 @@ public final class VenueLink
     public Epochs epochs()
     {
         return epochs;
+    }
+
+    /** The same of shard 0 by itself, which gives out the ids of participants and accounts. */
+    public Epochs epochsOfFirstShard()
+    {
+        return ofFirstShard;
     }
 
     public static <T extends Report> T accepted(final T answer)

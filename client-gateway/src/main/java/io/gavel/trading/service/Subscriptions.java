@@ -103,6 +103,12 @@ public final class Subscriptions implements AutoCloseable
         return link.epochs();
     }
 
+    /** The same of shard 0 by itself, whose ledger says who has an account. */
+    public Epochs epochsOfFirstShard()
+    {
+        return link.epochsOfFirstShard();
+    }
+
     /** Grows whenever the participant may have lost the right to be served. {@link Lookups#identity} tells. */
     public long accessChanges(final int participantId)
     {

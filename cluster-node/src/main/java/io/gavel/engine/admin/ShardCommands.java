@@ -375,7 +375,7 @@ public final class ShardCommands
             shards.termsCursor = CopiedCommands.FIRST_CURSOR;
         }
         // First, so that a client knows the shard of a successor when it hears of that.
-        tellMap();
+        tellMap(assetId);
         listed.forEach(listings::move);
     }
 
@@ -386,7 +386,7 @@ public final class ShardCommands
             0, !venue.assets().exists(command.assetId()) ? RejectReason.UNKNOWN_ASSET : isShard ? NONE : INVALID_SHARD))
         {
             shards.home(command.assetId(), command.shardId(), command.formerShards());
-            tellMap();
+            tellMap(command.assetId());
         }
     }
 
@@ -467,10 +467,16 @@ public final class ShardCommands
     /** Emits ShardsChanged, of which every session is told. */
     public void tellMap()
     {
+        tellMap(0);
+    }
+
+    private void tellMap(final int movedAssetId)
+    {
         if (shards.ownId < ShardMap.SHARDS_MAX)
         {
             admin.events.begin(new ShardsChangedEncoder()).shardId(shards.ownId).shardCount(shards.count())
-                .firstVenueId(shards.isSharded() ? shards.get(0).venueId : venue.lineage().venueId());
+                .firstVenueId(shards.isSharded() ? shards.get(0).venueId : venue.lineage().venueId())
+                .assetId(movedAssetId).homeShardId(0 == movedAssetId ? 0 : shards.homeOf(movedAssetId));
             admin.events.tellAllSessions();
         }
     }

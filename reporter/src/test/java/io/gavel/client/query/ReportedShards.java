@@ -66,7 +66,7 @@ public final class ReportedShards implements ShardLinks
         final int id = all.size();
         add(new ReportedVenue(get(0).now().plusMillis(id), NodeBuild.newestBehaviour()));
         change(Message.message(new AddShardEncoder()).venueId(get(id).venue().lineage().venueId())
-            .members("127.0.0.1:" + (20_000 + 100 * id)).slotRanges(2));
+            .members("127.0.0.1:" + (20_000 + 100 * id)).slotRanges(2).why("test"));
         IntStream.range(1, get(0).venue().participants().count()).forEach(get(id)::connect);
     }
 
@@ -82,7 +82,7 @@ public final class ReportedShards implements ShardLinks
 
     public void move(final int assetId, final int shardId)
     {
-        change(Message.message(new MoveAssetEncoder()).assetId(assetId).shardId(shardId));
+        change(Message.message(new MoveAssetEncoder()).assetId(assetId).shardId(shardId).why("test"));
         assertEquals(0, get(0).venue().shards().moveId);
     }
 

@@ -1,10 +1,15 @@
 package io.gavel.ops.console;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.schema.Role;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.StringJoiner;
 
 /**
  * Something that changes the venue. The frame checks the role, shows the plan, asks for a reason and writes the audit
@@ -36,6 +41,23 @@ record Action(String name, String title, Role role, List<Field> fields, @JsonIgn
      */
     record Plan(String sentence, List<String> reach, String confirmation, @JsonIgnore Step step)
     {
+        /** One after the other, by the ids of their shards. They have the same sentence and confirmation. */
+        static Plan onEach(final SortedMap<Integer, Plan> plans)
+        {
+            final Plan first = plans.get(plans.firstKey());
+            final List<String> reach = new ArrayList<>();
+            plans.forEach((id, plan) -> plan.reach.forEach(sentence -> reach.add("Shard " + id + ": " + sentence)));
+            return new Plan(first.sentence + " This is for " + ShardCalls.named(plans.keySet()) + ".", reach,
+                first.confirmation, () ->
+            {
+                final StringJoiner results = new StringJoiner(" ");
+                for (final Map.Entry<Integer, Plan> each : plans.entrySet())
+                {
+                    results.add("Shard " + each.getKey() + ": " + each.getValue().step.run());
+                }
+                return results.toString();
+            });
+        }
     }
 
     boolean isAllowed(final Role actual)

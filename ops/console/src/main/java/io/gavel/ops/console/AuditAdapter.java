@@ -6,15 +6,21 @@ import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.storage.MessageSchema;
 import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.storage.RecordedEvents;
+import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.EpochBeganDecoder;
+import io.gavel.schema.EventsMergedDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.FundsReceivedDecoder;
+import io.gavel.schema.FundsSentDecoder;
+import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
 import org.agrona.DirectBuffer;
 
 import java.time.Duration;
@@ -30,7 +36,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Copies the admin commands of all tools from the venue's events into the audit trail. It reads now and then in bulk,
+ * Copies the admin commands of all tools from one shard's events into the audit trail. It reads now and then in bulk,
  * which costs a node far less than one more live reader does.
  */
 final class AuditAdapter
@@ -38,7 +44,12 @@ final class AuditAdapter
     private static final int COMMANDS_MAX = 10_000;
     private static final Set<Integer> ACCESS_EVENTS =
         Set.of(PasswordSetDecoder.TEMPLATE_ID, ParticipantDisabledDecoder.TEMPLATE_ID, RoleSetDecoder.TEMPLATE_ID);
+    // What follows these is no effect of the command before them.
+    private static final Set<Integer> OTHER_BUSINESS = Set.of(ExecutionReportDecoder.TEMPLATE_ID,
+        CommandReportDecoder.TEMPLATE_ID, OrderTermsDecoder.TEMPLATE_ID, FundsSentDecoder.TEMPLATE_ID,
+        FundsReceivedDecoder.TEMPLATE_ID, EventsMergedDecoder.TEMPLATE_ID);
 
+    private final int shardId;
     private final MessageSchema events = MessageSchema.load("events.xml");
     private final MessageSchema admin = MessageSchema.load("admin.xml");
     private final ReentrantLock lock = new ReentrantLock();
@@ -64,6 +75,13 @@ final class AuditAdapter
     AuditAdapter(
         final Supplier<PastEvents> source, final AuditTrail audit, final ObjLongConsumer<String> onAccessChanged)
     {
+        this(0, source, audit, onAccessChanged);
+    }
+
+    AuditAdapter(final int shardId, final Supplier<PastEvents> source, final AuditTrail audit,
+        final ObjLongConsumer<String> onAccessChanged)
+    {
+        this.shardId = shardId;
         this.onAccessChanged = onAccessChanged;
         this.source = source;
         this.audit = audit;
@@ -79,14 +97,14 @@ final class AuditAdapter
         }
         try (PastEvents recorded = source.get())
         {
-            lastSeq = audit.reached().eventSeq();
+            lastSeq = audit.reached(shardId).eventSeq();
             final RecordedEvents.End end =
-                recorded.read(audit.reached(), 0, patience, this::onEvent, () -> commands.size() > COMMANDS_MAX);
+                recorded.read(audit.reached(shardId), 0, patience, this::onEvent, () -> commands.size() > COMMANDS_MAX);
             names.save();
             commands.stream().filter(each -> ACCESS_EVENTS.contains(each.effectTemplateId)).forEach(each ->
                 onAccessChanged.accept(names.participant(each.effect.path("participantId")),
                     TimeUnit.NANOSECONDS.toMillis(each.report.path("timeNs").asLong())));
-            audit.add(commands.stream().map(this::entry).toList(), end.place());
+            audit.add(shardId, commands.stream().map(this::entry).toList(), end.place());
             return end.isNewest();
         }
         finally
@@ -102,9 +120,10 @@ final class AuditAdapter
     {
         if (eventSeq > lastSeq + 1)
         {
-            audit.add(List.of(new AuditTrail.Entry(EventSearch.timeNs(buffer, offset) - 1, "", "events", "Gap", "", "",
+            audit.add(shardId,
+                List.of(new AuditTrail.Entry(EventSearch.timeNs(buffer, offset) - 1, "", from("events"), "Gap", "", "",
                 Outcome.FAILED, "Events " + (lastSeq + 1) + " to " + (eventSeq - 1) +
-                " were purged before the console read them.", eventSeq - 1)), audit.reached());
+                " were purged before the console read them.", eventSeq - 1)), audit.reached(shardId));
         }
         lastSeq = eventSeq;
         if (templateId == EpochBeganDecoder.TEMPLATE_ID)
@@ -119,7 +138,11 @@ final class AuditAdapter
         {
             open = new Answered();
             open.report = events.read(buffer, offset, length);
-            commands.add(open);
+            // The same command follows once its funds have come from another shard.
+            if (!RejectReason.NEEDS_FUNDS.name().equals(open.report.path("rejectReason").asText()))
+            {
+                commands.add(open);
+            }
         }
         else if (open != null)
         {
@@ -131,17 +154,17 @@ final class AuditAdapter
     {
         final long eventSeq = began.path("eventSeq").asLong();
         final long timeNs = began.path("timeNs").asLong();
-        audit.add(commands.stream().map(this::entry).toList(), audit.reached());
-        final int lost = audit.lose(eventSeq - 1, timeNs);
-        audit.add(List.of(new AuditTrail.Entry(timeNs, "", "events", "Restore", "epoch=" + began.path("epoch"), "",
+        audit.add(shardId, commands.stream().map(this::entry).toList(), audit.reached(shardId));
+        final int lost = audit.lose(shardId, eventSeq - 1, timeNs);
+        audit.add(shardId,
+            List.of(new AuditTrail.Entry(timeNs, "", from("events"), "Restore", "epoch=" + began.path("epoch"), "",
             Outcome.DONE, "All behind event " + (eventSeq - 1) + " is lost, with " + lost + " of the actions here.",
-            eventSeq)), audit.reached());
+            eventSeq)), audit.reached(shardId));
     }
 
     private void onEffect(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (templateId == ExecutionReportDecoder.TEMPLATE_ID || templateId == CommandReportDecoder.TEMPLATE_ID ||
-            templateId == OrderTermsDecoder.TEMPLATE_ID ||
+        if (OTHER_BUSINESS.contains(templateId) ||
             EventSearch.timeNs(buffer, offset) != open.report.path("timeNs").asLong())
         {
             open = null;
@@ -169,14 +192,24 @@ final class AuditAdapter
         final String through = report.path("senderId").equals(report.path("participantId")) ? "" :
             names.participant(report.path("senderId")) + ", ";
         return new AuditTrail.Entry(report.path("timeNs").asLong(), names.participant(report.path("participantId")),
-            through + "connection " + report.path("connectionId"), action,
+            from(through + "connection " + report.path("connectionId")), action,
             isDone && command.effect != null ? detail(command) : "", report.path("why").asText(),
             isDone ? Outcome.DONE : Outcome.REFUSED, isDone ? "Event " + report.path("eventSeq") : reason,
             report.path("eventSeq").asLong());
     }
 
+    private String from(final String source)
+    {
+        return shardId == 0 ? source : source + " on shard " + shardId;
+    }
+
     private String detail(final Answered command)
     {
+        final int commandId = command.report.path("commandTemplateId").asInt();
+        if (command.effectTemplateId == ShardsChangedDecoder.TEMPLATE_ID && commandId != MoveAssetDecoder.TEMPLATE_ID)
+        {
+            return commandId == AddShardDecoder.TEMPLATE_ID ? "shard=" + command.report.path("resultId") : "";
+        }
         return names.detail(command.effect) + (command.effects > 1 ? ", and " + (command.effects - 1) + " more" : "");
     }
 }

@@ -103,7 +103,12 @@ final class AuditNames
         {
             return corporateAction(event);
         }
-        final ObjectNode shown = event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs"));
+        final ObjectNode shown =
+            event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs", "elsewhere", "ownShardId"));
+        if (event.has("homeShardId"))
+        {
+            return field(event, "assetId", event.path("assetId")) + ", shard=" + event.path("homeShardId");
+        }
         if (0 == event.path("successorId").asInt(-1))
         {
             shown.remove(List.of("tickSize", "lotSize"));

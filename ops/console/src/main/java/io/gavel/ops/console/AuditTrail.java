@@ -48,7 +48,12 @@ final class AuditTrail implements AutoCloseable
         "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
         "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"), REACHED.epochStep(),
         Migration.additive("CREATE TABLE audit_kept AS SELECT NOT EXISTS (SELECT 1 FROM audit) AS is_new",
-        "CREATE INDEX audit_anybodys ON audit (who, time_ns) WHERE " + IS_ANYBODYS));
+        "CREATE INDEX audit_anybodys ON audit (who, time_ns) WHERE " + IS_ANYBODYS),
+        // Each shard counts its own events.
+        Migration.additive("ALTER TABLE audit ADD COLUMN shard INTEGER NOT NULL DEFAULT 0", "DROP INDEX audit_event",
+        "CREATE UNIQUE INDEX audit_event ON audit (event_seq, time_ns, shard) WHERE event_seq > 0",
+        "CREATE TABLE reached_shards (shard INTEGER PRIMARY KEY, event_seq BIGINT NOT NULL, " +
+        "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL)"));
     // Seven years.
     private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
     private static final int DELETED_ROWS_MIN = 1_000;
@@ -112,7 +117,7 @@ final class AuditTrail implements AutoCloseable
         return transaction(() ->
         {
             insert(new Entry(ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()), who, "console, " + address,
-                action, detail, why, Outcome.BEGUN, "", 0));
+                action, detail, why, Outcome.BEGUN, "", 0), 0);
             update("DELETE FROM audit WHERE id IN (SELECT id FROM audit WHERE who = ? ORDER BY id DESC " +
                 "LIMIT -1 OFFSET ?)", NOBODY, ROWS_OF_NOBODY_MAX);
             return Sql.numbers(connection, "SELECT last_insert_rowid()").get(0);
@@ -122,22 +127,46 @@ final class AuditTrail implements AutoCloseable
     /** The report is null where the venue gave none. */
     void end(final long id, final Outcome outcome, final String result, final AdminReport report)
     {
-        transaction(() -> update("UPDATE OR REPLACE audit SET outcome = ?, result = ?, event_seq = ?, " +
-            "time_ns = coalesce(?, time_ns) WHERE id = ?", outcome.name(), result,
-            report == null ? 0 : report.eventSeq(), report == null ? null : report.timeNs(), id));
+        // Only the events say which shard has answered. They may have been read already.
+        transaction(() -> update("UPDATE OR REPLACE audit SET outcome = ?1, result = ?2, event_seq = ?3, " +
+            "time_ns = coalesce(?4, time_ns), " +
+            "shard = coalesce((SELECT shard FROM audit told WHERE told.event_seq > 0 " +
+            "AND told.event_seq = ?3 AND told.time_ns = ?4 AND told.who = audit.who), 0) WHERE id = ?5",
+            outcome.name(), result, report == null ? 0 : report.eventSeq(), report == null ? null : report.timeNs(),
+            id));
     }
 
-    /** Adds what the venue's events say, together with the place where they end. */
+    /** Adds what the events of shard 0, or of a venue without shards, say. */
     void add(final List<Entry> entries, final Checkpoint reached)
+    {
+        add(0, entries, reached);
+    }
+
+    /** Adds what a shard's events say, together with the place where they end. */
+    void add(final int shardId, final List<Entry> entries, final Checkpoint reached)
     {
         transaction(() ->
         {
             for (final Entry entry : entries)
             {
-                insert(entry);
+                if (shardId > 0)
+                {
+                    update("UPDATE OR IGNORE audit SET shard = ? WHERE event_seq > 0 AND event_seq = ? " +
+                        "AND time_ns = ? AND who = ? AND shard = 0 AND source LIKE 'console, %'", shardId,
+                        entry.eventSeq, entry.timeNs, entry.who);
+                }
+                insert(entry, shardId);
             }
             trim(reached.timeNs(), DELETED_ROWS_MIN + 2 * entries.size());
-            REACHED.commit(connection, reached);
+            if (shardId == 0)
+            {
+                REACHED.commit(connection, reached);
+            }
+            else
+            {
+                update("REPLACE INTO reached_shards VALUES (?, ?, ?, ?, ?, ?)", shardId, reached.eventSeq(),
+                    reached.position(), reached.timeNs(), reached.venueId(), reached.epoch());
+            }
             return null;
         });
     }
@@ -188,10 +217,11 @@ final class AuditTrail implements AutoCloseable
     }
 
     /** Marks what was done behind an event and before a restore, which has lost it. Gives how many rows that is. */
-    int lose(final long keptSeq, final long restoredNs)
+    int lose(final int shardId, final long keptSeq, final long restoredNs)
     {
         return transaction(() -> update("UPDATE audit SET outcome = 'FAILED', result = 'Lost in the restore: ' || " +
-            "result WHERE event_seq > ? AND time_ns < ? AND outcome = 'DONE'", keptSeq, restoredNs));
+            "result WHERE event_seq > ? AND time_ns < ? AND outcome = 'DONE' AND shard = ?", keptSeq, restoredNs,
+            shardId));
     }
 
     /** Keeps names for ids such as "participant 3": an event tells a name only once. */
@@ -224,6 +254,13 @@ final class AuditTrail implements AutoCloseable
         return transaction(() -> REACHED.read(connection));
     }
 
+    Checkpoint reached(final int shardId)
+    {
+        return shardId == 0 ? reached() : transaction(() -> Sql.first(connection,
+            row -> new Checkpoint(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getInt(6)),
+            "SELECT * FROM reached_shards WHERE shard = ?", shardId).orElse(Checkpoint.BEGINNING));
+    }
+
     /** The newest entries that have a text anywhere, in upper or lower case. */
     List<Entry> find(final String text, final long skipped, final int limit)
     {
@@ -246,11 +283,12 @@ final class AuditTrail implements AutoCloseable
         });
     }
 
-    private void insert(final Entry entry) throws SQLException
+    private void insert(final Entry entry, final int shardId) throws SQLException
     {
         update("INSERT OR IGNORE INTO audit (time_ns, who, source, action, detail, why, outcome, result, " +
-            "event_seq) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", entry.timeNs, entry.who,
-            entry.source, entry.action, entry.detail, entry.why, entry.outcome.name(), entry.result, entry.eventSeq);
+            "event_seq, shard) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", entry.timeNs, entry.who,
+            entry.source, entry.action, entry.detail, entry.why, entry.outcome.name(), entry.result, entry.eventSeq,
+            shardId);
     }
 
     private int update(final String sql, final Object... values) throws SQLException

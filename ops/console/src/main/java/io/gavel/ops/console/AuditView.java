@@ -16,13 +16,13 @@ final class AuditView implements View
     private static final int ROWS = 100;
 
     private final AuditTrail audit;
-    private final AuditAdapter adapter;
+    private final AuditAdapters adapters;
     private volatile boolean hasAskedVenue;
 
-    AuditView(final AuditTrail audit, final AuditAdapter adapter)
+    AuditView(final AuditTrail audit, final AuditAdapters adapters)
     {
         this.audit = audit;
-        this.adapter = adapter;
+        this.adapters = adapters;
     }
 
     @Override
@@ -42,10 +42,10 @@ final class AuditView implements View
         {
             learn(names, call, page);
         }
-        if (!adapter.catchUp(Duration.ofSeconds(5)))
+        final List<String> behind = adapters.catchUp(Duration.ofSeconds(5));
+        if (!behind.isEmpty())
         {
-            page.banner(Tone.WARN, "What other tools did lately may be missing.",
-                List.of("The venue's events are read up to number " + audit.reached().eventSeq() + " so far."));
+            page.banner(Tone.WARN, "What other tools did lately may be missing.", behind);
         }
         final Page.Panel panel = page.panel("Actions")
             .search(Field.text("text", "Text", "a name, a symbol, a reason, refused"))

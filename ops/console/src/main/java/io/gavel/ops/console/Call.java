@@ -7,6 +7,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Rejections;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.trading.http.TradingJson;
 
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A request of somebody who is logged on. A wrong argument is an {@link ApiException} that names it. */
@@ -28,6 +31,11 @@ final class Call
     private final Person person;
     private final Map<String, String> arguments;
     private final String why;
+    // Null for the whole venue.
+    private GavelClient shard;
+    // The request that the audit trail knows.
+    private Call whole = this;
+    private boolean isUrgent;
     private AdminReport report;
 
     Call(final Person person, final Map<String, String> arguments, final String why)
@@ -45,7 +53,67 @@ final class Call
     /** The person's own session. It throws at once where the venue is out of reach. */
     GavelClient client()
     {
-        return person.client();
+        return shard != null ? shard : isUrgent ? person.clientOfAnyShard() : person.client();
+    }
+
+    /** How many shards the venue has: 1 without shards. */
+    int shardCount()
+    {
+        return client().shards().placement().map().count();
+    }
+
+    /** The argument {@code shard}; 0 without it. */
+    int shardId(final int count)
+    {
+        return has("shard") ? (int)number("shard", 0, count - 1) : 0;
+    }
+
+    /** From here on the call needs no particular shard, as it stops trading or lets it go on. */
+    Call urgent()
+    {
+        isUrgent = true;
+        return this;
+    }
+
+    /** The same request, which asks one shard alone. */
+    Call on(final int shardId)
+    {
+        final Call call = new Call(person, arguments, why);
+        call.whole = whole;
+        call.shard = client().shard(shardId);
+        return call;
+    }
+
+    /** The same request on each shard that answers, from the lowest id on. */
+    List<Call> onReachable()
+    {
+        final List<Integer> away = outOfReach();
+        return IntStream.range(0, shardCount()).filter(id -> !away.contains(id)).mapToObj(this::on).toList();
+    }
+
+    /** The same request on a shard that answers. All have the participants, the accounts and the switches. */
+    Call onAny()
+    {
+        return onReachable().stream().findFirst().orElseThrow(Person::venueAway);
+    }
+
+    /** The shards with which the person has no session now. */
+    List<Integer> outOfReach()
+    {
+        return client().isSharded() ? ShardCalls.outOfReach(client()) : List.of();
+    }
+
+    /** Gives the sentence where every shard shows that it is true. Else it throws, and names those away. */
+    String verifiedOnEach(final Predicate<Call> isSo, final String sentence)
+    {
+        final List<Integer> away = outOfReach();
+        verified(onReachable().stream().allMatch(isSo), sentence);
+        if (!away.isEmpty())
+        {
+            throw new CommandFailure(sentence + " But there is no answer from " + ShardCalls.named(away) +
+                ": do it again when the overview shows a leader there.");
+        }
+        return sentence;
     }
 
     /** Sends commands under the person's name and reason. For an action's step only. */
@@ -118,6 +186,7 @@ final class Call
     long done(final CompletableFuture<AdminReport> answer) throws InterruptedException
     {
         report = VenueOptions.await(answer);
+        whole.report = report;
         if (report.isRejected())
         {
             throw new ApiException(422, report.rejectReason().name(), Rejections.sentence(report.rejectReason()));

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /** A value on a page: text, a badge, a link to a view or a file, or a button for an action. Never markup. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -74,7 +73,10 @@ record Cell(String text, Tone tone, String view, String action, String download,
         final Map<String, String> pairs = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2)
         {
-            pairs.put(namesAndValues[i].toString(), Objects.toString(namesAndValues[i + 1], ""));
+            if (namesAndValues[i + 1] != null)
+            {
+                pairs.put(namesAndValues[i].toString(), namesAndValues[i + 1].toString());
+            }
         }
         return pairs;
     }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The nodes, their snapshots, their log and the backup. It is read over the network, and needs no quorum. */
 final class ClusterView implements View
@@ -93,19 +94,43 @@ final class ClusterView implements View
         {
             return snapshot(call, call.number("snapshot", 0, Long.MAX_VALUE));
         }
-        final Sample sample = overview.sample();
-        final Page page = OverviewView.withVerdict(new Page(title(), 1), sample);
-        nodes(page.panel("Nodes"), sample);
-        nodeActions.guide(page.panel("Rolling restart").half(), sample);
-        backup(page.panel("Backup").half(), sample);
-        snapshots(page.panel("Snapshots"), sample);
-        logSearch(page).note("Leave the words out to see the newest commands.");
+        final Sample venue = overview.sample();
+        final Sample sample = cluster(call, venue);
+        final Integer shard = shard(call, venue);
+        final Page page = OverviewView.withVerdict(new Page(title(), 1), venue);
+        ShardsPanel.add(page, venue);
+        if (shard != null)
+        {
+            ShardsPanel.addFunds(page, call);
+        }
+        nodes(page.panel(shard == null ? "Nodes" : "Nodes of shard " + shard), sample, shard);
+        // The console's commands for nodes, and its backup, are those of shard 0.
+        if (sample == venue)
+        {
+            nodeActions.guide(page.panel("Rolling restart").half(), sample);
+            backup(page.panel("Backup").half(), sample);
+        }
+        snapshots(page.panel("Snapshots"), sample, shard);
+        logSearch(page, shard).note("Leave the words out to see the newest commands.");
         return page;
     }
 
-    private static void nodes(final Page.Panel panel, final Sample sample)
+    private static Sample cluster(final Call call, final Sample venue)
     {
-        panel.buttons(Cell.button("Compare the nodes", "compare-nodes"))
+        return venue.clusters().get(call.shardId(venue.clusters().size()));
+    }
+
+    /** The id of the shard that is shown; null for a venue without shards. */
+    private static Integer shard(final Call call, final Sample venue)
+    {
+        return venue.shards().isEmpty() ? null : call.shardId(venue.clusters().size());
+    }
+
+    private static void nodes(final Page.Panel panel, final Sample sample, final Integer shard)
+    {
+        final boolean isFirst = shard == null || shard == 0;
+        panel.buttons(Cell.button("Compare the nodes", "compare-nodes", "shard", shard))
+            .note(isFirst ? null : "Start and restart these nodes on their machines.")
             .columns("Node", "Address", "Role", "#Lag", "#Running for", "Version", "");
         for (final Sample.Node node : sample.nodes())
         {
@@ -113,7 +138,7 @@ final class ClusterView implements View
             panel.row("Node " + node.nodeId(), sample.status().members().nodes().get(node.nodeId()).ingressEndpoint(),
                 OverviewView.role(sample, node), isUp ? Units.bytes(node.lagBytes()) : null,
                 isUp ? Units.span(node.status().document().path("uptimeMs").asLong()) : null,
-                isUp ? OverviewView.version(node.status()) : null, NodeActions.button(sample, node));
+                isUp ? OverviewView.version(node.status()) : null, isFirst ? NodeActions.button(sample, node) : "");
         }
     }
 
@@ -151,9 +176,10 @@ final class ClusterView implements View
         }
     }
 
-    private static void snapshots(final Page.Panel panel, final Sample sample)
+    private static void snapshots(final Page.Panel panel, final Sample sample, final Integer shard)
     {
-        panel.buttons(Cell.button("Take a snapshot", "snapshot")).empty("No node that answers has a snapshot.")
+        panel.buttons(Cell.button("Take a snapshot", "snapshot", "shard", shard))
+            .empty("No node that answers has a snapshot.")
             .columns("Time (UTC)", "#Log position", "#Size", "State hash", "Held by", "");
         copies(sample).forEach((position, copies) ->
         {
@@ -162,7 +188,7 @@ final class ClusterView implements View
                 hashes.size() > 1 ? Cell.badge("The nodes differ", Tone.BAD) : hashes,
                 copies.stream().map(copy -> Cell.badge("Node " + copy.node.nodeId() +
                 (copy.isWhole() ? "" : ": broken"), copy.isWhole() ? Tone.GOOD : Tone.BAD)).toList(),
-                Cell.link("Describe", "cluster", "snapshot", position));
+                Cell.link("Describe", "cluster", "snapshot", position, "shard", shard));
         });
     }
 
@@ -179,7 +205,7 @@ final class ClusterView implements View
 
     private Page snapshot(final Call call, final long position)
     {
-        final Sample sample = overview.sample();
+        final Sample sample = cluster(call, overview.sample());
         final Copy copy = copies(sample).getOrDefault(position, List.of()).stream().filter(Copy::isWhole)
             .min(Comparator.comparing(Copy::node, bestToRead(sample)))
             .orElseThrow(() -> new ApiException(404, "NOT_FOUND", "no node that answers has this snapshot whole"));
@@ -203,22 +229,26 @@ final class ClusterView implements View
         }
         final int limit = (int)call.number("entries", 1, ENTRIES_MAX);
         final String words = call.has("words") ? call.text("words") : "";
-        final Sample sample = overview.freshSample();
+        final Sample venue = overview.freshSample();
+        final Sample sample = cluster(call, venue);
         final Sample.Node node = sample.nodes().stream().filter(Sample.Node::isReachable).min(bestToRead(sample))
             .orElseThrow(Person::venueAway);
         final LiveStorage.Tail tail = replay(() -> LiveStorage.tail(
             sample.status().members(), call.person().credentials(), node.status(), words, limit));
         final Page page = new Page("The newest commands", 0);
-        logSearch(page).listing(String.join("\n", tail.lines())).note(tail.lines().size() + " of the last " +
+        logSearch(page, shard(call, venue)).listing(String.join("\n", tail.lines())).note(tail.lines().size() + " of " +
+            "the last " +
             Units.count(tail.searched()) + " entries of node " + node.nodeId() + ", newest first. The participant " +
             "is ? where the session is older than these. ./gavel log reads the whole log of a stopped node.");
         return page;
     }
 
-    private static Page.Panel logSearch(final Page page)
+    private static Page.Panel logSearch(final Page page, final Integer shard)
     {
-        return page.panel("Log").search(Field.text("words", "Words", "NewOrderSingle accountId=5"),
-            Field.choice("entries", "At most", ENTRIES, ENTRIES_MAX));
+        return page.panel("Log")
+            .search(Stream.concat(Stream.ofNullable(shard).map(id -> Field.hidden("shard", id.toString())),
+            Stream.of(Field.text("words", "Words", "NewOrderSingle accountId=5"),
+            Field.choice("entries", "At most", ENTRIES, ENTRIES_MAX))).toArray(Field[]::new));
     }
 
     /** A follower that has caught up, so that the leader is spared. */

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -76,6 +77,7 @@ public final class Console implements Monitored, AutoCloseable
         Supplier<GavelClient.Context> logons = () -> new GavelClient.Context().members(venue.members());
         Function<ArchiveCredentials, PastEvents> events =
             reader -> new RecordedEvents(Members.parse(venue.members()), reader);
+        BiFunction<Members, ArchiveCredentials, PastEvents> shardEvents = RecordedEvents::new;
     }
 
     /**
@@ -111,20 +113,18 @@ public final class Console implements Monitored, AutoCloseable
         final OverviewView overview = new OverviewView(settings.venue);
         every(1, overview::poll);
         views.add(overview);
-        final Members members = Members.parse(settings.venue.members());
-        views.add(new MarketsView(settings.venue.gateway()));
+        views.add(new MarketsView(settings.venue));
         views.add(new ParticipantsView());
-        views.add(new OrdersView(settings.events));
+        views.add(new OrdersView(settings));
         final boolean isOfFile = settings.reports == null && settings.venue.reports() != null;
         views.add(new ReportsView(isOfFile ?
             Reports.at(settings.venue.reports()).withShards(settings.venue.shardReports()) : settings.reports,
-            members));
+            overview));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
-        final AuditAdapter adapter =
-            new AuditAdapter(() -> settings.events.apply(settings.follower), audit, sessions::onAccessChanged);
-        views.add(new AuditView(audit, adapter));
-        every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
+        final AuditAdapters adapters = new AuditAdapters(settings, overview, audit, sessions::onAccessChanged);
+        views.add(new AuditView(audit, adapters));
+        every(AUDIT_SECONDS, () -> adapters.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }
 
     private interface Chore

@@ -110,15 +110,16 @@ final class MarketActions
 
     private static Plan haltMarket(final Call call)
     {
-        return call.plan(MarketChanges.halt(null), "halt market",
-            outcome -> Call.verified(states(call).isMarketHalted(), outcome),
-            "Instruments in it: " + states(call).instruments().size() + ".");
+        return call.urgent().plan(MarketChanges.halt(null), "halt market",
+            outcome -> call.verifiedOnEach(shard -> states(shard).isMarketHalted(), outcome),
+            "Instruments in it: " + call.onReachable().stream().mapToInt(shard -> states(shard).instruments().size())
+            .sum() + ".");
     }
 
     private static Plan resumeMarket(final Call call)
     {
-        return call.plan(MarketChanges.resume(null, auction(call)), "resume market",
-            outcome -> Call.verified(!states(call).isMarketHalted(), outcome));
+        return call.urgent().plan(MarketChanges.resume(null, auction(call)), "resume market",
+            outcome -> call.verifiedOnEach(shard -> !states(shard).isMarketHalted(), outcome));
     }
 
     private static Duration auction(final Call call)

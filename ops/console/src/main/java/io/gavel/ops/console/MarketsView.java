@@ -8,8 +8,11 @@ import io.gavel.client.InstrumentGroup;
 import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
+import io.gavel.client.shard.Placement;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -25,16 +28,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Instruments and calendars as the venue has them, with prices and books of the market data gateway.
  *
- * @param gateway null where the venue's file names none.
+ * @param venue names each shard's gateway, if it has one.
  */
-record MarketsView(URI gateway) implements View
+record MarketsView(VenueFile venue) implements View
 {
     private static final int ROWS = 100;
     private static final int LEVELS = 12;
@@ -61,7 +66,7 @@ record MarketsView(URI gateway) implements View
             final boolean isDelisted = call.client().knownInstrument(symbol) != null &&
                 states.instruments().stream().noneMatch(each -> each.instrument().symbol().equals(symbol));
             return isDelisted ? delisted(symbol) :
-                instrument(MarketActions.state(states, symbol), Call.await(call.client().outsideIds()));
+                instrument(call, MarketActions.state(states, symbol));
         }
         final Page page = new Page(title(), 2).buttons(
             Cell.button("Add an asset", "add-asset"), Cell.button("Add an instrument", "add-instrument"),
@@ -75,8 +80,9 @@ record MarketsView(URI gateway) implements View
             page.banner(Tone.BAD, "The market's kill switch is engaged.",
                 List.of(Cell.button("Release the market", "release", "scope", "MARKET")));
         }
+        warnOfShards(page, call);
         final String part = call.has("text") ? call.text("text").toUpperCase(Locale.ROOT) : "";
-        instruments(page, states.instruments().stream()
+        instruments(page, call.client().shards().placement(), states.instruments().stream()
             .filter(state -> state.instrument().symbol().toUpperCase(Locale.ROOT).contains(part))
             .limit(ROWS).toList())
             .note("A symbol leads to its book and collars." +
@@ -86,13 +92,26 @@ record MarketsView(URI gateway) implements View
         return page;
     }
 
-    private Page.Panel instruments(final Page page, final List<TradingState> states) throws InterruptedException
+    private static void warnOfShards(final Page page, final Call call)
+    {
+        final List<Integer> away = call.outOfReach();
+        if (!away.isEmpty())
+        {
+            page.banner(Tone.BAD, "There is no answer from " + ShardCalls.named(away) + ".",
+                List.of("Instruments that are listed there show as halted."));
+        }
+    }
+
+    private Page.Panel instruments(final Page page, final Placement placement, final List<TradingState> states)
+        throws InterruptedException
     {
         final Map<String, JsonNode> quotes = new HashMap<>();
-        if (!states.isEmpty())
+        final Map<Integer, String> symbols = states.stream().map(TradingState::instrument)
+            .collect(Collectors.groupingBy(placement::shardOf, TreeMap::new,
+            Collectors.mapping(Listing::symbol, Collectors.joining(","))));
+        for (final Map.Entry<Integer, String> shard : symbols.entrySet())
         {
-            marketData(page, "quotes?statistics=1&symbols=", states.stream().map(each -> each.instrument().symbol())
-                .collect(Collectors.joining(","))).path("quotes")
+            marketData(page, shard.getKey(), "quotes?statistics=1&symbols=", shard.getValue()).path("quotes")
                 .forEach(quote -> quotes.put(quote.path("symbol").asText(), quote));
         }
         final Page.Panel panel = page.panel("Instruments").search(Field.text("text", "Symbol", "or a part of it"))
@@ -161,11 +180,14 @@ record MarketsView(URI gateway) implements View
         return page;
     }
 
-    private Page instrument(final TradingState state, final Map<Integer, String> outsideIds)
+    private Page instrument(final Call call, final TradingState state)
         throws InterruptedException
     {
         final Listing listing = state.instrument();
         final String asset = listing.base().symbol();
+        final Map<Integer, String> outsideIds = Call.await(call.client().outsideIds());
+        final int shardId = call.client().shards().placement().shardOf(listing);
+        final Integer shard = call.client().isSharded() ? shardId : null;
         final Page page = new Page(listing.symbol(), 1).buttons(haltOrResume(state),
             Cell.button("Change tick or lot", "tick-and-lot", "symbol", listing.symbol(),
                 "tick", listing.tick().toPlainString(), "lot", listing.lot().toPlainString()),
@@ -174,11 +196,16 @@ record MarketsView(URI gateway) implements View
             Cell.button("Change the symbol", "rename", "asset", asset),
             Cell.button("Set the outside id", "outside-id", "asset", asset),
             Cell.button("Delist", "delist", "symbol", listing.symbol()));
-        page.panel("Instrument").half().fact("Phase", phase(state.phase()))
+        warnOfShards(page, call);
+        final Page.Panel facts = page.panel("Instrument").half().fact("Phase", phase(state.phase()))
             .fact("Until (UTC)", state.phaseUntilNs() > 0 ? state.phaseUntil() : null)
             .fact("Last", price(state, state.lastPriceTicks())).fact("Paid in", listing.quote().symbol())
             .fact("Tick", listing.tick()).fact("Lot", listing.lot()).fact("Group", state.groupId())
             .fact("Asset", asset).fact("Outside id", outsideIds.get(listing.base().assetId()));
+        if (shard != null)
+        {
+            facts.fact("Shard", shard);
+        }
         page.panel("Collars").half().fact("Reference price", price(state, state.referencePriceTicks()))
             .fact("Static band", MarketActions.band(state.staticBandBps()))
             .fact("Dynamic band", MarketActions.band(state.dynamicBandBps()))
@@ -187,14 +214,14 @@ record MarketsView(URI gateway) implements View
                 "static", state.staticBandBps(), "dynamic", state.dynamicBandBps(),
                 "pause", state.pause().toSeconds()));
         final JsonNode book =
-            marketData(page, "marketdata/orderBook/L2?depth=" + LEVELS + "&symbol=", listing.symbol());
+            marketData(page, shardId, "marketdata/orderBook/L2?depth=" + LEVELS + "&symbol=", listing.symbol());
         if (!book.isMissingNode())
         {
             book(page, book);
             final Page.Panel trades = page.panel("Trades").half().columns("Trade", "Time (UTC)", "#Price", "#Quantity");
-            marketData(page, "marketdata/trades?limit=" + LEVELS + "&symbol=", listing.symbol()).path("trades")
+            marketData(page, shardId, "marketdata/trades?limit=" + LEVELS + "&symbol=", listing.symbol()).path("trades")
                 .forEach(trade -> trades.row(List.of(
-                    Cell.link(trade.path("matchId"), "orders", "trade", trade.path("matchId")),
+                    Cell.link(trade.path("matchId"), "orders", "trade", trade.path("matchId"), "shard", shard),
                     trade.path("busted").asBoolean() ? Cell.badge("Busted", Tone.BAD) : ""),
                     Instant.EPOCH.plusNanos(trade.path("timeNs").asLong()), decimal(trade.path("price")),
                     decimal(trade.path("quantity"))));
@@ -221,14 +248,20 @@ record MarketsView(URI gateway) implements View
     }
 
     /** Says on the page where the data is missing or old. */
-    private JsonNode marketData(final Page page, final String path, final String symbols) throws InterruptedException
+    private JsonNode marketData(final Page page, final int shardId, final String path, final String symbols)
+        throws InterruptedException
     {
+        final URI gateway = shardId == 0 ? venue.gateway() :
+            Optional.ofNullable(venue.shards().get(shardId)).map(VenueFile.Shard::gateway).orElse(null);
         final JsonNode answer = gateway == null ? null : NodeStatus.json(
             gateway.resolve("/v1/" + path + URLEncoder.encode(symbols, StandardCharsets.UTF_8))).orElse(null);
         if (answer == null || answer.findValuesAsText("stale").contains("true"))
         {
-            page.banner(Tone.WARN, "Quotes and books are missing or old.", List.of(gateway == null ?
-                "Name a market data gateway by --gateway." : "The market data gateway is away or behind."));
+            final String option = shardId == 0 ? "--gateway" : "gavel.gateway.url." + shardId + " in the venue's file";
+            page.banner(Tone.WARN,
+                "Quotes and books" + (shardId == 0 ? "" : " of shard " + shardId) + " are missing or old.",
+                List.of(gateway == null ? "Name a market data gateway by " + option + "." :
+                "The market data gateway is away or behind."));
         }
         return answer == null ? MissingNode.getInstance() : answer;
     }

@@ -16,6 +16,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /** What an operator does to the nodes, and the guide that puts it in the order of a rolling restart. */
 final class NodeActions
@@ -38,8 +42,8 @@ final class NodeActions
     List<Action> all()
     {
         return List.of(
-            action("snapshot", "Take a snapshot", this::snapshot),
-            action("compare-nodes", "Compare the nodes", this::compare),
+            action("snapshot", "Take a snapshot", call -> onShards(call, this::snapshot)),
+            action("compare-nodes", "Compare the nodes", call -> onShards(call, this::compare)),
             action("start-node", "Start node", this::start),
             action("restart-node", "Restart node", call -> restart(call, false)),
             action("step-down", "Step down", call -> restart(call, true)),
@@ -91,9 +95,22 @@ final class NodeActions
             .toList();
     }
 
-    private Plan snapshot(final Call call)
+    /** Plans for the shard that the call names, and otherwise for each. */
+    private Plan onShards(final Call call, final BiFunction<Call, Sample, Plan> planner)
     {
-        final Sample before = wholeVenue();
+        final List<Sample> shards = overview.freshSample().clusters();
+        if (shards.size() == 1)
+        {
+            return planner.apply(call, whole(shards.get(0)));
+        }
+        final SortedMap<Integer, Plan> plans = new TreeMap<>();
+        (call.has("shard") ? IntStream.of(call.shardId(shards.size())) : IntStream.range(0, shards.size()))
+            .forEach(id -> plans.put(id, planner.apply(call.on(id), whole(shards.get(id)))));
+        return Plan.onEach(plans);
+    }
+
+    private Plan snapshot(final Call call, final Sample before)
+    {
         return new Plan("Every node writes its state to its disk, at one position of the log.",
             List.of("Answers pause while they copy it. Open orders: " +
             Units.count(before.leader().orElseThrow().document().path("openOrders").asLong()) + "."), null, () ->
@@ -107,9 +124,9 @@ final class NodeActions
             });
     }
 
-    private Plan compare(final Call call)
+    private Plan compare(final Call call, final Sample cluster)
     {
-        final Members members = wholeVenue().status().members();
+        final Members members = cluster.status().members();
         return new Plan("Every node hashes its state at one position of the log, and the hashes are compared.",
             List.of("Answers pause until the whole state is hashed."), null, () ->
             {
@@ -154,7 +171,7 @@ final class NodeActions
     {
         requireSupervisor();
         require(rollBeganMs == null, "A rolling restart is under way.");
-        final Plan snapshot = snapshot(call);
+        final Plan snapshot = snapshot(call, whole(overview.freshSample()));
         final Sample sample = overview.sample();
         sample.nodes().forEach(node -> requireSafe(sample, node.nodeId()));
         return new Plan("The nodes take a snapshot, so that they start fast. None is restarted until you say so.",
@@ -171,7 +188,7 @@ final class NodeActions
         require(rollBeganMs != null, "No rolling restart is under way.");
         final List<String> left = waiting(overview.freshSample()).stream()
             .map(node -> "Node " + node.nodeId() + " was not restarted.").toList();
-        final Plan last = left.isEmpty() ? compare(call) :
+        final Plan last = left.isEmpty() ? compare(call, whole(overview.freshSample())) :
             new Plan("The rolling restart ends early.", left, null, () -> String.join(" ", left));
         return new Plan(last.sentence(), last.reach(), null, () ->
         {
@@ -181,9 +198,8 @@ final class NodeActions
         });
     }
 
-    private Sample wholeVenue()
+    private static Sample whole(final Sample sample)
     {
-        final Sample sample = overview.freshSample();
         require(sample.nodes().stream().allMatch(sample::hasJoined),
             "This needs every node. " + sample.verdict().sentence());
         return sample;

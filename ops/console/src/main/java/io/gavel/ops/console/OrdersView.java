@@ -5,7 +5,6 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.trading.OrderLife;
 import io.gavel.ops.trading.OrderSearch;
 import io.gavel.ops.trading.OrderSearch.Found;
@@ -15,6 +14,8 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -23,10 +24,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds orders, tells their lives, and busts or corrects their trades. */
 final class OrdersView implements View
@@ -34,13 +38,13 @@ final class OrdersView implements View
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final int STEPS_SHOWN_MAX = 1_000;
 
-    private final Function<ArchiveCredentials, PastEvents> events;
+    private final Console.Settings settings;
     // Each search has a node replay its events as fast as it can.
     private final Semaphore searches = new Semaphore(2, true);
 
-    OrdersView(final Function<ArchiveCredentials, PastEvents> events)
+    OrdersView(final Console.Settings settings)
     {
-        this.events = events;
+        this.settings = settings;
     }
 
     @Override
@@ -65,7 +69,7 @@ final class OrdersView implements View
             Field.text("from", "From (UTC)", "14:30, or 2026-12-01 14:30"));
         if (found.orders().size() == 1)
         {
-            life(page, found.orders().get(0));
+            life(page, found.orders().get(0), call.client().shards().placement().map());
         }
         else
         {
@@ -92,8 +96,9 @@ final class OrdersView implements View
         }
     }
 
-    private static void life(final Page page, final OrderLife life)
+    private static void life(final Page page, final OrderLife life, final ShardMap map)
     {
+        final Integer shard = map.isSharded() ? map.shardOfOrder(life.first().orderId()) : null;
         final ExecutionReport first = life.first();
         final Page.Panel panel = page.panel(first.orderId() == 0 ? "Rejected order" : "Order " + first.orderId())
             .fact("Status", status(life)).fact("Placed as", life.hasBeginning() ? OrderLife.terms(first) : null)
@@ -102,20 +107,20 @@ final class OrdersView implements View
             .columns("Time (UTC)", "#Event", "What happened", "Sent by", "#Moved", "");
         life.steps().stream().limit(STEPS_SHOWN_MAX).forEach(step -> panel.row(step.time(), step.report().eventSeq(),
             step.sentence(), step.session(), step.moved(),
-            step.report().equals(life.trade(step.report().matchId())) ? buttons(step) : List.of()));
+            step.report().equals(life.trade(step.report().matchId())) ? buttons(step, shard) : List.of()));
         if (life.steps().size() > STEPS_SHOWN_MAX)
         {
             panel.note("These are the first of " + life.steps().size() + " steps. ./gavel why tells all.");
         }
     }
 
-    private static List<Cell> buttons(final OrderLife.Step step)
+    private static List<Cell> buttons(final OrderLife.Step step, final Integer shard)
     {
         final ExecutionReport trade = step.report();
         final String from = Cell.words(step.time());
-        return List.of(Cell.button("Correct", "correct", "trade", trade.matchId(), "from", from,
+        return List.of(Cell.button("Correct", "correct", "trade", trade.matchId(), "shard", shard, "from", from,
             "price", trade.lastPx().toPlainString(), "quantity", trade.lastQty().toPlainString()),
-            Cell.button("Bust", "bust", "trade", trade.matchId(), "from", from));
+            Cell.button("Bust", "bust", "trade", trade.matchId(), "shard", shard, "from", from));
     }
 
     private static Cell owner(final OrderLife life)
@@ -145,8 +150,10 @@ final class OrdersView implements View
     private Plan bust(final Call call) throws InterruptedException
     {
         final long matchId = call.number("trade", 1, Long.MAX_VALUE);
-        return call.plan(MarketChanges.bust(matchId), "bust " + matchId,
-            outcome -> verified(call, matchId, ExecType.TRADE_CANCEL, outcome), reach(sides(call, matchId), matchId));
+        final List<OrderLife> sides = sides(call, matchId);
+        final String symbol = call.client().isSharded() ? sides.get(0).first().symbol() : null;
+        return call.plan(MarketChanges.bust(matchId, symbol), "bust " + matchId,
+            outcome -> verified(call, matchId, ExecType.TRADE_CANCEL, outcome), reach(sides, matchId));
     }
 
     private Plan correct(final Call call) throws InterruptedException
@@ -162,10 +169,21 @@ final class OrdersView implements View
 
     private List<OrderLife> sides(final Call call, final long matchId) throws InterruptedException
     {
+        if (call.client().isSharded() && !call.has("shard"))
+        {
+            throw ApiException.invalidParameter("shard: expected that of the trade, as each counts its own");
+        }
         final List<OrderLife> sides = find(call, new Wanted(0, null, 0, matchId, from(call))).orders();
         if (sides.isEmpty() || sides.get(0).trade(matchId) == null)
         {
             throw ApiException.invalidParameter("trade " + matchId + " was not found, or is busted already");
+        }
+        // The command goes to the symbol's present shard, where another trade may have this number.
+        if (call.client().shards().placement()
+            .shardOf(sides.get(0).first().instrument()) != call.shardId(call.shardCount()))
+        {
+            throw ApiException.invalidParameter(
+                "trade " + matchId + " is final: its instrument has moved to another shard");
         }
         return sides;
     }
@@ -195,12 +213,44 @@ final class OrdersView implements View
             .collect(Collectors.joining());
     }
 
+    /** Searches the shard that the call or the order's id names, and otherwise all. */
     private Found find(final Call call, final Wanted wanted) throws InterruptedException
     {
+        final ShardMap map = call.client().shards().placement().map();
+        final List<Integer> shardIds = call.has("shard") ? List.of(call.shardId(map.count())) :
+            wanted.orderId() != 0 ? List.of(map.shardOfOrder(wanted.orderId())) :
+            IntStream.range(0, map.count()).filter(id -> id == 0 || !map.shards().get(id).isJoining()).boxed().toList();
+        final List<OrderLife> orders = new ArrayList<>();
+        final StringJoiner caveats = new StringJoiner(" ");
+        for (final int id : shardIds)
+        {
+            final Found found = call.outOfReach().contains(id) ?
+                new Found(List.of(), "It does not answer, and was not searched.") : find(call, wanted, map, id);
+            orders.addAll(found.orders());
+            if (!found.caveat().isEmpty())
+            {
+                caveats.add((map.isSharded() ? "Shard " + id + ": " : "") + found.caveat());
+            }
+        }
+        if (shardIds.size() > 1)
+        {
+            orders.sort(Comparator.comparingLong(life -> life.first().timeNs()));
+        }
+        final int spare = Math.max(0, orders.size() - OrderSearch.ORDERS_MAX);
+        return new Found(
+            wanted.from() == null ? orders.subList(spare, orders.size()) : orders.subList(0, orders.size() - spare),
+            caveats.toString());
+    }
+
+    private Found find(final Call call, final Wanted wanted, final ShardMap map, final int shardId)
+        throws InterruptedException
+    {
+        final ArchiveCredentials reader = call.person().credentials();
         searches.acquire();
         try
         {
-            return new OrderSearch(call.client(), () -> events.apply(call.person().credentials()), PATIENCE)
+            return new OrderSearch(call.client().shard(shardId), () -> shardId == 0 ? settings.events.apply(reader) :
+                settings.shardEvents.apply(Members.parse(map.shards().get(shardId).members()), reader), PATIENCE)
                 .find(wanted);
         }
         finally

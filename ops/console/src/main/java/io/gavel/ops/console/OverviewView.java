@@ -12,16 +12,21 @@ import io.gavel.ops.watch.VenueWatch;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.Role;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How the venue is, and was. One watch serves all browsers, and goes on while nobody looks. */
@@ -56,10 +61,12 @@ final class OverviewView implements View
             final long second = sample.timeMs() / 1000;
             if (newest != null && second > newest.timeMs() / 1000)
             {
-                final Sample.Rates rates = sample.rates();
                 points.add(new Point(second,
-                    Stream.of(rates.orders(), rates.trades(), rates.rejects()).map(Math::round).toList(),
-                    answerMs(sample)));
+                    Stream.<ToDoubleFunction<Sample.Rates>>of(
+                    Sample.Rates::orders, Sample.Rates::trades, Sample.Rates::rejects)
+                    .map(rate -> Math.round(sample.clusters().stream().map(Sample::rates).mapToDouble(rate).sum()))
+                    .toList(),
+                    slowestAnswerMs(sample)));
                 points.removeIf(point -> point.epochSecond < second - CHARTED_SECONDS);
             }
             newest = sample;
@@ -104,7 +111,22 @@ final class OverviewView implements View
 
     private Action.Plan strict(final Call call, final boolean isStrict)
     {
-        final OldCallers old = OldCallers.of(freshSample().status());
+        final List<Sample> shards = freshSample().clusters();
+        final SortedMap<Integer, Action.Plan> plans = new TreeMap<>();
+        // Each shard has its own setting. One that does not answer may not have the wanted one.
+        for (int id = 0; id < shards.size() && shards.size() > 1; id++)
+        {
+            if (shards.get(id).leader().isEmpty() || OldCallers.of(shards.get(id).status()).areServed() == isStrict)
+            {
+                plans.put(id, strict(call.on(id), shards.get(id), isStrict));
+            }
+        }
+        return plans.isEmpty() ? strict(call, shards.get(0), isStrict) : Action.Plan.onEach(plans);
+    }
+
+    private static Action.Plan strict(final Call call, final Sample cluster, final boolean isStrict)
+    {
+        final OldCallers old = OldCallers.of(cluster.status());
         if (old.objection().isPresent())
         {
             throw ApiException.invalidParameter(old.objection().get());
@@ -118,33 +140,41 @@ final class OverviewView implements View
     {
         final Sample sample = sample();
         final Page page = withVerdict(new Page(title(), 2), sample);
-        nodes(page.panel("Nodes").buttons(OldCallers.of(sample.status()).areServed() ?
+        final List<Sample> shards = sample.clusters();
+        ShardsPanel.add(page, sample);
+        nodes(page.panel(shards.size() == 1 ? "Nodes" : "Nodes of shard 0")
+            .buttons(shards.stream().anyMatch(shard -> OldCallers.of(shard.status()).areServed()) ?
             Cell.button("Make the venue strict", "strict-on") : Cell.button("Serve old callers", "strict-off")),
             sample);
+        IntStream.range(1, shards.size()).forEach(id -> nodes(page.panel("Nodes of shard " + id), shards.get(id)));
         chart(page.panel("Orders, trades and rejects a second"), List.of("Orders", "Trades", "Rejects"), 0,
             Point::rates);
-        chart(page.panel("Time to an answer in the leader, ms"), List.of("Median", "99 %", "99.9 %"), 2,
+        chart(page.panel("Time to an answer in the " + (shards.size() == 1 ? "" : "slowest ") + "leader, ms"),
+            List.of("Median", "99 %", "99.9 %"), 2,
             Point::answerMs);
         final Page.Panel gateways = page.panel("Gateways").empty("The venue's file names no gateway.")
             .columns("Gateway", "State", "#Newest event", "#Events behind", "#Behind for");
-        for (final Sample.Gateway gateway : sample.gateways())
-        {
-            if (!gateway.isLagKnown())
-            {
-                final String state = Sample.Gateway.STALLED.equals(gateway.state()) ? "Stalled" : "Down";
-                gateways.row(words(gateway.name()), Cell.badge(state, Tone.BAD), null, null, null);
-                continue;
-            }
-            gateways.row(words(gateway.name()),
-                Cell.badge(words(gateway.state()), gateway.isStale() ? Tone.WARN : Tone.GOOD),
-                Units.count(gateway.eventSeq()), Units.count(gateway.lagEvents()), Units.span(gateway.lagMs()));
-        }
+        IntStream.range(0, shards.size()).forEach(id -> shards.get(id).gateways()
+            .forEach(gateway ->
+            gateway(gateways, words(gateway.name()) + (id == 0 ? "" : " of shard " + id), gateway)));
         // A gateway that is down would keep the page waiting.
         if (sample.status().gateway().isPresent())
         {
             NodeStatus.json(marketData.resolve("/v1/feeds")).ifPresent(answer -> FeedsPanel.add(page, answer));
         }
         return page;
+    }
+
+    private static void gateway(final Page.Panel panel, final String name, final Sample.Gateway gateway)
+    {
+        if (!gateway.isLagKnown())
+        {
+            final String state = Sample.Gateway.STALLED.equals(gateway.state()) ? "Stalled" : "Down";
+            panel.row(name, Cell.badge(state, Tone.BAD), null, null, null);
+            return;
+        }
+        panel.row(name, Cell.badge(words(gateway.state()), gateway.isStale() ? Tone.WARN : Tone.GOOD),
+            Units.count(gateway.eventSeq()), Units.count(gateway.lagEvents()), Units.span(gateway.lagMs()));
     }
 
     /** Puts the verdict at the top of a page, with a button for each node that is to be started. */
@@ -211,6 +241,12 @@ final class OverviewView implements View
     {
         panel.half().drawing("chart", Map.of("names", names, "decimals", decimals,
             "points", points.stream().map(point -> List.of(point.epochSecond, values.apply(point))).toList()));
+    }
+
+    private static List<Double> slowestAnswerMs(final Sample venue)
+    {
+        return venue.clusters().stream().map(OverviewView::answerMs).filter(times -> !times.isEmpty())
+            .max(Comparator.comparing(times -> times.get(1))).orElse(List.of());
     }
 
     private static List<Double> answerMs(final Sample sample)

@@ -7,6 +7,7 @@ import io.gavel.client.Participant;
 import io.gavel.client.RiskLimit;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.Role;
@@ -71,8 +72,16 @@ final class ParticipantsView implements View
             .fact("Role", participant.role()).fact("Sessions", sessions(participant))
             .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)
                 .map(id -> Cell.link(id, "participants", "participant", participant.name(), "account", id)).toList());
+        final List<Integer> away = call.outOfReach();
+        // The account's switch is needed most while a shard is down.
+        final GavelClient reader = away.isEmpty() ? client : client.shard(0);
+        if (!away.isEmpty())
+        {
+            page.banner(Tone.WARN, "Balances, orders and limits are only those on shard 0.",
+                List.of("There is no answer from " + ShardCalls.named(away) + "."));
+        }
         final List<RiskLimit> limits =
-            new ArrayList<>(Call.await(client.limits(Scope.PARTICIPANT, participant.participantId())));
+            new ArrayList<>(Call.await(reader.limits(Scope.PARTICIPANT, participant.participantId())));
         if (!accounts.isEmpty())
         {
             final long accountId = call.has("account") ? call.number("account", 1, Long.MAX_VALUE) : accounts.get(0);
@@ -80,9 +89,9 @@ final class ParticipantsView implements View
             {
                 throw ApiException.invalidParameter("account " + accountId + " is not one of " + participant.name());
             }
-            account(page, Call.await(client.account(accountId)));
-            orders(page, accountId, Call.await(client.openOrders(accountId)));
-            limits.addAll(Call.await(client.limits(Scope.ACCOUNT, accountId)));
+            account(page, Call.await(reader.account(accountId)));
+            orders(page, accountId, Call.await(reader.openOrders(accountId)));
+            limits.addAll(Call.await(reader.limits(Scope.ACCOUNT, accountId)));
         }
         final Page.Panel panel = page.panel("Limits").half().columns("Limit", "Of", "Instrument", "#Value")
             .buttons(Cell.button("Set a limit", "limit", "participant", participant.name()));

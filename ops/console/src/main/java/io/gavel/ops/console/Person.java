@@ -9,6 +9,7 @@ import io.gavel.client.GavelException;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import org.agrona.CloseHelper;
@@ -21,6 +22,10 @@ import java.util.concurrent.TimeUnit;
 final class Person implements AutoCloseable, ConnectionListener
 {
     private static final long RECONNECT_SECONDS = 3;
+    // Shard 0 says who he is. Another shard may be down, or may not have got his new password yet.
+    private static final ConnectionListener OF_OTHER_SHARDS = new ConnectionListener()
+    {
+    };
     private static final System.Logger LOGGER = System.getLogger(Person.class.getName());
 
     private final String name;
@@ -39,6 +44,7 @@ final class Person implements AutoCloseable, ConnectionListener
         this.name = name;
         this.role = role;
         this.context = context.participant(name).connectionListener(this)
+            .allShards((shard, shardId) -> shard.connectionListener(OF_OTHER_SHARDS))
             .restoreListener(restore -> LOGGER.log(System.Logger.Level.INFO, "session of " + name + ": " + restore))
             .errorHandler(error -> LOGGER.log(System.Logger.Level.DEBUG, "session of " + name, error));
     }
@@ -127,6 +133,14 @@ final class Person implements AutoCloseable, ConnectionListener
             throw venueAway();
         }
         return client;
+    }
+
+    /** For what stops trading: any shard will do, if shard 0 is out of reach. */
+    GavelClient clientOfAnyShard()
+    {
+        final GavelClient known = client;
+        return known != null && known.isSharded() &&
+            ShardCalls.outOfReach(known).size() < known.shards().placement().map().count() ? known : client();
     }
 
     static ApiException venueAway()

@@ -6,7 +6,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.report.EngineBalances;
-import io.gavel.ops.watch.VenueStatus;
+import io.gavel.ops.watch.Sample;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.report.Query;
@@ -17,7 +17,6 @@ import io.gavel.reporter.serve.ReportFile;
 import io.gavel.reporter.serve.ReportRun;
 import io.gavel.reporter.serve.ReportWorkers;
 import io.gavel.trading.http.Download;
-import io.gavel.venue.Members;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,14 +40,14 @@ final class ReportsView implements View
         "participant", "a name", "account", "an id", "washSales", "symbols, or all", "digital", "symbols, or all");
 
     private final Reports reports;
-    private final Members members;
+    private final OverviewView overview;
     private final ReportWorkers workers = new ReportWorkers(ReportWorkers.TIMEOUT);
 
     /** The reports are null where the console has none. */
-    ReportsView(final Reports reports, final Members members)
+    ReportsView(final Reports reports, final OverviewView overview)
     {
         this.reports = reports;
-        this.members = members;
+        this.overview = overview;
     }
 
     @Override
@@ -178,14 +177,15 @@ final class ReportsView implements View
 
     private Reconciliation withEngine(final Person person) throws InterruptedException
     {
-        final long bytes =
-            VenueStatus.ask(members, null).highest(node -> node.document().path("snapshotBytes").asLong());
+        final Sample venue = overview.freshSample();
+        final long bytes = venue.clusters().stream()
+            .mapToLong(shard -> shard.status().highest(node -> node.document().path("snapshotBytes").asLong())).sum();
         if (bytes > Runtime.getRuntime().maxMemory() / HEAP_PER_SNAPSHOT_BYTE)
         {
             throw new CommandFailure("a snapshot of " + Units.bytes(bytes) + " is too large for the console's heap: " +
                 "run ./gavel report reconcile");
         }
-        return EngineBalances.await(members, person.credentials(), 0, reports);
+        return EngineBalances.await(venue.status().members(), person.credentials(), 0, reports);
     }
 
     /** {@code washSales} as Wash sales, and {@code trade_id} as Trade id. */

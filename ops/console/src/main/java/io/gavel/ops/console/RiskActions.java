@@ -50,9 +50,10 @@ final class RiskActions
             return new Switch(Party.of(owner), owner.name(), owner.isKilled(), accountsOf(client, owner));
         }
 
-        String openOrders(final GavelClient client)
+        String openOrders(final Call call)
         {
-            if (accounts == null || accounts.size() > COUNTED_ACCOUNTS_MAX)
+            final GavelClient client = call.client();
+            if (accounts == null || accounts.size() > COUNTED_ACCOUNTS_MAX || !call.outOfReach().isEmpty())
             {
                 return "It reaches " + (accounts == null ? "all" : accounts.size()) + " accounts.";
             }
@@ -108,17 +109,18 @@ final class RiskActions
 
     private static Plan kill(final Call call)
     {
-        final Switch target = Switch.of(call);
+        final Switch target = Switch.of(call.urgent().onAny());
         return call.plan(RiskChanges.kill(target.party), "kill " + target.name,
-            outcome -> Call.verified(Switch.of(call).isEngaged, outcome) + " " + target.openOrders(call.client()),
-            target.openOrders(call.client()));
+            outcome -> call.verifiedOnEach(shard -> Switch.of(shard).isEngaged, outcome) + " " +
+            target.openOrders(call),
+            target.openOrders(call));
     }
 
     private static Plan release(final Call call)
     {
-        final Switch target = Switch.of(call);
+        final Switch target = Switch.of(call.urgent().onAny());
         return call.plan(RiskChanges.release(target.party), "release " + target.name,
-            outcome -> Call.verified(!Switch.of(call).isEngaged, outcome), target.openOrders(call.client()));
+            outcome -> call.verifiedOnEach(shard -> !Switch.of(shard).isEngaged, outcome), target.openOrders(call));
     }
 
     private static Plan status(final Call call)

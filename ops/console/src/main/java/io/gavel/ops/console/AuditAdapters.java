@@ -1,0 +1,52 @@
+package io.gavel.ops.console;
+
+import io.gavel.ops.watch.Sample;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
+
+/** An {@link AuditAdapter} for each shard that the overview knows. For any thread. */
+final class AuditAdapters
+{
+    private final Console.Settings settings;
+    private final OverviewView overview;
+    private final AuditTrail audit;
+    private final Map<Integer, AuditAdapter> adapters = new ConcurrentHashMap<>();
+
+    /** The consumer is that of shard 0's adapter. */
+    AuditAdapters(final Console.Settings settings, final OverviewView overview, final AuditTrail audit,
+        final ObjLongConsumer<String> onAccessChanged)
+    {
+        this.settings = settings;
+        this.overview = overview;
+        this.audit = audit;
+        adapters.put(0, new AuditAdapter(() -> settings.events.apply(settings.follower), audit, onAccessChanged));
+    }
+
+    /** Gives each shard so much time, and a sentence on each that the trail has not read to its end. */
+    List<String> catchUp(final Duration patience) throws InterruptedException
+    {
+        final Sample sample = overview.sample();
+        final List<String> behind = new ArrayList<>();
+        for (int id = 0; id < sample.clusters().size(); id++)
+        {
+            // A shard that is being filled can still be taken back, and another cluster gets its id.
+            if (!ShardsPanel.isJoining(sample, id) && !adapters.computeIfAbsent(id, this::adapter).catchUp(patience))
+            {
+                behind.add((sample.shards().isEmpty() ? "The venue's" : "Shard " + id + "'s") +
+                    " events are read up to number " + audit.reached(id).eventSeq() + " so far.");
+            }
+        }
+        return behind;
+    }
+
+    private AuditAdapter adapter(final int shardId)
+    {
+        return new AuditAdapter(shardId, () -> settings.shardEvents.apply(
+            overview.sample().clusters().get(shardId).status().members(), settings.follower), audit, (name, ms) -> {});
+    }
+}
