@@ -5,6 +5,7 @@ import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Requests;
 import io.gavel.broker.store.Database;
 import io.gavel.client.GavelClient;
+import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -241,5 +243,19 @@ class RecoveryTest
         firm.broker.close();
         firm.router = Router.DIRECT;
         return order;
+    }
+
+    @Test
+    void shouldBookNothingByTheGatewayOfAVenueWithShards(@TempDir final Path other)
+    {
+        try (Firm sharded = new Firm(Firm.sqlite(other), Sandbox.startWithShards(Sandbox.START, 1, 2)).withGateway())
+        {
+            sharded.start();
+
+            Firm.accepted(
+                sharded.sandbox.operator().ledger().deposit(sharded.omnibus.accountId(), "USD", BigDecimal.TEN, 1));
+
+            Firm.until(() -> sharded.incidents().contains("the venue has shards"));
+        }
     }
 }

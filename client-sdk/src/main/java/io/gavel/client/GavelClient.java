@@ -50,6 +50,7 @@ import static io.gavel.client.transport.Message.message;
  */
 public final class GavelClient implements AutoCloseable
 {
+    private static final int SHARDS_BEHAVIOUR = 9;
     private static final String JDK_MEMORY = "jdk.internal.misc";
     private static final Duration GRACE_MIN = Duration.ofSeconds(5);
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
@@ -148,6 +149,13 @@ public final class GavelClient implements AutoCloseable
     public boolean isSharded()
     {
         return route.router() != null && route.router().cores.placement().map().isSharded();
+    }
+
+    /** Asks whether the venue has shards, also where this client sees only one of them. */
+    public CompletableFuture<Boolean> hasShards()
+    {
+        return behaviourVersion() < SHARDS_BEHAVIOUR ? CompletableFuture.completedFuture(false) :
+            ask(ShardQueries.placement()).thenApply((placement) -> placement.map().isSharded());
     }
 
     /** The shards of the venue. It needs a client that was connected with {@link Context#allShards()}. */

@@ -289,6 +289,10 @@ final class CatchUp implements AutoCloseable
         try
         {
             final GatewayClient.Movements read = reading.join();
+            if (gateway != null && link.hasShards())
+            {
+                throw new CompletionException(new IllegalStateException(Link.SHARDED));
+            }
             isGatewayFailing = false;
             return read;
         }

@@ -55,6 +55,8 @@ import static java.math.BigDecimal.ZERO;
  */
 final class Link implements ConnectionListener, AutoCloseable
 {
+    static final String SHARDED = "the venue has shards, and its gateway numbers events unlike the broker's one shard";
+
     private static final int INBOX_MAX = 200_000;
     private static final Instant PAST = Instant.EPOCH.plusSeconds(1);
     private static final int ACTION_LOG_BEHAVIOUR = 8;
@@ -147,6 +149,12 @@ final class Link implements ConnectionListener, AutoCloseable
         checkEpoch(epochs.current());
         check();
         return epochs;
+    }
+
+    /** Ask after each read of the gateway's records. Booked by the wrong numbers, they would count twice or never. */
+    boolean hasShards()
+    {
+        return await(client.hasShards());
     }
 
     long eventSeq()

@@ -112,6 +112,10 @@ final class Session implements AutoCloseable
 
         final Set<Long> open = link.openChildren();
         final List<Execution> missed = hasGap ? gateway.executions(from, epochs, ids) : List.of();
+        if (hasGap && link.hasShards())
+        {
+            throw new IllegalStateException("it no longer keeps all the reports that were missed: " + Link.SHARDED);
+        }
         // All in one transaction: once the position has moved on, no later session would see the gap.
         catchUp.recover(from, missed, books -> new Restore(books, from).resume(keptId), books ->
         {

@@ -86,6 +86,10 @@ public final class DemoCommand extends GavelCommand
             throw output.wrongArgument(
                 "the other venues send their feeds to one gateway: leave out --venues or --shards");
         }
+        if (shards > 1 && hasBroker)
+        {
+            throw output.wrongArgument("the retail broker trades on one cluster: leave out --broker or --shards");
+        }
         try (others)
         {
             others.start(venues - 1, isKept, hasBroker, this::progress);
