@@ -222,7 +222,7 @@ public final class Reports
             }
             final R rows = begin(kind.label(), ShardRows.columns(kind.report().columns()), selection, sink);
             selection.parts()
-                .forEach(part -> kind.report().write(part, new ShardRows(rows, part.reader().shard().id())));
+                .forEach(part -> kind.report().write(part, new ShardRows(rows, part.ledger().shard().id())));
             return rows;
         }
     }
@@ -252,7 +252,7 @@ public final class Reports
         R> sink)
     {
         final R rows = sink.apply(new Sheet.Heading(label, selection.name(), columns));
-        final List<LedgerReader> parts = selection.ledger().parts();
+        final List<LedgerReader> parts = selection.view().parts();
         if (isAlone && parts.get(0).shard().hasOthers())
         {
             rows.note(ONE_SHARD + parts.get(0).shard().id() + ".");
@@ -263,7 +263,7 @@ public final class Reports
         }
         for (int id = 0; id < parts.size(); id++)
         {
-            final LedgerReader.Range own = selection.ledger().rangeOf(id, selection.range());
+            final LedgerReader.Range own = selection.view().rangeOf(id, selection.range());
             if (1 == own.firstDayId() && own.endDayId() > 1 && 0 != parts.get(id).snapshotSeq())
             {
                 rows.note(FROM_SNAPSHOT + (1 == parts.size() ? "" : " on shard " + id) + ", and lacks events 1 to " +
@@ -279,7 +279,7 @@ public final class Reports
         final Checkpoint reached = part.reached();
         final boolean isOfEarlierDate =
             part.days().get(part.days().size() - 1).date().isBefore(selection.newestDay().date());
-        return " The ledger" + (part == selection.ledger().parts().get(0) ? "" : " of shard " + part.shard().id()) +
+        return " The ledger" + (part == selection.view().parts().get(0) ? "" : " of shard " + part.shard().id()) +
             " has events up to " + reached.eventSeq() + ", at " +
             Selection.time(Math.abs(reached.timeNs())).truncatedTo(ChronoUnit.SECONDS) +
             (isOfEarlierDate ? ": it is behind the others, unless its shard has had no event since." : ".");

@@ -253,13 +253,13 @@ public final class OrderTrail implements Report
     {
         final String clOrdId = order.clOrdId();
         final long timeNs = selection.day(1).beginNs();
-        final int ownerId = selection.ledger().participantId(order.accountId());
+        final int ownerId = selection.view().participantId(order.accountId());
         if (!isAsked(held.instrumentId(), order.orderId()) || !selection.includes(ownerId, order.accountId(), timeNs))
         {
             return;
         }
 
-        final long eventSeq = selection.reader().snapshotSeq();
+        final long eventSeq = selection.ledger().snapshotSeq();
         final long openLots = order.orderQtyLots() - order.cumQtyLots();
         row = new TrailRow(timeNs, eventSeq, "BROUGHT_FORWARD", steps.get(held.instrumentId()))
             .set(Column.PARTICIPANT, selection.participant(ownerId)).id(Column.ACCOUNT, order.accountId())

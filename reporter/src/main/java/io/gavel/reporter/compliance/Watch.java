@@ -104,7 +104,7 @@ final class Watch
     void onDayOver(final int dayId)
     {
         final long closeNs = 0 != closedNs ? closedNs :
-            selection.ledger().catalog(dayId + 1).dayEndNs(Math.max(timeNs, selection.day(dayId).beginNs()));
+            selection.view().catalog(dayId + 1).dayEndNs(Math.max(timeNs, selection.day(dayId).beginNs()));
         markets.values().stream().filter(market -> !market.hasCalendar).forEach(market -> market.close.judge(closeNs));
     }
 

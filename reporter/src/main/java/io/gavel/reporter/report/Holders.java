@@ -61,7 +61,7 @@ public final class Holders implements Report
     {
         selection.accounts(accountId ->
         {
-            final Map<Integer, Long> balances = selection.ledger().balances(accountId, selection.range().endDayId());
+            final Map<Integer, Long> balances = selection.view().balances(accountId, selection.range().endDayId());
             later.subMap(new Balance(accountId, 0), new Balance(accountId + 1, 0))
                 .forEach((balance, minor) -> balances.merge(balance.assetId(), -minor, Long::sum));
             balances.values().removeIf(minor -> 0 == minor);

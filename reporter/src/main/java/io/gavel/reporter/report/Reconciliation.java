@@ -152,7 +152,7 @@ public final class Reconciliation implements Report
         for (int id = 0; id < snapshots.size(); id++)
         {
             final Selection part = parts.get(id);
-            final Rows ofPart = hasShards ? new ShardRows(rows, part.reader().shard().id()) : rows;
+            final Rows ofPart = hasShards ? new ShardRows(rows, part.ledger().shard().id()) : rows;
             compare(part, readEngine(part, snapshots.get(id), ofPart), ofPart);
         }
         final String totals = hasShards ? compareFunds(selection, rows) + " totals of funds, " : "";
@@ -162,7 +162,7 @@ public final class Reconciliation implements Report
     /** Gives how many totals there are. */
     private long compareFunds(final Selection selection, final Rows rows)
     {
-        final FundsComparison funds = new FundsComparison(snapshots, selection.ledger().parts());
+        final FundsComparison funds = new FundsComparison(snapshots, selection.view().parts());
         final IntPredicate assets = selection.assets();
         final Predicate<Funds> isMeant = key -> assets.test(key.assetId()) && isMeant(selection, key.accountId());
         Stream.concat(funds.unlike().stream(), funds.unsent().stream()).filter(each -> isMeant.test(each.key()))
@@ -186,20 +186,20 @@ public final class Reconciliation implements Report
     // An account that the ledger lacks is nobody's, and always a break.
     private static boolean isMeant(final Selection selection, final long accountId)
     {
-        return selection.includes(accountId) || selection.ledger().participantId(accountId) < 0;
+        return selection.includes(accountId) || selection.view().participantId(accountId) < 0;
     }
 
     private void compare(final Selection selection, final NavigableMap<Balance, Long> later, final Rows rows)
     {
         final IntPredicate assets = selection.assets();
         final Set<Integer> owners = claims.keySet().stream()
-            .map(balance -> selection.ledger().participantId(balance.accountId())).collect(Collectors.toSet());
+            .map(balance -> selection.view().participantId(balance.accountId())).collect(Collectors.toSet());
         final boolean isOfAllMeant = null == file || selection.query().text("participant").isPresent() ||
             selection.query().text("account").isPresent();
         Holders.balances(selection, later, (balance, minor) ->
         {
             if (assets.test(balance.assetId()) &&
-                (isOfAllMeant || owners.contains(selection.ledger().participantId(balance.accountId()))))
+                (isOfAllMeant || owners.contains(selection.view().participantId(balance.accountId()))))
             {
                 compare(selection, balance, minor, claims.remove(balance), rows);
             }
@@ -227,7 +227,7 @@ public final class Reconciliation implements Report
     private NavigableMap<Balance,
         Long> readEngine(final Selection selection, final VenueSnapshot snapshot, final Rows rows)
     {
-        final long venueId = selection.reader().reached().venueId();
+        final long venueId = selection.ledger().reached().venueId();
         if (0 != venueId && 0 != snapshot.place().venueId() && venueId != snapshot.place().venueId())
         {
             throw ReportException.missing("the ledger is that of another venue");
@@ -242,7 +242,7 @@ public final class Reconciliation implements Report
             }
         })).onSnapshot(snapshot);
         final NavigableMap<Balance, Long> later = new TreeMap<>();
-        selection.reader().entriesBehind(snapshot.place().eventSeq(), entry -> Holders.add(entry, later));
+        selection.ledger().entriesBehind(snapshot.place().eventSeq(), entry -> Holders.add(entry, later));
         rows.note("Theirs are the engine's balances at event " + snapshot.place().eventSeq() + ".");
         return later;
     }
@@ -290,7 +290,7 @@ public final class Reconciliation implements Report
         }
         if (!selection.includes(accountId))
         {
-            throw row.wrong("account", selection.ledger().participantId(accountId) < 0 ?
+            throw row.wrong("account", selection.view().participantId(accountId) < 0 ?
                 "one that the venue has" : "one of those that were asked for");
         }
         final Claim before = !assets.test(asset.assetId()) ? null :

@@ -104,13 +104,13 @@ public final class Selection
         return Instant.ofEpochSecond(0, timeNs);
     }
 
-    public LedgerView ledger()
+    public LedgerView view()
     {
         return ledger;
     }
 
     /** Of a selection that is one of the {@link #parts()}. */
-    public LedgerReader reader()
+    public LedgerReader ledger()
     {
         return (LedgerReader)ledger;
     }
@@ -274,7 +274,7 @@ public final class Selection
 
     private void events(final LedgerReader.Range someDays, final TypedEvents listener)
     {
-        if (!reader().events(someDays, listener))
+        if (!ledger().events(someDays, listener))
         {
             throw ReportException.missing("the events of " + name() + " are not all kept any more: " +
                 "each day's files have its orders");

@@ -41,7 +41,7 @@ public final class Statement implements Report
 
     private void write(final long accountId, final IntPredicate assets)
     {
-        final LedgerView ledger = selection.ledger();
+        final LedgerView ledger = selection.view();
         final Map<Integer, Long> balances = ledger.balances(accountId, selection.range().firstDayId());
         writeBalances(accountId, Line.OPENING, balances, assets);
         ledger.entries(selection.range(), Set.of(accountId), selection.catalog(), entry ->
@@ -109,7 +109,7 @@ public final class Statement implements Report
     private String name(final Entry.Party other)
     {
         final boolean isHidden = selection.isForTrader() &&
-            selection.ledger().participantId(other.accountId()) != selection.query().traderId();
+            selection.view().participantId(other.accountId()) != selection.query().traderId();
         return isHidden ? "another participant" : "account " + other.accountId();
     }
 

@@ -47,7 +47,7 @@ final class Books
     Books(final Selection selection)
     {
         this.selection = selection;
-        final LedgerView ledger = selection.ledger();
+        final LedgerView ledger = selection.view();
         splits = new TreeSet<>(ledger.order());
         catalog = ledger.catalog(Integer.MAX_VALUE);
         currency = selection.asset("currency").or(() -> catalog.asset("USD"))
@@ -97,7 +97,7 @@ final class Books
         final long toId = transfer.to().accountId();
         final long fromId = transfer.from().accountId();
         if (transfer.holds() && hasLots(transfer.base().assetId()) && !group(toId).contains(fromId) &&
-            selection.ledger().participantId(toId) == selection.ledger().participantId(fromId))
+            selection.view().participantId(toId) == selection.view().participantId(fromId))
         {
             final boolean isToLarger = group(toId).size() > group(fromId).size();
             final NavigableSet<Long> joined = group(isToLarger ? toId : fromId);
@@ -130,7 +130,7 @@ final class Books
     /** A group's entries from the ledger's beginning to before a day. */
     void entries(final Set<Long> group, final int endDayId, final Consumer<Entry> consumer)
     {
-        selection.ledger().entries(new LedgerReader.Range(1, endDayId), group, catalog, consumer);
+        selection.view().entries(new LedgerReader.Range(1, endDayId), group, catalog, consumer);
     }
 
     /** That gains are counted in. */

@@ -92,7 +92,7 @@ public final class Journal implements Report
     private Map<Balance, Long> balances(final int endDayId)
     {
         final Map<Balance, Long> balances = new TreeMap<>();
-        group.forEach(accountId -> selection.ledger().balances(accountId, endDayId)
+        group.forEach(accountId -> selection.view().balances(accountId, endDayId)
             .forEach((assetId, minor) -> balances.put(new Balance(accountId, assetId), minor)));
         return balances;
     }
