@@ -2,7 +2,9 @@ package io.gavel.broker;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.FeeRates;
+import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.transport.InProcessVenue;
 import io.gavel.sandbox.Access;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Sandbox;
@@ -142,7 +144,24 @@ final class Firm implements AutoCloseable
 
     BrokerSettings.Venue venue(final String name)
     {
-        return new BrokerSettings.Venue(name, omnibus::context, omnibus.accountId(), gateway);
+        return new BrokerSettings.Venue(name, this::logon, omnibus.accountId(), gateway);
+    }
+
+    // As a broker's settings give it: a sandbox's own context would use all shards.
+    private GavelClient.Context logon()
+    {
+        final class OneShard extends GavelClient.Context implements InProcessVenue.Source
+        {
+            @Override
+            public InProcessVenue venue()
+            {
+                return ((InProcessVenue.Source)omnibus.context()).venue();
+            }
+        }
+
+        return sandbox.shardCount() == 1 ? omnibus.context() :
+            new OneShard().members("127.0.0.1:20000").participant(omnibus.name())
+            .password(Sandbox.PASSWORD.toCharArray());
     }
 
     BrokerSettings settings()
