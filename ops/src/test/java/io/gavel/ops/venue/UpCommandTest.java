@@ -101,12 +101,12 @@ class UpCommandTest
         assertTrue(log().contains("The venue is open."), log());
         assertFalse(Files.exists(new VenueFolder(folder).shard(1).firstPassword()));
 
-        // Only the machine's courier can bring alice's cash to the other shard.
-        ok("shard move AAPL 1 --why test");
-        ok("order new AAPL sell 10 320.00 --participant bob");
-        ok("order new AAPL buy 10 320.00");
+        // The market file lists it on shard 1, and alice's cash is on shard 0.
+        assertTrue(ok("shard list").matches("(?s).*\\n *1 [^\\n]*BTC.*"), ok("shard list"));
+        ok("order new BTC/USD sell 2 60000.0 --participant bob");
+        ok("order new BTC/USD buy 2 60000.0");
         await().atMost(PATIENCE)
-            .until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* AAPL +10 .*"));
+            .until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* BTC +2\\.0+ .*"));
         up.destroy();
         assertTrue(up.waitFor(1, TimeUnit.MINUTES));
 
@@ -118,7 +118,7 @@ class UpCommandTest
         }
         up(folder);
         assertTrue(log().contains("added shard 2") && log().contains("The venue is open."), log());
-        assertTrue(ok("account show").matches("(?s).*AAPL +10 .*"));
+        assertTrue(ok("account show").matches("(?s).*BTC +2\\.0+ .*"));
     }
 
     private void up(final Path folder) throws IOException

@@ -6,7 +6,6 @@ import io.gavel.ops.apply.Plan;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.Shares;
 import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
@@ -59,9 +58,13 @@ final class DemoAccounts
     /** Everybody pays fees but the simulated traders, who would run out of money in a long demo. */
     void setUp(final List<String> simulated) throws IOException, InterruptedException
     {
-        spread();
         line("assets:\n  - {symbol: %s, decimals: 4}", DemoMarket.CURRENCY);
-        market.listings().forEach(each -> line("  - {symbol: %s, decimals: %d}", each.base(), each.decimals()));
+        for (final DemoMarket.Listing each : market.listings())
+        {
+            final int shardId = DemoMarket.shardOf(market.listings().indexOf(each), venue.shardCount());
+            line("  - {symbol: %s, decimals: %d%s}", each.base(), each.decimals(), shardId == 0 ? "" :
+                ", shard: " + shardId);
+        }
         line("instruments:");
         market.listings().forEach(each -> line("  - {symbol: %s, quote: %s, tick: %s, lot: %s}",
             each.symbol(), DemoMarket.CURRENCY, each.tick(), each.lot()));
@@ -77,22 +80,6 @@ final class DemoAccounts
             line("fixSessions:\n  - {compId: %s, participant: %s, apiKeyOnly: true}", FIX_COMP_ID, PERSON);
         }
         apply("market.yaml");
-    }
-
-    // An asset that moves before it is listed keeps its instrument's id, by which the made-up history goes.
-    private void spread() throws InterruptedException
-    {
-        for (int i = 0; i < market.listings().size(); i++)
-        {
-            final DemoMarket.Listing listing = market.listings().get(i);
-            final int shardId = DemoMarket.shardOf(i, venue.shardCount());
-            if (shardId > 0)
-            {
-                Shares.addAsset(operator.operator().because("demo"), listing.base(), listing.decimals());
-                VenueOptions.done(operator.shards().move(listing.base(), shardId));
-                VenueOptions.await(operator.shards().settled());
-            }
-        }
     }
 
     ShardMap shardMap()

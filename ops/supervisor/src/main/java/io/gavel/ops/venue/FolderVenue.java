@@ -62,6 +62,7 @@ final class FolderVenue implements AutoCloseable
         file = VenueFile.read(folder.venueFile());
         final List<FolderProcess> processes = FolderProcess.read(folder.path().resolve(VenueFolder.PROCESSES));
         Secrets.directory(folder.logs());
+        Secrets.directory(folder.data());
         if (file.fixDirectory() != null)
         {
             Secrets.directory(file.fixDirectory());

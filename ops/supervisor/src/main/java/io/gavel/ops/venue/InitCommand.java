@@ -207,6 +207,7 @@ public final class InitCommand extends GavelCommand
     {
         final NewVenue.Settings settings = new NewVenue.Settings();
         settings.groups = groups == null ? 1 : groups;
+        settings.isSharded = shardCount() > 1;
         if (demandOptions.isGiven())
         {
             final Demand demand = demandOptions.demand(output);

@@ -51,6 +51,8 @@ public final class NewVenue
         public String reporterHeap = "512m";
         /** Of client gateways. Each machine runs one gateway of each. */
         public int groups = 1;
+        /** Whether the venue begins with shards, so that its market file lists an instrument on shard 1. */
+        boolean isSharded;
         /** Keys of each node's file. */
         public final Map<String, String> node = new TreeMap<>(Map.of(
             NodeSetting.DURABILITY.key(), "sync",
@@ -237,7 +239,9 @@ public final class NewVenue
             final String gateways = IntStream.range(0, settings.groups)
                 .mapToObj(group -> GATEWAY_ITEM.formatted(ofGroup("gateway", group))).collect(Collectors.joining());
             Files.writeString(folder.path().resolve(VenueFolder.MARKET), new String(
-                market.readAllBytes(), StandardCharsets.UTF_8).replace(GATEWAY_ITEM.formatted("gateway"), gateways));
+                market.readAllBytes(), StandardCharsets.UTF_8).replace(GATEWAY_ITEM.formatted("gateway"), gateways)
+                .replace("BTC, decimals: 8}", settings.isSharded ? "BTC, decimals: 8, shard: 1}" :
+                "BTC, decimals: 8}"));
         }
         for (final String name : List.of(VenueSecrets.TRADER, VenueSecrets.OTHER_TRADER))
         {
