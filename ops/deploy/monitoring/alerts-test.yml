@@ -133,3 +133,26 @@ tests:
           - {labels: '{alertname="GavelNetworkStalled", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBackupStalled", instance="a"}', value: 1}
           - {labels: '{alertname="GavelStandbyLagging", venue="a"}', value: 1}
+  - name: the courier of venue v dies after five minutes, and shard 1 is restored after ten
+    interval: 1m
+    input_series:
+      - {series: 'gavel_shard_courier_silence_seconds{venue="v", shard="0"}', values: 0+0x5 60+60x10}
+      - {series: 'gavel_shard_courier_silence_seconds{venue="v/shard1", shard="1"}', values: 0+60x16}
+      - {series: 'gavel_shard_copies{venue="v", shard="0"}', values: 10+10x16}
+      - {series: 'gavel_shard_copies{venue="v/shard1", shard="1"}', values: 9+10x5 59+0x10}
+      - {series: 'gavel_shard_funds_sent{venue="v/shard1", route="1>0"}', values: 10+10x16}
+      - {series: 'gavel_shard_funds_received{venue="v", route="1>0"}', values: 9+10x5 59+0x10}
+      - {series: 'gavel_shard_restored{venue="v/shard1", shard="1"}', values: 0+0x10 1+0x5}
+      - {series: 'gavel_shard_assets_owed{venue="v/shard1", shard="1"}', values: 0+0x10 1+0x5}
+      - {series: 'gavel_shard_moving{venue="v", shard="0"}', values: 1+0x16}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
+      - expr: count by (alertname, venue) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="GavelNoCourier", venue="v"}', value: 1}
+          - {labels: '{alertname="GavelShardLacksChanges", venue="v"}', value: 1}
+          - {labels: '{alertname="GavelFundsInTransit", venue="v"}', value: 1}
+          - {labels: '{alertname="GavelMoveUnfinished", venue="v"}', value: 1}
+          - {labels: '{alertname="GavelShardRestored", venue="v/shard1"}', value: 1}
+          - {labels: '{alertname="GavelShardDebts", venue="v/shard1"}', value: 1}

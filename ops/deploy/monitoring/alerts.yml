@@ -264,3 +264,49 @@ groups:
         annotations:
           summary: The retail broker at {{ $labels.instance }} keeps something that it could not book.
           action: Read its incidents. Then book the notice, or release the amount.
+
+      # The processes of shard 1 of venue V have the label venue="V/shard1". These rules compare the shards of V.
+      - alert: GavelShardRestored
+        expr: max by (venue, shard) (gavel_shard_restored) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Shard {{ $labels.shard }} was restored, and refuses orders and payments.
+          action: Start all shards, then run gavel shard reconcile.
+
+      - alert: GavelNoCourier
+        expr: min by (venue) (label_replace(gavel_shard_courier_silence_seconds, "venue", "$1", "venue", "(.*)/shard[0-9]+")) > 30
+        labels: {severity: critical}
+        annotations:
+          summary: Venue {{ $labels.venue }} has no courier, so funds and reference data stay on their shards.
+          action: Start gavel courier.
+
+      - alert: GavelShardLacksChanges
+        expr: max by (venue, shard) (label_replace(gavel_shard_copies, "venue", "$1", "venue", "(.*)/shard[0-9]+")) < on (venue) group_left max by (venue) (gavel_shard_copies{shard="0"} offset 1m)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Shard {{ $labels.shard }} of venue {{ $labels.venue }} lacks changes of reference data.
+          action: Run gavel status, and read the courier's log.
+
+      - alert: GavelFundsInTransit
+        expr: max by (venue, route) (label_replace(gavel_shard_funds_received, "venue", "$1", "venue", "(.*)/shard[0-9]+")) < max by (venue, route) (label_replace(gavel_shard_funds_sent offset 1m, "venue", "$1", "venue", "(.*)/shard[0-9]+"))
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Funds on the route {{ $labels.route }} of venue {{ $labels.venue }} do not arrive.
+          action: Run gavel shard list, and read the courier's log.
+
+      - alert: GavelMoveUnfinished
+        expr: max by (venue) (gavel_shard_moving{shard="0"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: An asset of venue {{ $labels.venue }} is between two shards, and does not trade.
+          action: Run gavel status, and repeat gavel shard move.
+
+      - alert: GavelShardDebts
+        expr: max by (venue, shard) (gavel_shard_assets_owed) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Accounts have debts on shard {{ $labels.shard }} since a restore.
+          action: List them by gavel shard reconcile, and collect each by gavel shard settle.

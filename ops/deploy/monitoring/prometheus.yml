@@ -1,4 +1,5 @@
 # Put in the status port of each node and the metrics port of each other process.
+# Each further shard of a venue gets an entry of its own, with a label such as venue: main/shard1.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

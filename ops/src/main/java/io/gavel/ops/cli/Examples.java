@@ -173,6 +173,7 @@ public final class Examples
         fees account 1 --why "fee schedule"
         fees list
         bust 90210 --why "clearly erroneous, ruling 17"
+        bust 90210 --symbol AAPL --why "ruling 17"
         correct 90211 --symbol AAPL --price 320.10 --quantity 100 --why "ruling 18"
         limit set account 5 MAX_DAY_NOTIONAL 1000000 --symbol AAPL --why "application 4711"
         limit clear account 5 MAX_DAY_NOTIONAL --symbol AAPL --why "application 4712"

@@ -19,7 +19,7 @@ final class SnapshotDifference
     private static final List<String> KEYS =
         List.of("orderId", "matchId", "sessionId", "actionId", "key", "slot", "hash", "kind");
     private static final List<String> PARTS = List.of("scope", "ownerId", "participantId", "connectionId", "accountId",
-        "instrumentId", "groupId", "feeClass", "assetId", "limitType", "clientSeq", "firstReportSeq");
+        "instrumentId", "groupId", "feeClass", "assetId", "limitType", "clientSeq", "firstReportSeq", "shardId");
     private static final Set<String> BY_PARTICIPANT = Set.of("clOrdIds");
 
     private final SnapshotSource a;

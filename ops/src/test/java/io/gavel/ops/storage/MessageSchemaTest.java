@@ -1,15 +1,18 @@
 package io.gavel.ops.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.schema.ApplyCopiesEncoder;
 import io.gavel.schema.BracketEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
+import io.gavel.schema.SnapshotCopyEncoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -50,6 +53,21 @@ class MessageSchemaTest
 
         assertEquals("US0378331005",
             MessageSchema.load("admin.xml").read(order.buffer(), 0, length).path("outsideId").asText());
+    }
+
+    @Test
+    void shouldShowOnlyTheLengthOfCopiedCommandsAsTheyHoldVerifiers()
+    {
+        final byte[] secret = "a verifier".getBytes(StandardCharsets.US_ASCII);
+
+        final int applied = new ApplyCopiesEncoder().wrapAndApplyHeader(order.buffer(), 0, header)
+            .putCommands(secret, 0, secret.length).limit();
+        assertEquals("10 bytes",
+            MessageSchema.load("order-entry.xml").read(order.buffer(), 0, applied).path("commands").asText());
+        final int kept = new SnapshotCopyEncoder().wrapAndApplyHeader(order.buffer(), 0, header)
+            .putCommand(secret, 0, secret.length).limit();
+        assertEquals("{\"command\":\"10 bytes\"}",
+            MessageSchema.load("snapshot.xml").read(order.buffer(), 0, kept).toString());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.JvmVenue;
+import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
@@ -65,6 +66,7 @@ class MonitoringTest
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Map<String, Integer> PORTS = new TreeMap<>();
+    private static final Map<String, String> OF_SHARDS = new TreeMap<>();
 
     @TempDir
     private static Path dir;
@@ -101,8 +103,26 @@ class MonitoringTest
         PORTS.put("broker", FreePorts.blocks(1));
         serveBroker(PORTS.get("broker") + 1);
         awaitProbe("broker", "live", 200);
+        scrapeShards();
         // This one is there only while a consumer is.
         soon().until(() -> get(PORTS.get("node"), "/metrics").body().contains("gavel_consumer_lag_bytes{"));
+    }
+
+    // The venue of the other tests has no shards, and so none of these metrics.
+    private static void scrapeShards() throws Exception
+    {
+        try (JvmVenue first = new JvmVenue(1); JvmVenue second = new JvmVenue(1))
+        {
+            final Run added = Run.of("shard", "add", second.members().toString(), "--venue=" + first.venueFile());
+            assertEquals(0, added.status(), added::toString);
+            final int port = FreePorts.blocks(1);
+            first.serve("courier", "--metrics-port=" + port);
+            soon().until(() -> get(port, "/health/ready").statusCode() == 200);
+            OF_SHARDS.put("courier", get(port, "/metrics").body());
+            OF_SHARDS.put(
+                "node", soon().until(() -> get(first.members().nodes().get(0).statusPort(), "/metrics").body(),
+                page -> page.contains("gavel_shard_copies{")));
+        }
     }
 
     @AfterAll
@@ -160,7 +180,7 @@ class MonitoringTest
     @Test
     void shouldServeTheNamesOfRulesDashboardAndDocument() throws Exception
     {
-        final Set<String> served = new TreeSet<>();
+        final Set<String> served = names(String.join("", OF_SHARDS.values()));
         for (final int port : PORTS.values())
         {
             served.addAll(names(get(port, "/metrics").body()));
@@ -183,6 +203,7 @@ class MonitoringTest
         {
             scrapes.put(process.getKey(), get(process.getValue(), "/metrics").body());
         }
+        OF_SHARDS.forEach((process, page) -> scrapes.merge(process, page, String::concat));
         MetricsPage.check(scrapes);
     }
 
@@ -192,6 +213,10 @@ class MonitoringTest
         Prerequisites.requireProgram("promtool", "prometheus");
         promtool("", "check", "config", "prometheus.yml");
         promtool("", "test", "rules", "alerts-test.yml");
+        for (final String page : OF_SHARDS.values())
+        {
+            promtool(page, "check", "metrics");
+        }
         for (final int port : PORTS.values())
         {
             promtool(get(port, "/metrics").body(), "check", "metrics");

@@ -7,12 +7,14 @@ import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.engine.snapshot.StateHash;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.SnapshotEndDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Map;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** The rows of a snapshot, section by section, as documents: the rows of a record's group each with what they share. */
 final class SnapshotRows implements SnapshotConsumer
@@ -75,7 +77,7 @@ final class SnapshotRows implements SnapshotConsumer
         }
         final String group = groupOf(record);
         // A market's timers and the like belong to the one record that has them.
-        if (null == group || "timers".equals(group))
+        if (null == group || "timers".equals(group) || SnapshotShardsDecoder.TEMPLATE_ID == templateId)
         {
             consumer.onRow(section, record, hash);
             return;
