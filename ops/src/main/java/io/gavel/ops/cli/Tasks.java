@@ -19,9 +19,9 @@ public final class Tasks
         Run the day: phase halt resume kill release bust correct close-day
         After the trade: report
         Watch: status top doctor capacity hash explain
-        Run one process: node gateway client-gateway drop-copy kafka-export console reporter
+        Run one process: node gateway client-gateway drop-copy kafka-export console reporter courier
         Back up and repair: snapshot snapshots backup restore rebuild-node purge consumer
-        Change the machines: members promote
+        Change the machines: members promote shard
         Look into stored data: verify audit describe diff log
         Upgrade: upgrade activate strict
         Test and measure: test drill bench match replay-itch dist
