@@ -21,13 +21,14 @@ public abstract class GatewayTrader implements AutoCloseable
     static final int LOTS_MAX = 100;
 
     private static final Set<String> REFUSALS_OF_SHARDS = Set.of(RejectReason.INSUFFICIENT_BALANCE.name(),
-        RejectReason.INSTRUMENT_DELISTED.name(), RejectReason.SHARD_NOT_READY.name());
+        RejectReason.INSTRUMENT_DELISTED.name(), RejectReason.INSTRUMENT_HALTED.name(),
+        RejectReason.SHARD_NOT_READY.name());
 
     final String name;
     private final int participantId;
     private FutureTask<Void> trading;
     private volatile boolean isTrading;
-    private volatile boolean expectsRefusals;
+    private volatile boolean usesShards;
 
     GatewayTrader(final String name, final int participantId)
     {
@@ -41,15 +42,20 @@ public abstract class GatewayTrader implements AutoCloseable
     }
 
     /** From now on its cash may be stuck in transit, and an instrument may be on its way to another shard. */
-    void expectRefusals()
+    void useShards()
     {
-        expectsRefusals = true;
+        usesShards = true;
+    }
+
+    boolean usesShards()
+    {
+        return usesShards;
     }
 
     /** Whether the venue may refuse a faultless order for this reason. */
     boolean isExpected(final String reason)
     {
-        return expectsRefusals && REFUSALS_OF_SHARDS.contains(reason);
+        return usesShards && REFUSALS_OF_SHARDS.contains(reason);
     }
 
     /** Waits until the gateway lets this trader in. */

@@ -34,7 +34,7 @@ public final class HttpTrader extends GatewayTrader
     private final Deque<Placed> kept = new ArrayDeque<>();
     private long orders;
 
-    private record Placed(String clOrdId, String body, long orderId)
+    private record Placed(String clOrdId, String symbol, String body, long orderId)
     {
     }
 
@@ -68,7 +68,8 @@ public final class HttpTrader extends GatewayTrader
         if (kept.size() > KEPT_ORDERS)
         {
             final Placed oldest = kept.removeFirst();
-            if (random.nextInt(4) == 0)
+            // Each shard knows only the ids that it has seen, so an id does not outlive a move.
+            if (random.nextInt(4) == 0 && !(usesShards() && TradingLoad.MOVED.equals(oldest.symbol())))
             {
                 // Whatever became of the order and of the gateway since, its id still means it.
                 accept(oldest.clOrdId(), insist("POST", ORDER, "", oldest.body()));
@@ -84,8 +85,9 @@ public final class HttpTrader extends GatewayTrader
     private void place() throws InterruptedException
     {
         final String clOrdId = name + "-" + ++orders;
+        final String symbol = TradingLoad.SYMBOLS.get(random.nextInt(TradingLoad.SYMBOLS.size()));
         final String body = Output.object().put("clOrdId", clOrdId)
-            .put("symbol", TradingLoad.SYMBOLS.get(random.nextInt(TradingLoad.SYMBOLS.size())))
+            .put("symbol", symbol)
             .put("side", random.nextBoolean() ? "BUY" : "SELL").put("ordType", "LIMIT")
             .put("timeInForce", random.nextInt(8) == 0 ? "IOC" : "GTC")
             .put("price", OrderFlow.price(random).toPlainString())
@@ -114,7 +116,7 @@ public final class HttpTrader extends GatewayTrader
             answers.add(new Entry(Claim.ABSENT, clOrdId, 0));
             return;
         }
-        kept.addLast(new Placed(clOrdId, body, accept(clOrdId, reply)));
+        kept.addLast(new Placed(clOrdId, symbol, body, accept(clOrdId, reply)));
     }
 
     private long accept(final String clOrdId, final Reply reply)

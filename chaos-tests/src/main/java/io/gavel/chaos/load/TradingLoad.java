@@ -41,6 +41,8 @@ public final class TradingLoad implements AutoCloseable
 {
     /** The symbols that are traded. */
     public static final List<String> SYMBOLS = List.of("DRILL", "CHAOS");
+    /** The one that drills move between shards. The other stays on shard 0. */
+    public static final String MOVED = SYMBOLS.get(1);
 
     private static final BigDecimal CASH = new BigDecimal("1000000000");
     private static final long SHARES = 10_000_000;
@@ -158,7 +160,7 @@ public final class TradingLoad implements AutoCloseable
         {
             brokers.get(i).useAllShards(journals.get(i));
         }
-        gatewayTraders.forEach(GatewayTrader::expectRefusals);
+        gatewayTraders.forEach(GatewayTrader::useShards);
         sweeper = new CashSweeper(this, accountIds.subList(0, accountIds.size() - 1), seed);
     }
 

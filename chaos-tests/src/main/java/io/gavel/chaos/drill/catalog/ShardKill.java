@@ -5,6 +5,7 @@ import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.drill.DrillVenue;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.GatewayTrader;
+import io.gavel.chaos.load.TradingLoad;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
@@ -173,13 +174,13 @@ final class ShardKill
     private CompletableFuture<AdminReport> begin(final Work work) throws InterruptedException
     {
         final GavelClient operator = stage.load().operator();
-        final int home = steps.desk().placement().shardOf(operator.instrument(ShardSteps.MOVED));
+        final int home = steps.desk().placement().shardOf(operator.instrument(TradingLoad.MOVED));
         final CompletableFuture<AdminReport> answer = switch (work)
         {
             case TRANSFER -> null;
             case CHANGE -> operator.operator().because("drill")
                 .addParticipant("newcomer" + ++participants, "newcomer-secret".toCharArray(), Role.TRADER);
-            case MOVE -> steps.desk().move(ShardSteps.MOVED, 1 - home);
+            case MOVE -> steps.desk().move(TradingLoad.MOVED, 1 - home);
         };
         steps.await(work.text + " to begin", () ->
         {

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 /** What the drills of a venue with two shards have in common. */
 final class ShardSteps
 {
-    /** The share that moves between the shards. The other one stays on shard 0. */
-    static final String MOVED = TradingLoad.SYMBOLS.get(1);
     static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final long POLL_MS = 10;
@@ -62,7 +60,7 @@ final class ShardSteps
     /** Moves a share to shard 1 under load, and checks that orders on both shards then get the funds that they need. */
     void spread() throws Exception
     {
-        command("shard", "move", MOVED, "1", "--now", "--why", "drill");
+        command("shard", "move", TradingLoad.MOVED, "1", "--now", "--why", "drill");
         awaitFundsBothWays();
         stage.load().awaitAnswersOfEach(ANSWERS);
         stage.checkVenue("one share on each shard");
