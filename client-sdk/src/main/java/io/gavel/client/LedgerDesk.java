@@ -125,13 +125,20 @@ public final class LedgerDesk
         return operator.submit(message(new BustTradeEncoder()).matchId(matchId).why(operator.why()));
     }
 
-    /** The same on a venue with shards, each of which counts its own trades. The symbol only says which is meant. */
+    /** The same on a venue with shards, each of which counts its own trades. The trade must be of the symbol there. */
     public CompletableFuture<AdminReport> bustTrade(final long matchId, final String symbol)
     {
         AdminChecks.matchId(matchId);
+        final Listing instrument = operator.instrument(symbol);
 
         return operator.submit(
-            message(new BustTradeEncoder()).matchId(matchId).why(operator.why()), operator.instrument(symbol));
+            message(new BustTradeEncoder()).matchId(matchId).why(operator.why()).instrumentId(idOnShards(instrument)),
+            instrument);
+    }
+
+    private int idOnShards(final Listing instrument)
+    {
+        return operator.route().isSharded() ? instrument.instrumentId() : 0;
     }
 
     /**
@@ -157,7 +164,8 @@ public final class LedgerDesk
         final long quantityLots = OrderChecks.lots(quantity, instrument);
         return operator.submit(message(new CorrectTradeEncoder())
             .matchId(matchId).priceTicks(priceTicks).quantityLots(quantityLots).why(operator.why())
-            .tickSize(hasChanged ? instrument.tickSize() : 0).lotSize(hasChanged ? instrument.lotSize() : 0), newest);
+            .tickSize(hasChanged ? instrument.tickSize() : 0).lotSize(hasChanged ? instrument.lotSize() : 0)
+            .instrumentId(idOnShards(newest)), newest);
     }
 
     /** All rates that were set, and the account that fees go to. For risk officers too. Needs behaviour 5. */

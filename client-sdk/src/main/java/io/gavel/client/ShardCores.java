@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -78,11 +79,11 @@ class ShardCores implements ShardLinks, AutoCloseable
 
         void close()
         {
-            if (core.cancel(false))
+            if (core.completeExceptionally(new GavelException("the shard is gone, or the client is closed")))
             {
                 thread.interrupt();
             }
-            else if (!core.isCancelled())
+            else if (!core.isCompletedExceptionally())
             {
                 core.join().close();
             }
@@ -124,7 +125,8 @@ class ShardCores implements ShardLinks, AutoCloseable
     {
         return fresh.thenCompose((known) ->
             CompletableFuture.allOf(
-            links.values().stream().map((each) -> each.core).toArray(CompletableFuture[]::new)));
+            links.values().stream().map((each) -> each.core.exceptionally((removed) -> null))
+                .toArray(CompletableFuture[]::new)));
     }
 
     private CompletableFuture<Placement> askPlacement()
@@ -136,7 +138,10 @@ class ShardCores implements ShardLinks, AutoCloseable
             watchers.forEach((each) -> each.accept(placement.map()));
 
             return placement;
-        });
+        }).exceptionallyCompose((failure) -> Futures.cause(failure) instanceof BackPressureException && !isClosed ?
+            // Every command waits for the map, and would fail with it.
+            after(Duration.ofMillis(RETRY_MS)).thenCompose((over) -> askPlacement()) :
+            CompletableFuture.failedFuture(failure));
     }
 
     private synchronized void follow(final Placement next)
@@ -175,6 +180,14 @@ class ShardCores implements ShardLinks, AutoCloseable
         return placement;
     }
 
+    /** The ids of the shards but one that is still being filled, which has no orders and may let nobody in. */
+    IntStream filled()
+    {
+        final List<ShardMap.Shard> shards = placement.map().shards();
+
+        return IntStream.range(0, Math.max(1, shards.size())).filter((id) -> id == 0 || !shards.get(id).isJoining());
+    }
+
     /** The map with all changes that shard 0 has told of. */
     CompletableFuture<Placement> fresh()
     {
@@ -191,7 +204,7 @@ class ShardCores implements ShardLinks, AutoCloseable
     ClientCore core(final int shardId)
     {
         final Link link = links.get(shardId);
-        if (shardId == 0 || link != null && link.core.isDone() && !link.core.isCancelled())
+        if (shardId == 0 || link != null && link.core.isDone() && !link.core.isCompletedExceptionally())
         {
             return shardId == 0 ? first : link.core.join();
         }
@@ -212,7 +225,8 @@ class ShardCores implements ShardLinks, AutoCloseable
     /** Those of the shards that have let this client in, but for shard 0. */
     List<ClientCore> others()
     {
-        return links.values().stream().map((each) -> each.core).filter((each) -> each.isDone() && !each.isCancelled())
+        return links.values().stream().map((each) -> each.core)
+            .filter((each) -> each.isDone() && !each.isCompletedExceptionally())
             .map(CompletableFuture::join).toList();
     }
 
@@ -227,7 +241,7 @@ class ShardCores implements ShardLinks, AutoCloseable
     {
         final Link link = links.get(shardId);
 
-        return (shardId == 0 || link != null && link.core.isDone() && !link.core.isCancelled()) &&
+        return (shardId == 0 || link != null && link.core.isDone() && !link.core.isCompletedExceptionally()) &&
             core(shardId).session().isOpen();
     }
 

@@ -41,8 +41,7 @@ final class ShardReads
     // A shard that has not heard of a new account or participant yet has nothing of it. Shard 0 decides on refusals.
     private <T> CompletableFuture<List<T>> askAll(final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
     {
-        return cores.fresh().thenCompose((placement) -> Futures.all(IntStream.range(0, placement.map().count())
-            .filter((id) -> id == 0 || !placement.map().shards().get(id).isJoining())
+        return cores.fresh().thenCompose((placement) -> Futures.all(cores.filled()
             .mapToObj((id) -> id == 0 ? ask(0, onBehalfOf, query.get()).thenApply(Optional::of) :
             unlessRefused(ask(id, onBehalfOf, query.get()))).toList()))
             .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());
@@ -90,7 +89,7 @@ final class ShardReads
     CompletableFuture<Optional<OpenOrder>> find(final int onBehalfOf, final String clOrdId)
     {
         final CompletableFuture<Optional<OpenOrder>> found = new CompletableFuture<>();
-        Futures.all(IntStream.range(0, cores.count()).mapToObj((id) ->
+        Futures.all(cores.filled().mapToObj((id) ->
             unlessRefused(ask(id, onBehalfOf, Queries.order(0, clOrdId)))
             .thenAccept((order) -> order.ifPresent((open) -> found.complete(order)))).toList())
             .whenComplete((none, failure) ->

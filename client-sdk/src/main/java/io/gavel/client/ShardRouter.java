@@ -8,9 +8,12 @@ import io.gavel.client.shard.MergedSequence;
 import io.gavel.client.shard.Placement;
 import io.gavel.client.shard.Progress;
 import io.gavel.client.shard.SharedQuestion;
+import io.gavel.client.transport.Message;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.KillDecoder;
+import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.SetCancelOnDisconnectDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,7 +23,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,6 +50,13 @@ final class ShardRouter
 
     private final Lanes lanes;
     private final SharedQuestion<Void> copied = new SharedQuestion<>(this::awaitCopies);
+
+    // The last cancel on disconnect that was set for all shards; else null.
+    private volatile Protection protection;
+
+    private record Protection(byte[] command, Set<ClientCore> told)
+    {
+    }
 
     ShardRouter(final ShardCores cores, final boolean isMerged)
     {
@@ -82,7 +94,8 @@ final class ShardRouter
             Stream.of(routing.newClOrdId, routing.newClOrdId.isEmpty() && routing.lots == 0 ? "" : routing.names())
                 .filter((id) -> id != null && !"".equals(id)).distinct().forEach((id) -> lane.awaits(id, answer));
             final CompletableFuture<Void> sent = new CompletableFuture<>();
-            cores.fresh()
+            // To stop trading must not wait for shard 0, which has the map.
+            (routing.way == Routing.Way.URGENT ? completedFuture(cores.placement()) : cores.fresh())
                 .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) : shardOf(placement))
                 .thenCompose((shardId) -> shardId == ANY ? toAll(sent) : toOne(shardId, sent))
                 .whenComplete((report, failure) ->
@@ -185,6 +198,10 @@ final class ShardRouter
             }
             final CommandFuture<T> attempt = core.newCommandFuture();
             answer.follow(attempt);
+            if (routing.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
+            {
+                protect(core);
+            }
 
             return core.submit(new UnsafeBuffer(message), instrument, attempt);
         }
@@ -240,7 +257,12 @@ final class ShardRouter
         private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)
         {
             final boolean isUrgent = routing.way == Routing.Way.URGENT;
-            final List<CompletableFuture<T>> each = IntStream.range(0, cores.count()).mapToObj((id) ->
+            if (routing.templateId() == SetCancelOnDisconnectDecoder.TEMPLATE_ID && onBehalfOf == Message.ONESELF)
+            {
+                protection = new Protection(bytes, ConcurrentHashMap.newKeySet());
+                cores.filled().filter(cores::isConnected).forEach((id) -> protection.told.add(cores.core(id)));
+            }
+            final List<CompletableFuture<T>> each = cores.filled().mapToObj((id) ->
                 cores.coreSoon(id).thenCompose((core) -> send(id, false))
                 .thenCompose((report) -> isUrgent ? completedFuture(report) : placed(id, report))).toList();
             sent.complete(null);
@@ -260,6 +282,17 @@ final class ShardRouter
                 .thenCompose((report) -> report.isRejected() || !cores.isConnected(0) ||
                 routing.templateId() == KillDecoder.TEMPLATE_ID || routing.templateId() == HaltDecoder.TEMPLATE_ID ?
                 completedFuture(report) : copied.ask().handle((done, failure) -> report));
+        }
+    }
+
+    // A shard that was added since gets the cancel on disconnect before its first order.
+    private void protect(final ClientCore core)
+    {
+        final Protection last = protection;
+        if (last != null && !last.told.contains(core))
+        {
+            core.submit(new UnsafeBuffer(last.command.clone()), null, core.newCommandFuture());
+            last.told.add(core);
         }
     }
 

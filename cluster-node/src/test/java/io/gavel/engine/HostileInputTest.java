@@ -110,7 +110,7 @@ class HostileInputTest
         { 3, SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, 0 },
         { 3, SetFeeAccountDecoder.TEMPLATE_ID, SetFeeAccountDecoder.BLOCK_LENGTH, 0 },
         { 3, TransferDecoder.TEMPLATE_ID, TransferDecoder.BLOCK_LENGTH, 0 },
-        { 3, BustTradeDecoder.TEMPLATE_ID, BustTradeDecoder.BLOCK_LENGTH, 0 },
+        { 3, BustTradeDecoder.TEMPLATE_ID, BustTradeDecoder.instrumentIdEncodingOffset(), 0 },
         { 3, CorrectTradeDecoder.TEMPLATE_ID, CorrectTradeDecoder.tickSizeEncodingOffset(), 0 },
         { 3, CancelOrdersDecoder.TEMPLATE_ID, CancelOrdersDecoder.BLOCK_LENGTH, 0 } };
 

@@ -255,6 +255,7 @@
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="matchId" id="2" type="int64"/>
         <field name="why" id="3" type="Why"/>
+        <field name="instrumentId" id="4" type="int32" sinceVersion="10" description="the trade must be of its symbol; 0 for any"/>
     </sbe:message>
 
     <sbe:message name="CorrectTrade" id="23" description="Gives a trade another price or a lower quantity; resultId the matchId">
@@ -265,6 +266,7 @@
         <field name="why" id="5" type="Why"/>
         <field name="tickSize" id="6" type="int64" sinceVersion="6" description="in which priceTicks counts; 0 for the trade&apos;s own, where its symbol has had one instrument"/>
         <field name="lotSize" id="7" type="int64" sinceVersion="6" description="in which quantityLots counts; given together with tickSize"/>
+        <field name="instrumentId" id="8" type="int32" sinceVersion="10" description="the trade must be of its symbol; 0 for any"/>
     </sbe:message>
 
     <sbe:message name="CancelOrders" id="24" description="Cancels the orders that fit, of anybody; resultId 1 where some are still being cancelled, else 0">

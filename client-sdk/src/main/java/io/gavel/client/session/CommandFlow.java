@@ -181,6 +181,11 @@ public final class CommandFlow
             pending.get(report.clientSeq()) instanceof RawCommand command && command.isPlainlyAnsweredBy(report);
     }
 
+    boolean isRaw(final ExecutionReport report)
+    {
+        return report.clientSeq() != 0 && pending.get(report.clientSeq()) instanceof RawCommand;
+    }
+
     /** A report as the raw listener gets it. */
     ExecutionReport forRaw(final ExecutionReport report)
     {

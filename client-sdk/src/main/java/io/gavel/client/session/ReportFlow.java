@@ -9,6 +9,7 @@ import io.gavel.client.Report;
 import io.gavel.client.VenueRestore;
 import io.gavel.client.journal.JournalWord;
 import io.gavel.client.journal.SessionJournal;
+import io.gavel.schema.RejectReason;
 
 /** The reports of a connection, put in order, on their way to the listener and to the commands that they answer. */
 public final class ReportFlow
@@ -196,7 +197,9 @@ public final class ReportFlow
         {
             orderInstruments.onReport(execution);
             listeners.onExecution(execution);
-            if (listeners.hasRaw())
+            // The router sends a command again that needs funds, unless it is a raw one.
+            if (listeners.hasRaw() &&
+                (execution.rejectReason() != RejectReason.NEEDS_FUNDS || commands.isRaw(execution)))
             {
                 listeners.onRawReport(commands.forRaw(execution));
             }

@@ -54,7 +54,8 @@ public final class Funding
         for (int id = 0; id < links.count(); id++)
         {
             final int sourceId = id;
-            if (sourceId != need.shardId)
+            // To wait for a shard that is down would hold up all of the participant's commands.
+            if (sourceId != need.shardId && links.isConnected(sourceId))
             {
                 sources.add(ask(
                     need, sourceId, ShardQueries.send(need.accountId, need.assetId, need.shardId, wantedMinor, true))

@@ -1,7 +1,5 @@
 package io.gavel.engine.admin;
 
-import static io.gavel.schema.RejectReason.*;
-
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SaltedHash;
@@ -11,12 +9,15 @@ import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import io.gavel.venue.Epochs;
 
 import java.math.RoundingMode;
+
+import static io.gavel.schema.RejectReason.*;
 
 /**
  * What moves balances: deposits and withdrawals, transfers, fees, and trades that are taken back. With an account that
@@ -69,7 +70,7 @@ final class LedgerCommands
             NONE != account ? account :
             delta < -ledger.available(row) ? admin.lacks((int)accountId, assetId) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
-            delta > 0 && !ledger.canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
+            delta > 0 && !canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
             !hasRoomFor((int)accountId, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? delta : ledger.balance(row) + delta;
         if (admin.answer(balance, reason))
@@ -134,6 +135,13 @@ final class LedgerCommands
             !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
             admin.isOfTrader() ? checkOwn((int)accountId) :
             isClosed((int)accountId) ? ACCOUNT_CLOSED : NONE;
+    }
+
+    // What has gone to other shards must be able to come back.
+    private boolean canDeposit(final int assetId, final long amountMinor)
+    {
+        return ledger.canDeposit(assetId, amountMinor) &&
+            venue.accounts().funds().netSentMinorIn(assetId) <= Ledger.TOTAL_MAX - ledger.total(assetId) - amountMinor;
     }
 
     // A shard may have credited an account before it heard that the account is closed. That can still be paid out.
@@ -240,7 +248,7 @@ final class LedgerCommands
     void onBustTrade(final BustTradeDecoder command)
     {
         final long matchId = command.matchId();
-        final RejectReason known = find(matchId);
+        final RejectReason known = find(matchId, command.instrumentId());
         if (admin.answer(matchId, NONE == known ? plan(0, 0) : known))
         {
             admin.events.begin(new TradeBustedEncoder()).matchId(matchId).priceTicks(trade.priceTicks())
@@ -256,7 +264,7 @@ final class LedgerCommands
     void onCorrectTrade(final CorrectTradeDecoder command)
     {
         final long matchId = command.matchId();
-        final RejectReason known = find(matchId);
+        final RejectReason known = find(matchId, command.instrumentId());
         final boolean hasUnits = NONE == known && command.tickSize() > 0 && command.lotSize() > 0;
         final long priceTicks = !hasUnits ? command.priceTicks() :
             exactly(command.priceTicks(), command.tickSize(), instrument.tickSize());
@@ -290,7 +298,8 @@ final class LedgerCommands
         return down == ListingCommands.convert(Math.max(0, steps), fromSize, toSize, RoundingMode.UP) ? down : 0;
     }
 
-    private RejectReason find(final long matchId)
+    // Each shard counts its own trades, so the same id may mean another symbol's there.
+    private RejectReason find(final long matchId, final int namedId)
     {
         final Epochs epochs = venue.lineage().trades();
         if (epochs.isLost(matchId) || !venue.trades().contains(epochs.seq(matchId)))
@@ -301,7 +310,13 @@ final class LedgerCommands
         instrument = venue.instruments().get(trade.instrumentId());
         final long tradesBeforeSplit = Math.max(venue.assets().tradesBeforeSplit(instrument.baseAssetId()),
             venue.assets().tradesBeforeSplit(instrument.quoteAssetId()));
-        return trade.busted() ? TRADE_BUSTED :
+        final Instruments instruments = venue.instruments();
+        final boolean isOtherSymbol =
+            null != instruments.get(namedId) &&
+            instruments.newestId(namedId) != instruments.newestId(trade.instrumentId());
+
+        return isOtherSymbol ? UNKNOWN_TRADE :
+            trade.busted() ? TRADE_BUSTED :
             epochs.seq(matchId) <= tradesBeforeSplit ? RejectReason.TRADE_BEFORE_SPLIT :
             venue.corporateAction().freezes(instrument) ? RejectReason.ACTION_UNDER_WAY :
             venue.shards().checkHome(instrument.baseAssetId());

@@ -110,7 +110,7 @@ public final class Instruments
         for (Instrument each = get(symbols.newestId(buffer, offset)); null != each;
             each = get(each.trading().predecessorId))
         {
-            isFree &= each.trading().isDelisted && (0 == each.trading().lastTicks ||
+            isFree &= !each.trading().isListedAnywhere() && (0 == each.trading().lastTicks ||
                 each.baseAssetId() == baseAssetId && each.quoteAssetId() == quoteAssetId);
         }
         return isFree;

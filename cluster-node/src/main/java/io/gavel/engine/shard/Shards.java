@@ -169,7 +169,15 @@ public final class Shards
 
     public void home(final int assetId, final int shardId, final int formerShards)
     {
-        homes.put(assetId, (formerShards & 0xFFFF) * ShardMap.SHARDS_MAX + shardId);
+        final int home = (formerShards & 0xFFFF) * ShardMap.SHARDS_MAX + shardId;
+        if (0 == home)
+        {
+            homes.remove(assetId);
+        }
+        else
+        {
+            homes.put(assetId, home);
+        }
     }
 
     public boolean isHome(final int assetId)
