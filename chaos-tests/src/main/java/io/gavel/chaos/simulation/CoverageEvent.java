@@ -90,7 +90,7 @@ public enum CoverageEvent
     FUNDS_NEEDED("order answered by NEEDS_FUNDS"),
     DEBT_MADE("debt made by a restore"),
     DEBT_PAID("debt paid"),
-    ASSET_MOVED("asset moved"),
+    ASSET_MOVED("asset moved with its holders"),
     SHARD_TRADE("side of a trade"),
     SHARD_BUST("trade busted"),
     SHARD_ENTITLEMENT("holder reached by a split or a dividend"),

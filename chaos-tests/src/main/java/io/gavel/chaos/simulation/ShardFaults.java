@@ -82,7 +82,7 @@ final class ShardFaults
         }
     }
 
-    private void killCourier(final int index)
+    void killCourier(final int index)
     {
         if (null != processes[index])
         {

@@ -1,6 +1,8 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.ApiKey;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
@@ -12,11 +14,14 @@ import io.gavel.client.RiskDesk;
 import io.gavel.client.RiskLimit;
 import io.gavel.engine.Venue;
 import io.gavel.schema.AccountStatus;
+import io.gavel.schema.KeyKind;
+import io.gavel.schema.KeyRights;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
@@ -244,15 +249,17 @@ final class ShardLoad
         {
             case 0, 1 -> admin().shards().move(asset(operator.api(), EUR), shardId);
             case 2 -> admin().shards().settleDebt(shardId, accountId, asset(operator.api(), USD));
-            case 3, 4 -> bust(scene.shards.get(shardId).venue());
+            case 3, 4 -> bust(listing(operator.api()));
             default -> trader.shards().moveFunds(accountId, asset(trader, USD), amount(400), shardId, dice(count));
         };
     }
 
-    private CompletableFuture<?> bust(final Venue venue)
+    private CompletableFuture<?> bust(final Listing listing)
     {
-        return admin().ledger().bustTrade(
-            Math.max(1, venue.lineage().trades().id(venue.matchId() - dice(3))), listing(operator.api()).symbol());
+        final Venue venue = scene.shards.get(first.venue().shards().homeOf(listing.base().assetId())).venue();
+
+        return admin().ledger()
+            .bustTrade(Math.max(1, venue.lineage().trades().id(venue.matchId() - dice(3))), listing.symbol());
     }
 
     /** A change of reference data. */
@@ -263,7 +270,7 @@ final class ShardLoad
         final boolean isOn = 0 == dice(3);
         final RiskDesk risk = admin().risk();
 
-        return switch (dice(18))
+        return switch (dice(24))
         {
             case 0 -> admin().addAccount(1 + dice(TRADERS + 3));
             case 1 -> admin().addParticipant("n" + names++, ("word" + names).toCharArray(), Role.TRADER);
@@ -283,7 +290,25 @@ final class ShardLoad
                 ACCOUNTS + 1 + dice(2), isOn ? AccountStatus.CLOSED : AccountStatus.SUSPENDED);
             case 15 -> admin().deposit(ACCOUNTS + 1 + dice(3), "USD", amount(100));
             case 16 -> isOn ? admin().disableParticipant(GATEWAY_ID + 1) : admin().enableParticipant(GATEWAY_ID + 1);
-            default -> admin().setOutsideId(asset(operator.api(), USD), "X" + dice(4));
+            case 17 -> admin().setOutsideId(asset(operator.api(), USD), "X" + dice(4));
+            default -> changeTerms(symbol, isOn);
+        };
+    }
+
+    private CompletableFuture<?> changeTerms(final String symbol, final boolean isOn)
+    {
+        final String keyId = "key" + dice(3);
+
+        return switch (dice(8))
+        {
+            case 0 -> trader(1).addApiKey(new ApiKey(keyId, 1, KeyKind.ED25519, KeyRights.TRADE, 0, "", new byte[1]));
+            case 1 -> trader(1).revokeApiKey(keyId);
+            case 2 -> admin().setPassword(GATEWAY_ID + 1, ("word" + names++).toCharArray());
+            case 3 -> admin().setRole(GATEWAY_ID + 1, isOn ? Role.DROP_COPY_READER : Role.TRADER,
+                isOn ? GATEWAY_ID + 2 : GavelOperator.NO_PARTICIPANT);
+            case 4 -> admin().instruments().setInstrument(symbol, dice(2), dice(2));
+            case 5 -> admin().instruments().setCollar(symbol, new Collar(BigDecimal.TEN, 9_000, 0, Duration.ZERO));
+            default -> admin().day().setPhase(1, isOn ? TradingPhase.OPENING_AUCTION : TradingPhase.CONTINUOUS);
         };
     }
 

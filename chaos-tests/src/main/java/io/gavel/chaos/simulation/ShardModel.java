@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
@@ -12,6 +13,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeBustedDecoder;
@@ -113,6 +115,12 @@ final class ShardModel
                 coverage.count(CoverageEvent.SHARD_BUST);
             }
             case ExecutionReportDecoder.TEMPLATE_ID -> onReport(read(new ExecutionReportDecoder()));
+            case AdminReportDecoder.TEMPLATE_ID ->
+            {
+                final AdminReportDecoder report = read(new AdminReportDecoder());
+                final boolean isMove = MoveAssetDecoder.TEMPLATE_ID == report.commandTemplateId();
+                coverage.count(CoverageEvent.ASSET_MOVED, isMove && report.resultId() > 0 ? 1 : 0);
+            }
             case FundsSentDecoder.TEMPLATE_ID -> coverage.count(CoverageEvent.FUNDS_SENT);
             case DebtChangedDecoder.TEMPLATE_ID -> coverage.count(
                 read(new DebtChangedDecoder()).deltaMinor() > 0 ? CoverageEvent.DEBT_MADE : CoverageEvent.DEBT_PAID);

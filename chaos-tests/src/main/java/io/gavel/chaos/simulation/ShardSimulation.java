@@ -6,6 +6,7 @@ import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.MassCancel;
 import io.gavel.client.Report;
+import io.gavel.client.ShardDesk;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.shard.Futures;
 import io.gavel.client.shard.MergedSequence;
@@ -229,7 +230,8 @@ public final class ShardSimulation
 
     private CompletableFuture<?> sight()
     {
-        final int shardId = scene.dice(load.gateway().api().shards().placement().map().count());
+        final int shardId = scene.dice((int)scene.shards.get(0).venue().shards().map().shards().stream()
+            .filter((each) -> !each.isJoining()).count());
         final SimulatedShard shard = scene.shards.get(shardId);
         final int epoch = shard.venue().lineage().epoch();
         final int eventSeq = shard.events.size();
@@ -257,11 +259,11 @@ public final class ShardSimulation
                 scene.pass(VirtualTime.SECOND);
                 continue;
             }
-            for (int left = scene.dice(8); left > 0; left--)
+            for (int left = scene.dice(1 + scene.dice(8)); left > 0; left--)
             {
                 step(false);
             }
-            if (0 == scene.dice(3) && !scene.await(load.admin().shards().cancelAdd(), "cancelAdd").isRejected())
+            if (0 == scene.dice(2) && !scene.await(load.admin().shards().cancelAdd(), "cancelAdd").isRejected())
             {
                 scene.note(CoverageEvent.SHARD_ADD_CANCELLED, scene.shards.remove(SHARDS - 1));
                 continue;
@@ -323,6 +325,7 @@ public final class ShardSimulation
             (id) -> scene.await(load.admin().shards().copiedHash(id), "a hash")).distinct().count(),
             "the shards have different reference data");
         new ShardModel(scene.shards).checkAccounts();
+        settleDebts();
         withdrawAll();
         awaitDeliveries();
         final ShardModel model = new ShardModel(scene.shards);
@@ -333,14 +336,38 @@ public final class ShardSimulation
         scene.shards.forEach(SimulatedShard::compare);
     }
 
-    // Wherever an account's cash is, all of it can be gathered.
-    private void withdrawAll()
+    // A debt stays only where its account has nothing left on any shard.
+    private void settleDebts()
     {
         load.done(load.admin().risk().cancelOrders(GavelOperator.NO_PARTICIPANT, MassCancel.all()));
         scene.pass(VirtualTime.SECOND);
+        for (int id = 0; id < SHARDS; id++)
+        {
+            for (final ShardDesk.Debt debt : scene.await(load.admin().shards().debts(id), "the debts"))
+            {
+                if (ShardLoad.USD == debt.assetId())
+                {
+                    final AdminReport report =
+                        scene.await(load.admin().shards().settleDebt(id, debt.accountId(), "USD"), "a settlement");
+                    require(RejectReason.ALREADY_SO == report.rejectReason() ||
+                        !report.isRejected() && 0 == report.resultId() || 0 == cash(debt.accountId()).signum(),
+                        () -> debt + " is not paid: " + report);
+                }
+            }
+        }
+    }
+
+    private BigDecimal cash(final long accountId)
+    {
+        return scene.await(load.operator.api().account(accountId), "an account").balance("USD").balance();
+    }
+
+    // Wherever an account's cash is, all of it can be gathered.
+    private void withdrawAll()
+    {
         for (int id = 1; id <= ShardLoad.ACCOUNTS; id++)
         {
-            final BigDecimal cash = scene.await(load.operator.api().account(id), "an account").balance("USD").balance();
+            final BigDecimal cash = cash(id);
             if (cash.signum() > 0)
             {
                 load.done(load.admin().withdraw(id, "USD", cash));
