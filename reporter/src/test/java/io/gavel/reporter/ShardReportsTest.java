@@ -1,6 +1,7 @@
 package io.gavel.reporter;
 
 import io.gavel.client.query.ReportedShards;
+import io.gavel.client.transport.Message;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.feed.VenueSnapshot;
@@ -10,6 +11,7 @@ import io.gavel.reporter.report.Reconciliation;
 import io.gavel.reporter.report.ReportException;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
+import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
@@ -256,7 +258,9 @@ class ShardReportsTest
                 if (dice < 8)
                 {
                     Stream.of(sellerId, HOUSE).forEach(id -> venue.gather(id, USD, homeId(venue, assetId)));
-                    assertEquals(NONE, 5 == dice ? shard.bust(matchId) : shard.correct(matchId, lots, ticks - 7));
+                    assertEquals(NONE, 5 == dice ? shard.bust(matchId) :
+                        shard.command(Message.message(new CorrectTradeEncoder()).matchId(matchId).quantityLots(lots)
+                        .priceTicks(ticks - 7).tickSize(CENT).lotSize(1).why("test")));
                 }
             }
         }
