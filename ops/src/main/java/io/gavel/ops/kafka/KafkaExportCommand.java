@@ -10,6 +10,7 @@ import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
@@ -64,6 +65,9 @@ public final class KafkaExportCommand extends ServerCommand
     @Option(names = "--consumer", paramLabel = "NAME", converter = ConsumerOption.Name.class,
         description = "Name under which the nodes keep what Kafka lacks, or none (default: kafka-PREFIX).")
     private String consumer;
+
+    @Mixin
+    private ShardOption cluster;
 
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     // The JDK forgets the level of a logger that nobody holds.

@@ -4,6 +4,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
+import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.reporter.Reporter;
 import picocli.CommandLine.Command;
@@ -22,6 +23,9 @@ public final class ReporterCommand extends ServerCommand
 {
     @Mixin
     private ConsumerOption consumer;
+
+    @Mixin
+    private ShardOption shard;
 
     @Option(names = "--data", required = true, paramLabel = "DIR",
         description = "Directory for the ledger and the days' files.")

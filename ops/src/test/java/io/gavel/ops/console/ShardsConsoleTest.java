@@ -1,15 +1,16 @@
 package io.gavel.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.cluster.TestCluster;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.ShardedVenue;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,12 +20,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import static io.gavel.sandbox.ShardedVenue.await;
 import static io.gavel.sandbox.ShardedVenue.done;
@@ -97,33 +95,20 @@ class ShardsConsoleTest
         return await(ann.account(buying)).balance(symbol).balance().intValueExact();
     }
 
-    /** Some columns of a panel, a line for each row. */
-    private List<String> rows(final String view, final String panelTitle, final int... columns)
-    {
-        final List<String> rows = new ArrayList<>();
-        for (final JsonNode panel : Visitor.json(olga.get("/api/views/" + view)).path("panels"))
-        {
-            if (panel.path("title").asText().equals(panelTitle))
-            {
-                panel.path("rows").forEach(row -> rows.add(IntStream.of(columns)
-                    .mapToObj(column -> row.path(column).at("/0/text").asText()).collect(Collectors.joining("|"))));
-            }
-        }
-        return rows;
-    }
-
     @Test
     void shouldShowBothShardsAndBustATradeOnTheOneThatHasIt()
     {
         trade("AAA", 10);
         trade("BBB", 20);
 
-        assertEquals(List.of("AAA", "BBB"), rows("markets", "Instruments", 0));
+        assertEquals(List.of("AAA", "BBB"), olga.rows("markets", "Instruments", 0));
         assertEquals(
-            List.of("USD|700.00", "AAA|10", "BBB|20"), rows("participants?participant=ann", "Account " + buying, 0, 1));
-        assertEquals(Collections.nCopies(4, "Filled"), rows("orders", "Newest orders", 5));
+            List.of("USD|700.00", "AAA|10", "BBB|20"),
+            olga.rows("participants?participant=ann", "Account " + buying, 0, 1));
+        assertEquals(Collections.nCopies(4, "Filled"), olga.rows("orders", "Newest orders", 5));
         assertEquals(2,
-            rows("orders?trade=1&shard=1", "Newest orders", 4).stream().filter(terms -> terms.contains("BBB")).count());
+            olga.rows("orders?trade=1&shard=1", "Newest orders", 4).stream().filter(terms -> terms.contains("BBB"))
+            .count());
         assertEquals(400, olga.act("bust", Map.of("trade", "1"), "a slip", "bust 1").statusCode());
         await(ann.shards().moveFunds(selling, "USD", new BigDecimal(200), 1, 0));
         olga.carryOut("bust", Map.of("trade", "1", "shard", "1"), "a slip");
@@ -147,10 +132,11 @@ class ShardsConsoleTest
     @Test
     void shouldAuditOtherToolsOnEachShardAndNameTheirCommands()
     {
-        assertEquals(List.of("operator|Add shard|shard=1"), rows("audit?text=add+shard", "Actions", 1, 3, 4));
-        assertEquals(List.of("Move asset|asset=BBB, shard=1"), rows("audit?text=move+asset", "Actions", 3, 4));
-        assertEquals(List.of("connection 0 on shard 1|Adjust balance"), rows("audit?text=on+shard", "Actions", 2, 3));
-        assertFalse(rows("audit?text=add+instrument", "Actions", 4).toString().contains("hard"));
+        assertEquals(List.of("operator|Add shard|shard=1"), olga.rows("audit?text=add+shard", "Actions", 1, 3, 4));
+        assertEquals(List.of("Move asset|asset=BBB, shard=1"), olga.rows("audit?text=move+asset", "Actions", 3, 4));
+        assertEquals(
+            List.of("connection 0 on shard 1|Adjust balance"), olga.rows("audit?text=on+shard", "Actions", 2, 3));
+        assertFalse(olga.rows("audit?text=add+instrument", "Actions", 4).toString().contains("hard"));
     }
 
     @Test
@@ -159,11 +145,11 @@ class ShardsConsoleTest
         await(ann.placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "10").account(selling)));
         venue.stopCourier();
         ann.shards().moveFunds(buying, "USD", new BigDecimal(25), 0, 1);
-        Awaitility.await().until(() -> rows("cluster", "Funds between shards", 0, 1).equals(List.of("USD|25.00")));
+        Awaitility.await().until(() -> olga.rows("cluster", "Funds between shards", 0, 1).equals(List.of("USD|25.00")));
         olga.carryOut("kill", Map.of("scope", "ACCOUNT", "account", Long.toString(selling)), "a runaway");
 
         assertEquals(List.of(), await(ann.openOrders(selling)));
-        assertEquals(List.of("Shard 0|No leader", "Shard 1|No leader"), rows("cluster?shard=1", "Shards", 0, 1));
+        assertEquals(List.of("Shard 0|No leader", "Shard 1|No leader"), olga.rows("cluster?shard=1", "Shards", 0, 1));
         assertEquals(400, olga.get("/api/views/cluster?shard=2").statusCode());
     }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -32,7 +34,12 @@ final class Visitor
 
     Visitor logOn(final String name)
     {
-        final HttpResponse<String> answer = tryLogOn(name, ConsoleVenue.PASSWORD);
+        return logOn(name, ConsoleVenue.PASSWORD);
+    }
+
+    Visitor logOn(final String name, final String password)
+    {
+        final HttpResponse<String> answer = tryLogOn(name, password);
         return with("X-CSRF-Token", json(answer).path("token").asText())
             .with("Cookie", answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0]);
     }
@@ -75,6 +82,21 @@ final class Visitor
         final List<String> rows = new ArrayList<>();
         json(get("/api/views/audit?text=" + text)).at("/panels/0/rows").forEach(row -> rows.add(
             row.at("/1/0/text").asText() + "|" + row.at("/3/0/text").asText() + "|" + row.at("/6/0/text").asText()));
+        return rows;
+    }
+
+    /** Some columns of a panel, a line for each row. */
+    List<String> rows(final String view, final String panelTitle, final int... columns)
+    {
+        final List<String> rows = new ArrayList<>();
+        for (final JsonNode panel : json(get("/api/views/" + view)).path("panels"))
+        {
+            if (panel.path("title").asText().equals(panelTitle))
+            {
+                panel.path("rows").forEach(row -> rows.add(IntStream.of(columns)
+                    .mapToObj(column -> row.path(column).at("/0/text").asText()).collect(Collectors.joining("|"))));
+            }
+        }
         return rows;
     }
 
