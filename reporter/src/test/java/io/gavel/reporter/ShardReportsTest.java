@@ -11,9 +11,11 @@ import io.gavel.reporter.report.Reconciliation;
 import io.gavel.reporter.report.ReportException;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
+import io.gavel.reporter.serve.OwnReports;
 import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -376,6 +379,12 @@ class ShardReportsTest
         assertTrue(refusal(first.withShards(Map.of(1, place(2), 2, place(1)))).endsWith("it is that of shard 2"));
         assertTrue(refusal(first.withShards(Map.of(1, place(11), 2, place(2)))).endsWith("that of another venue"));
         assertTrue(refusal(first.withShards(Map.of(1, place(12), 2, place(2)))).contains("no shard so far"));
+        try (OwnReports served = new OwnReports(first))
+        {
+            final Throwable answer = assertThrows(CompletionException.class,
+                () -> served.write(1, Epochs.NONE, "statement", Map.of(), false).join()).getCause();
+            assertEquals("the reports can't be read now: ask again later", answer.getMessage());
+        }
         assertThrows(IllegalArgumentException.class, () -> first.withShards(Map.of(2, place(2))));
         assertThrows(ReportException.class, () -> run(joinedAsTheyAre(), Kind.TRADES, "day", "2026-03-02.1"));
     }
@@ -441,6 +450,33 @@ class ShardReportsTest
         assertEquals("-1000000001 DEPOSIT 5\n-1000000001 RESTORE 0\n",
             run(joined(), Kind.STATEMENT, "participant", "(lost)").lines("account", "kind", "balance")
             .replaceAll(".*CLOSING.*\n", ""));
+    }
+
+    @Test
+    void shouldNotGiveALostTradersRowsToWhoHasHisIdsNow() throws IOException
+    {
+        final List<ReportedVenue.Backup> backups = shards.all.stream().map(ReportedVenue::backUp).toList();
+        final int accountId = shards.addTrader("lost");
+        shards.get(1).adjust(accountId, BBB, 5);
+        joined();
+        reporters.remove(1).close();
+        for (int id = 0; id < shards.count(); id++)
+        {
+            shards.get(id).restore(backups.get(id));
+            shards.get(id).connect(0);
+        }
+        shards.reconcile();
+        assertEquals(accountId, shards.addTrader("next"));
+        ledger(0, shards.get(0), null);
+        ledger(2, shards.get(2), null);
+        final Query own = new Query(Map.of(), shards.get(0).venue().accounts().participantId(accountId));
+
+        for (final Kind kind : List.of(Kind.STATEMENT, Kind.ORDERS))
+        {
+            assertThrows(ReportException.class, () -> joinedAsTheyAre().run(kind, own, Table::new));
+        }
+        assertTrue(refusal(joinedAsTheyAre()).contains("shard 1 have not seen the same restores"));
+        assertEquals("", joined().run(Kind.STATEMENT, own, Table::new).lines("kind"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import io.gavel.venue.ShardPage;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;

@@ -49,9 +49,9 @@ class ShardsOnNodesTest
         Stream.of("instrument add AAPL --tick 0.01", "participant add bob --new-password-file " + password,
             "account create --for bob", "account create --for bob", "account deposit 1 1000 USD",
             "account deposit 2 100 AAPL").forEach(this::gavel);
-        for (final String order : List.of("sell 10 AAPL 20 --account 2", "buy 10 AAPL 20 --account 1"))
+        for (final String order : List.of("sell 10 20.00 --account 2", "buy 10 20.00 --account 1"))
         {
-            gavel("order " + order + " --participant bob --password-file " + password);
+            gavel("order new AAPL " + order + " --participant bob --password-file " + password);
         }
         for (int id = 0; id < 2; id++)
         {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -62,6 +63,7 @@ public final class Selection
         participantAddedNs = ALL == participantId ? Long.MIN_VALUE : newest.ownedSinceNs(participantId);
         accountId = query.read("account", ALL == participantId ? "the id of one" : "one of the participant's",
             text -> isOwned(Long.parseLong(text)) ? Long.valueOf(text) : null).orElse(0L);
+        checkSameOwner(part -> participantId, participantId);
     }
 
     private Selection(final Selection whole, final int shardId)
@@ -76,6 +78,21 @@ public final class Selection
         participantId = whole.participantId;
         participantAddedNs = ALL == participantId ? Long.MIN_VALUE : own.ownedSinceNs(participantId);
         accountId = whole.accountId;
+    }
+
+    // After a restore ids are given out again. A ledger that has not come to it has somebody else's rows under them.
+    private void checkSameOwner(final ToIntFunction<LedgerReader> ownerIn, final int ownerId)
+    {
+        for (final LedgerReader part : ledger instanceof JoinedLedger ? ledger.parts() : List.<LedgerReader>of())
+        {
+            final Catalog.Participant owner = part.catalog(Integer.MAX_VALUE).participant(ownerIn.applyAsInt(part));
+            final Catalog.Participant expected = newest.participant(ownerId);
+            if (null != owner && null != expected && (owner.id() != ownerId || !owner.name().equals(expected.name())))
+            {
+                throw ReportException.missing("the ledgers of shard 0 and shard " + part.shard().id() +
+                    " have not seen the same restores: see that each reporter runs");
+            }
+        }
     }
 
     // A shard that was added after the days has nothing of them.
@@ -233,16 +250,24 @@ public final class Selection
     /** The accounts that are meant, by id. */
     public void accounts(final LongConsumer consumer)
     {
+        final LongConsumer checked = !(ledger instanceof JoinedLedger) ? consumer : id ->
+        {
+            if (id > 0)
+            {
+                checkSameOwner(part -> part.participantId(id), ledger.participantId(id));
+            }
+            consumer.accept(id);
+        };
         if (0 != accountId)
         {
-            consumer.accept(accountId);
+            checked.accept(accountId);
             return;
         }
         ledger.accounts(participantId, id ->
         {
             if (id > 0 || !isForTrader())
             {
-                consumer.accept(id);
+                checked.accept(id);
             }
         });
     }

@@ -5,7 +5,7 @@ import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
-import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.ReportException;
 import io.gavel.trading.http.Download;
@@ -69,9 +69,9 @@ public final class OwnReports implements TraderReports, AutoCloseable
     // In another venue's ledger, and on the other side of a restore, the trader's id may be somebody else's.
     private void checkLedger(final Epochs epochs)
     {
-        try (LedgerReader ledger = reports.open())
+        try (LedgerView ledger = reports.openAll())
         {
-            final Checkpoint reached = ledger.reached();
+            final Checkpoint reached = ledger.parts().get(0).reached();
             if (0 != reached.venueId() && 0 != epochs.venueId() && reached.venueId() != epochs.venueId())
             {
                 throw notReady("the ledger is that of another venue");
