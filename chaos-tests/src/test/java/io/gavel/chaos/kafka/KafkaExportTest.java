@@ -1,5 +1,6 @@
 package io.gavel.chaos.kafka;
 
+import com.sun.net.httpserver.HttpServer;
 import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
 import io.gavel.events.VenueEvents;
@@ -12,8 +13,11 @@ import io.gavel.process.Subprocess;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.schema.*;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import io.gavel.venue.ShardPage;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.admin.Admin;
@@ -34,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +58,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
-
 import static org.junit.jupiter.api.Assertions.*;
 
 /** The export against one real broker. Each test has topics of its own. The drill kills processes. */
@@ -236,6 +240,38 @@ class KafkaExportTest
             awaitExported(2);
             exporter.close();
         }
+    }
+
+    @Test
+    void shouldGiveAShardItsOwnTopicsAndNoOtherShardThose() throws Exception
+    {
+        final EventNode node = node("shard", 0);
+        node.publish(events.deposit(1, 250).batch());
+        final HttpServer status =
+            HttpServer.create(new InetSocketAddress("127.0.0.1", members.nodes().get(0).statusPort()), 0);
+        opened.add(() -> status.stop(0));
+        status.createContext(ShardPage.PATH, request ->
+        {
+            final byte[] page = (new ShardMap(3, List.of(), Epochs.NONE).text() + ShardPage.ELECTED + "=true\n")
+                .getBytes(StandardCharsets.UTF_8);
+            request.sendResponseHeaders(200, page.length);
+            request.getResponseBody().write(page);
+            request.close();
+        });
+        status.start();
+        final PrintWriter log = new PrintWriter(System.err, true);
+        final Thread running = new Thread(() -> Gavel.execute(Caller.PROGRAM, log, log, "kafka-export",
+            "--members=" + members, "--bootstrap=" + broker.bootstrap(), "--partitions=1", "--consumer=none"));
+        running.start();
+        await().until(() -> admin.listTopics().names().get().contains("gavel.shard3.position"));
+        running.interrupt();
+        running.join();
+
+        final KafkaExporter stranger = new KafkaExporter(new KafkaExporter.Context().source(new MemoryEvents(batches))
+            .bootstrap(broker.bootstrap()).shard(0, () -> 3));
+        opened.add(stranger);
+        assertStops(stranger.start(), "are for shard 0, and these nodes are shard 3");
+        assertFalse(admin.listTopics().names().get().contains("gavel.private"));
     }
 
     @Test
