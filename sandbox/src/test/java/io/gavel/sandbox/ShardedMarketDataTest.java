@@ -8,6 +8,8 @@ import io.gavel.events.EventSource;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.Role;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.EmbeddedVenue;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -64,6 +67,7 @@ class ShardedMarketDataTest
 
     private final Sandbox sandbox = Sandbox.startWithShards(Sandbox.START, 0, 2);
     private final List<Gateway> marketData = new ArrayList<>();
+    private final ClientGateway.Settings settings = new ClientGateway.Settings();
     private ClientGateway gateway;
     private Trader buyer;
     private Trader seller;
@@ -85,7 +89,6 @@ class ShardedMarketDataTest
                 .set(GatewayContext.REQUESTS_PER_SECOND, "0").conclude()));
         }
         done(sandbox.operator().addParticipant("gateway", Sandbox.PASSWORD.toCharArray(), Role.GATEWAY));
-        final ClientGateway.Settings settings = new ClientGateway.Settings();
         settings.embedded = new Embedded();
         settings.logon = sandbox.context("gateway");
         settings.directory = directory.resolve("trading");
@@ -205,6 +208,49 @@ class ShardedMarketDataTest
         assertRefused(502, "of shard 0 does not answer", "/v1/quotes/AAA");
         assertRefused(502, "of shard 0 does not answer", "/v1/quotes?symbols=AAA,BBB");
         assertRefused(503, "of shard 0 does not answer", "/api/v3/depth?symbol=AAAUSD");
+    }
+
+    @Test
+    void shouldTellAClientTheWorstStateOfItsShards(@TempDir final Path directory)
+    {
+        final AtomicBoolean isBehind = new AtomicBoolean(true);
+        final Gateway behind = Gateway.launch(new GatewayContext().set(GatewayContext.DATA_DIR, directory.toString())
+            .events((from, listener) -> new Unending(sandbox.events(1).apply(from, listener), isBehind)).conclude());
+        try (behind)
+        {
+            settings.shardMarketData.put(1, URI.create(behind.url()));
+            final Socket socket = new Socket("/v1/stream");
+            socket.send("{'op':'subscribe','channel':'trades','symbol':'AAA'}");
+            socket.await("'feed'", "LIVE");
+            socket.send("{'op':'subscribe','channel':'trades','symbol':'BBB'}");
+            socket.await("'feed'", "CATCHING_UP");
+            assertEquals("CATCHING_UP", get("/v1/status").get("state").asText());
+
+            isBehind.set(false);
+            await().until(() -> 2 == socket.count("'feed'", "LIVE"));
+        }
+    }
+
+    /** A gateway is not live while its events seem to go on. */
+    private record Unending(Projection.Stream events, AtomicBoolean isBehind) implements Projection.Stream
+    {
+        @Override
+        public int poll()
+        {
+            return events.poll() + (isBehind.get() ? 1 : 0);
+        }
+
+        @Override
+        public Checkpoint reached()
+        {
+            return events.reached();
+        }
+
+        @Override
+        public void close()
+        {
+            events.close();
+        }
     }
 
     @Test

@@ -122,7 +122,7 @@ class MarketDataTest
             client.ask("35=V|262=last|263=1|264=1|265=0|267=1|269=2|146=1|55=AAPL", "35=W|269=2|271=17");
             done(venue.operator().ledger().correctTrade(matchId, "AAPL", new BigDecimal("299"), BigDecimal.TEN));
             client.await("279=1|270=299.00|271=10|278=" + matchId);
-            done(venue.operator().ledger().bustTrade(matchId));
+            done(venue.operator().ledger().bustTrade(matchId, "AAPL"));
             client.await("279=2|285=0|278=" + matchId);
         }
     }
