@@ -160,10 +160,13 @@ final class Blocks
     /** The ids between which all rows of a time lie: log time, the end exclusive. */
     Span during(final long beginNs, final long endNs, final boolean isOldestFirst)
     {
+        final long lateNs = beginNs <= 0 && Long.MAX_VALUE == endNs ? 0 : Lateness.ns(sql);
         return new Span(beginNs <= 0 ? 0 : sql.number("SELECT last_id + 1 FROM record_batches WHERE last_ns < ? " +
-            "ORDER BY last_ns DESC, last_id DESC LIMIT 1", beginNs),
-            Long.MAX_VALUE == endNs ? endNs : sql.first(row -> row.getLong(1), "SELECT last_id FROM record_batches " +
-            "WHERE last_ns >= ? ORDER BY last_ns, last_id LIMIT 1", endNs).orElse(Long.MAX_VALUE), isOldestFirst);
+            "ORDER BY last_ns DESC, last_id DESC LIMIT 1", beginNs - lateNs),
+            endNs >= Long.MAX_VALUE - lateNs ? Long.MAX_VALUE : sql.first(row -> row.getLong(1), "SELECT last_id " +
+            "FROM record_batches " +
+            "WHERE last_ns >= ? ORDER BY last_ns, last_id LIMIT 1", endNs + lateNs).orElse(Long.MAX_VALUE),
+            isOldestFirst);
     }
 
     long lastId()

@@ -14,6 +14,8 @@ final class Changes
     /** The newest row of each order that it changes, unless that is young. */
     final Long2ObjectHashMap<Row> orders = new Long2ObjectHashMap<>(8, 0.65f, false);
 
+    /** Whether a row may be older than the one before it. */
+    boolean hasShards;
     private int takenRows;
 
     void add(final Row row, final YoungOrders young)

@@ -151,16 +151,16 @@ public final class RecordsQuery
         return Boolean.TRUE.equals(isOpen) || 0 != orderId ? 0 : 0 != fromNs ? fromNs : toNs - 1;
     }
 
-    /** The first time that rows can have: behind a page that of its last row. */
-    long beginNs()
+    /** The first time that rows can have: behind a page that of its last row, less the {@link Lateness}. */
+    long beginNs(final long lateNs)
     {
-        return null == after || !isOldestFirst ? fromNs : Math.max(fromNs, after.timeNs());
+        return null == after || !isOldestFirst ? fromNs : Math.max(fromNs, Math.max(0, after.timeNs()) - lateNs);
     }
 
     /** The end of the time that rows can have, exclusive. */
-    long endNs()
+    long endNs(final long lateNs)
     {
-        return null == after || isOldestFirst ? toNs : Math.min(toNs, after.timeNs() + 1);
+        return null == after || isOldestFirst ? toNs : Math.min(toNs, after.timeNs() + 1 + lateNs);
     }
 
     /** Rows of a page, 1 to {@link #LIMIT_MAX}. */

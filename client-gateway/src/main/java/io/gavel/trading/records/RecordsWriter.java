@@ -99,6 +99,7 @@ final class RecordsWriter implements ProjectionWriter
     // As the newest AdminReport says. One comes before each movement.
     private int epoch;
     private long newestNs;
+    private long eventNs;
     private boolean isBehindGap;
     // Whether the balances in events are those of one shard among several.
     private boolean hasShards;
@@ -172,7 +173,8 @@ final class RecordsWriter implements ProjectionWriter
         decoder.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, 0, 0);
         skipTo(decoder.eventSeq() - 1);
         eventSeq++;
-        newestNs = Math.max(newestNs, decoder.timeNs());
+        eventNs = decoder.timeNs();
+        newestNs = Math.max(newestNs, eventNs);
         if (isBehindGap)
         {
             completeFrom(newestNs);
@@ -565,7 +567,8 @@ final class RecordsWriter implements ProjectionWriter
 
     private void addRow(final long id, final int participantId, final long orderId, final byte[] body)
     {
-        changes.add(new Row(id, participantId, newestNs, orderId, body), young);
+        changes.hasShards = hasShards;
+        changes.add(new Row(id, participantId, hasShards ? eventNs : newestNs, orderId, body), young);
         lastSeqs.put(participantId, eventSeq);
     }
 

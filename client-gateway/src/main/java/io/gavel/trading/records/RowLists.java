@@ -24,13 +24,18 @@ final class RowLists
 {
     private final RowStore store;
     private final RecordsQuery wanted;
+    private final long beginNs;
+    private final long endNs;
     private final Span span;
 
     RowLists(final RowStore store, final RecordsQuery wanted)
     {
         this.store = store;
         this.wanted = wanted;
-        final Span during = store.blocks.during(wanted.beginNs(), wanted.endNs(), wanted.isOldestFirst);
+        final long lateNs = null == wanted.after ? 0 : Lateness.ns(store.sql);
+        beginNs = wanted.beginNs(lateNs);
+        endNs = wanted.endNs(lateNs);
+        final Span during = store.blocks.during(beginNs, endNs, wanted.isOldestFirst);
         final long cursorId = null == wanted.after ? 0 : Math.min(wanted.after.id(), Long.MAX_VALUE - 1);
         span = 0 == cursorId ? during : wanted.isOldestFirst ?
             during.within(cursorId + 1, Long.MAX_VALUE) : during.within(0, Math.max(0, cursorId) - 1);
@@ -95,7 +100,7 @@ final class RowLists
 
     private boolean isWanted(final Row row)
     {
-        return row.timeNs() >= wanted.beginNs() && row.timeNs() < wanted.endNs() &&
+        return row.timeNs() >= beginNs && row.timeNs() < endNs &&
             (0 == wanted.accountId || wanted.accountId == row.accountId()) &&
             (0 == wanted.orderId || wanted.orderId == row.ofOrderId()) &&
             (null == wanted.side || wanted.side.value() == row.side()) &&
@@ -135,7 +140,7 @@ final class RowLists
             "AND first_id <= ? AND time_ns >= ? AND time_ns < ? AND ? IN (0, account_id) AND ? IN (0, order_id)" +
             instruments + (null == wanted.side ? "" : " AND side = " + wanted.side.value()) +
             (wanted.isOldestFirst ? " ORDER BY first_id LIMIT ?" : " ORDER BY first_id DESC LIMIT ?"),
-            wanted.participantId, span.fromId(), span.toId(), wanted.beginNs(), wanted.endNs(), wanted.accountId,
+            wanted.participantId, span.fromId(), span.toId(), beginNs, endNs, wanted.accountId,
             wanted.orderId, wanted.limit + 1);
     }
 

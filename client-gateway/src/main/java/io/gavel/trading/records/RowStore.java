@@ -62,6 +62,10 @@ final class RowStore
      */
     void append(final Changes changes, final List<OpenOrder> aged, final long youngId)
     {
+        if (changes.hasShards)
+        {
+            Lateness.note(sql, changes.rows);
+        }
         appendBlocks(changes.rows);
         update(List.copyOf(changes.orders.values()));
         open(aged);

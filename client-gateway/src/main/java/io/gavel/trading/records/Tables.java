@@ -54,12 +54,18 @@ final class Tables
             REACHED.epochStep().change().apply(connection);
             // The copy is written as this build writes, so it needs the next steps' tables.
             leaveOutYoungOrders(database, connection);
-            REACHED.shardsStep().change().apply(connection);
+            shardTables(connection);
             RowTables.copy(database, connection);
         }));
         steps.add(new Migration(false, connection -> leaveOutYoungOrders(database, connection)));
-        steps.add(REACHED.shardsStep());
+        steps.add(new Migration(false, Tables::shardTables));
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
+    }
+
+    private static void shardTables(final Connection connection) throws SQLException
+    {
+        REACHED.shardsStep().change().apply(connection);
+        Sql.execute(connection, Lateness.DEFINITION);
     }
 
     private static void blockTables(final Database database, final Connection connection) throws SQLException
@@ -152,7 +158,7 @@ final class Tables
     static void clear(final Database database, final Connection connection) throws SQLException
     {
         database.clear(connection, REACHED.table(), "record_blocks", "record_batches", "record_index", "record_aged",
-            "record_accounts", "record_balances", "record_positions", REACHED.table() + "_shards");
+            "record_accounts", "record_balances", "record_positions", REACHED.table() + "_shards", Lateness.TABLE);
         Sql.update(connection, "UPDATE record_young SET first_id = 0");
         Sql.update(connection, "UPDATE record_state SET rewrites = rewrites + 1, forgotten_seq = 0, " +
             "fee_account_id = 0, next_terms = NULL, settled_seq = 0, complete_ns = 0, stored_bytes = 0");
