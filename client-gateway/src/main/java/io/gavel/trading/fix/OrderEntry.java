@@ -157,6 +157,12 @@ final class OrderEntry
     private NewOrder newOrder(final Request request)
     {
         final NewOrder order = terms(request).newOrder(lookups.knowsConditions());
+        final OrderRecord namesake = lookups.hasShards() ? open.get(request.text(ClOrdID.FIELD)) : null;
+        // A shard knows only the ids of its own orders.
+        if (namesake != null && !namesake.last().instrument().equals(instrument(request.text(Symbol.FIELD))))
+        {
+            throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
+        }
         final long accountId = request.accountId();
         return order.account(accountId != 0 ? accountId : OrderFlow.await(lookups.mainAccountId(participantId)));
     }

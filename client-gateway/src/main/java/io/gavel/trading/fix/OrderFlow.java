@@ -14,6 +14,7 @@ import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Epochs;
@@ -66,6 +67,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private final Link link;
     private final SessionStore store;
     private final Subscriptions subscriptions;
+    private final Lookups lookups;
     private final Clock clock;
     private final Reports reports;
     private final OrderEntry entry;
@@ -104,6 +106,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     {
         this.link = link;
         subscriptions = service.subscriptions();
+        lookups = service.lookups();
         clock = service.trading().clock();
         this.reports = reports;
         this.sharedCommands = sharedCommands;
@@ -346,14 +349,25 @@ final class OrderFlow implements AccountListener, AutoCloseable
         }
         // What is in doubt behind a barrier was never submitted.
         final boolean isDoubtful = barrier == null ? inDoubt > 0 : barrier.isInDoubt() && !submitted.isEmpty();
-        final long knownSeq = isDoubtful ? 0 :
-            submitted.isEmpty() ? heardSeq : Math.max(acceptedSeq, submitted.element().heardSeq);
         sendReplies();
-        while (!events.isEmpty() && events.element().eventSeq() <= knownSeq)
+        while (!isDoubtful && !events.isEmpty() && isKnown(events.element()))
         {
             onEvent(events.remove());
             sendReplies();
         }
+    }
+
+    /** Whether it is certain which request an event answers, if any. */
+    private boolean isKnown(final Execution event)
+    {
+        final long eventSeq = event.eventSeq();
+        if (submitted.isEmpty() || eventSeq <= submitted.element().heardSeq)
+        {
+            return true;
+        }
+        // On shards a request may be executed before an earlier one. Only an answer has a command's number.
+        return lookups.hasShards() ?
+            accepted.containsKey(eventSeq) || event.report().clientSeq() == 0 : eventSeq <= acceptedSeq;
     }
 
     private void onOutcome(final Request request, final Outcome outcome)

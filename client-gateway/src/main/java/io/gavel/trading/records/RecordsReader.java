@@ -195,6 +195,14 @@ public final class RecordsReader
             .takeWhile(order -> CancelReason.MASS_CANCEL == order.last().cancelReason()).toList();
     }
 
+    /** The same by the earliest of several shards' answers. Other events may lie between their cancels. */
+    public List<OrderRecord> massCancelledOnShards(final int participantId, final long answerSeq)
+    {
+        return 0 == answerSeq ? List.of() : rows(participantId, answerSeq, RecordsQuery.LIMIT_MAX).stream()
+            .filter(row -> 0 != row.orderId()).map(row -> ((Execution)update(row)).order())
+            .filter(order -> CancelReason.MASS_CANCEL == order.last().cancelReason()).toList();
+    }
+
     /** The open positions of an account, or of each account where it is 0. */
     public List<Position> positions(final int participantId, final long accountId)
     {

@@ -58,6 +58,11 @@ public final class Lookups
         return link.knowsConditions();
     }
 
+    public boolean hasShards()
+    {
+        return link.hasShards();
+    }
+
     /** The participant's oldest account: the one that is meant where none is named. */
     public CompletableFuture<Long> mainAccountId(final int participantId)
     {

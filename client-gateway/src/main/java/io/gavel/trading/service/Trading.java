@@ -217,7 +217,9 @@ public final class Trading
             MassCancel.all().account(accountId).symbol(symbol == null ? null : listings.instrument(symbol).symbol())))
             .thenApply(VenueLink::accepted)
             .thenCompose(answer ->
-                lookups.readAtOnce(participantId, reader -> reader.massCancelled(participantId, answer.eventSeq())));
+                lookups.readAtOnce(participantId, reader -> symbol == null && link.hasShards() ?
+                reader.massCancelledOnShards(participantId, answer.eventSeq()) :
+                reader.massCancelled(participantId, answer.eventSeq())));
     }
 
     /**
