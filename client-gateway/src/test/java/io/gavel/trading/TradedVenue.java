@@ -222,13 +222,13 @@ public final class TradedVenue implements AutoCloseable
         settings.directory = directory().resolve("client-gateway-" + connection);
         settings.masterKey = MASTER_KEY;
         settings.marketData = URI.create(marketData.get(0).url());
-        for (int id = 1; id < marketData.size(); id++)
-        {
-            settings.shardMarketData.put(id, URI.create(marketData.get(id).url()));
-        }
         settings.requestsPerSecond = 0;
         settings.patience = Duration.ofSeconds(30);
         changes.accept(settings);
+        for (int id = 1; id < marketData.size() && settings.marketData != null; id++)
+        {
+            settings.shardMarketData.put(id, URI.create(marketData.get(id).url()));
+        }
         try
         {
             return ClientGateway.launch(settings);

@@ -100,7 +100,7 @@ class AlpacaOrdersTest extends TwoTradersOnANode
         final String id = place(BID);
         otherSide(Side.SELL, 2, "100");
         done(venue.operator().ledger()
-            .bustTrade(ok(client.v1("GET", "/v1/executions", "")).findValue("matchId").asLong()));
+            .bustTrade(ok(client.v1("GET", "/v1/executions", "")).findValue("matchId").asLong(), "AAPL"));
 
         final Answer order = client.alpaca("GET", "orders/" + id, "");
         assertEquals(List.of("new", "3", "0"), Stream.of("status", "qty", "filled_qty").map(order::text).toList());

@@ -114,7 +114,7 @@ class BrokerSessionTest
                 "11=a|150=0|151=10|44=99.00", "11=b|41=a|150=5|151=12", "11=a|150=8|103=6");
             sell(4);
             final Message fill = broker.expect("11=b|39=1|31=100.00|32=4|6=100.00|12=0.4000|150=" + (isOld ? 1 : "F"));
-            done(venue.operator().ledger().bustTrade(fill.getInt(UserTags.MATCH_ID)));
+            done(venue.operator().ledger().bustTrade(fill.getInt(UserTags.MATCH_ID), "AAPL"));
             broker.expect((isOld ? "20=1" : "150=H") + "|19=" + fill.getString(ExecID.FIELD));
             broker.send("35=H|11=b|54=1|55=AAPL").expect("17=0|151=8|" + (isOld ? "20=3" : "150=I"));
             broker.send("35=D|11=a|44=99|97=Y").expect("17=0|11=b|151=8");

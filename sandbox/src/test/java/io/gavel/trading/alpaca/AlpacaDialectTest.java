@@ -94,7 +94,7 @@ class AlpacaDialectTest
             .order(trader.participantId(), OrderId.ofClient("mine")).join()
             .last().matchId();
 
-        TradedVenue.done(venue.operator().ledger().bustTrade(matchId));
+        TradedVenue.done(venue.operator().ledger().bustTrade(matchId, "AAPL"));
 
         stream.expect("trade_bust");
         assertEquals(List.of("100.2"), client.get(200, "account/activities/MISC").findValuesAsText("net_amount"));

@@ -157,7 +157,7 @@ class BinanceOrdersTest extends TwoTradersOnASandbox
         otherSide(Side.SELL, 3, "100");
         final List<JsonNode> ids = ok(client.binance("GET", "myTrades", "symbol=AAPLUSD")).findValues("id");
 
-        done(venue.operator().ledger().bustTrade(ids.get(0).asLong()));
+        done(venue.operator().ledger().bustTrade(ids.get(0).asLong(), "AAPL"));
         done(venue.operator().ledger()
             .correctTrade(ids.get(1).asLong(), "AAPL", new BigDecimal("99"), new BigDecimal("2")));
 

@@ -46,8 +46,13 @@ abstract class BrokerAtVenue extends TwoTradersOnASandbox
         session.compId = "BROKER" + trader.participantId();
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);
-        broker = new Broker(version, session.compId)
-            .logOn(acceptor.port(), "553=" + trader.keyId() + "|554=" + trader.secret());
-        return broker;
+        broker = new Broker(version, session.compId);
+
+        return logOnAgain();
+    }
+
+    Broker logOnAgain() throws ConfigError
+    {
+        return broker.logOn(acceptor.port(), "553=" + trader.keyId() + "|554=" + trader.secret());
     }
 }

@@ -203,7 +203,7 @@ class OrderStateMatricesTest extends BrokerAtVenue
         final Message first = fill(1, "39=1");
         final Message second = fill(9, "39=2|14=10|6=100.00");
         correct(second, "99", 9).expect(correction(second) + "|39=2|14=10|6=99.10|31=99.00");
-        done(venue.operator().ledger().bustTrade(first.getInt(UserTags.MATCH_ID)));
+        done(venue.operator().ledger().bustTrade(first.getInt(UserTags.MATCH_ID), "AAPL"));
         broker.expect((isOld() ? "20=1" : "150=H") + "|19=" + first.getString(17) + "|39=4|14=9|151=0|6=99.00");
     }
 
@@ -212,7 +212,7 @@ class OrderStateMatricesTest extends BrokerAtVenue
     {
         final Message fill = fill(4, "39=1");
         broker.send("35=F|11=Y|41=X").expect("150=4|14=4");
-        done(venue.operator().ledger().bustTrade(fill.getInt(UserTags.MATCH_ID)));
+        done(venue.operator().ledger().bustTrade(fill.getInt(UserTags.MATCH_ID), "AAPL"));
         broker.expect("39=4|14=0|151=0|6=0");
     }
 
