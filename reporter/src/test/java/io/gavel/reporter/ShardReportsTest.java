@@ -5,6 +5,8 @@ import io.gavel.client.transport.Message;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.feed.VenueSnapshot;
+import io.gavel.gateway.projection.PostgresDatabase;
+import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.Reconciliation;
@@ -167,6 +169,7 @@ class ShardReportsTest
     void end()
     {
         CloseHelper.closeAll(reporters.values());
+        reporters.clear();
     }
 
     private String place(final int key)
@@ -329,6 +332,26 @@ class ShardReportsTest
 
         assertEquals("DEPOSIT 100000.00\nDEPOSIT 200000.00\nBUY 50000.00\nCLOSING 50000.00\n",
             joined().run(Kind.STATEMENT, new Query(Map.of("asset", "USD"), 1), Table::new).lines("kind", "balance"));
+    }
+
+    @Test
+    void shouldJoinALedgerInPostgreSql() throws Exception
+    {
+        trade(shards, ANN, BOB, BBB, 10, 1_000);
+        shards.gather(BOB, USD, 2);
+        shards.gather(BOB, USD, 0);
+        try (PostgresServer server = new PostgresServer())
+        {
+            reporters.put(0, Reporter.launch(new Reporter.Context().directory(Path.of(place(0)))
+                .database(new PostgresDatabase(server.newSchema())).source(shards.get(0))));
+            joined();
+            final Reports reports = reporters.get(0).reports().withShards(Map.of(1, place(1), 2, place(2)));
+
+            assertEquals("DEPOSIT 100000.00\nSELL 100100.00\nCLOSING 100100.00\n",
+                run(reports, Kind.STATEMENT, "participant", "bob", "asset", "USD").lines("kind", "balance"));
+            assertEquals("", reconcile(reports, snapshots()).lines(name -> true));
+            end();
+        }
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.function.ObjLongConsumer;
 /** An {@link AuditAdapter} for each shard that the overview knows. For any thread. */
 final class AuditAdapters
 {
+    private static final Duration DOWN_PATIENCE = Duration.ofSeconds(2);
+
     private final Console.Settings settings;
     private final OverviewView overview;
     private final AuditTrail audit;
@@ -34,8 +36,12 @@ final class AuditAdapters
         final List<String> behind = new ArrayList<>();
         for (int id = 0; id < sample.clusters().size(); id++)
         {
+            // One that is down must not keep the others waiting.
+            final boolean isDown =
+                id > 0 && sample.clusters().get(id).nodes().stream().noneMatch(Sample.Node::isReachable);
             // A shard that is being filled can still be taken back, and another cluster gets its id.
-            if (!ShardsPanel.isJoining(sample, id) && !adapters.computeIfAbsent(id, this::adapter).catchUp(patience))
+            if (!ShardsPanel.isJoining(sample, id) &&
+                !adapters.computeIfAbsent(id, this::adapter).catchUp(isDown ? DOWN_PATIENCE : patience))
             {
                 behind.add((sample.shards().isEmpty() ? "The venue's" : "Shard " + id + "'s") +
                     " events are read up to number " + audit.reached(id).eventSeq() + " so far.");
