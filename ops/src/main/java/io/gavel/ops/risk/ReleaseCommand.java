@@ -1,8 +1,14 @@
 package io.gavel.ops.risk;
 
+import io.gavel.client.GavelClient;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ShardCalls;
 import picocli.CommandLine.Command;
+
+import java.io.IOException;
+import java.util.List;
 
 /** Releases the kill switch. */
 @Command(name = "release", description = "Release the kill switch of an account, a participant or the market.")
@@ -12,5 +18,21 @@ public final class ReleaseCommand extends SwitchCommand
     protected Change change()
     {
         return RiskChanges.release(party());
+    }
+
+    // A shard has two switches: the one that it was given itself, and the copy of shard 0's, which a courier releases.
+    @Override
+    protected void logOnAndRun() throws IOException, InterruptedException
+    {
+        try (GavelClient client = venue.connectOperator(output))
+        {
+            run(client, operator(client));
+            final List<Integer> lagging = ShardCalls.tellLagging(client, output);
+            if (!lagging.isEmpty())
+            {
+                throw new CommandFailure("the switch may still be engaged on " + ShardCalls.named(lagging) +
+                    ": give the command again when all shards and a courier run");
+            }
+        }
     }
 }

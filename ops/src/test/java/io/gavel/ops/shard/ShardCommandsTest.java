@@ -1,6 +1,7 @@
 package io.gavel.ops.shard;
 
 import io.gavel.client.GavelClient;
+import io.gavel.cluster.TestCluster;
 import io.gavel.ops.JvmVenue;
 import io.gavel.ops.Run;
 import io.gavel.venue.ShardPage;
@@ -72,6 +73,14 @@ class ShardCommandsTest
         refused("shard add --cancel", "no shard is being filled");
         refused("shard add " + first.members(), "own first cluster");
 
+        // As if the command had died after its first step, with other members.
+        try (GavelClient operator = GavelClient.connect(context("operator", TestCluster.OPERATOR_PASSWORD).allShards()))
+        {
+            assertFalse(operator.shards().add(7, TestCluster.freeMembers(1).toString(), 2).join().isRejected());
+        }
+        refused("shard add " + second.members(), "shard 1 is not filled yet");
+        says("shard add --cancel", "shard 1 is taken back");
+
         says("shard add " + second.members(), "shard 1 is at " + second.members());
         says("shard add " + second.members(), "shard 1 is at " + second.members());
 
@@ -88,14 +97,22 @@ class ShardCommandsTest
         refused("shard move IBM 1", "no asset IBM");
         refused("shard move AAPL 1", "AAPL is in the phase CONTINUOUS");
         done("halt AAPL --why move");
-        try (GavelClient old = GavelClient.connect(new GavelClient.Context().members(first.members().toString())
-            .participant("eve").password(PASSWORD.toCharArray())))
+        try (GavelClient old = GavelClient.connect(context("eve", PASSWORD)))
         {
             assertFalse(old.isSharded());
             says("shard move AAPL 1 --dry-run", "afterwards: eve\nAAPL would move from shard 0 to shard 1");
         }
 
+        // As if the command had died after its first step.
+        try (GavelClient operator = GavelClient.connect(context("operator", TestCluster.OPERATOR_PASSWORD).allShards()))
+        {
+            assertFalse(operator.shards().move("AAPL", 1).join().isRejected());
+        }
+        refused("shard move MSFT 1 --now", "repeat ./gavel shard move AAPL 1");
+        says("status", "The move of AAPL has not ended.");
         says("shard move AAPL 1", "AAPL is on shard 1");
+        says("shard move MSFT 1 --now", "MSFT is on shard 1");
+        says("shard move MSFT 0 --now", "MSFT is on shard 0");
         says("shard move AAPL 1", "AAPL is on shard 1");
 
         done("resume AAPL --why moved");
@@ -109,10 +126,12 @@ class ShardCommandsTest
     void shouldSayWhatWaitsForACourier() throws IOException
     {
         says("asset add EUR --decimals 2", "shard 1 lacks changes of reference data");
+        done("kill account 2 --why test");
+        refused("release account 2 --why test", "may still be engaged on shard 1");
         says("kill participant bob --why test", "on shards 0, 1: participant bob is killed");
         refused("order new AAPL buy 1 50.00" + as("bob"), "KILLED");
         await().atMost(PATIENCE).until(() -> done("status").out().contains("No courier runs"));
-        says("status", "Shard 1 lacks changes of reference data: 2.");
+        says("status", "Shard 1 lacks changes of reference data: 4.");
 
         first.serve("courier");
         await().atMost(PATIENCE).until(() -> done("status").out().startsWith("OK"));
@@ -205,6 +224,12 @@ class ShardCommandsTest
             assertTrue(shard.tradingStates().join().instruments().get(0).isHalted());
             assertTrue(shard.operator().participants().join().get(1).isKilled());
         }
+    }
+
+    private static GavelClient.Context context(final String participant, final String password)
+    {
+        return new GavelClient.Context().members(first.members().toString()).participant(participant)
+            .password(password.toCharArray());
     }
 
     private static String as(final String trader)

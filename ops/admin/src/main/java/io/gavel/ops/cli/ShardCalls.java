@@ -59,30 +59,25 @@ public final class ShardCalls
         }
     }
 
-    /** Says on standard error which shards lack changes of reference data, or may. */
-    public static void tellLagging(final GavelClient client, final Output output) throws InterruptedException
+    /** Says on standard error which shards lack changes of reference data, or may, and returns their ids. */
+    public static List<Integer> tellLagging(final GavelClient client, final Output output) throws InterruptedException
     {
         final Optional<ShardStatus> first = client.isSharded() ? statuses(client).get(0) : Optional.empty();
         if (first.isEmpty())
         {
-            return;
+            return List.of();
         }
         // Somebody else's change may be on its way just now.
         final Predicate<Optional<ShardStatus>> lags =
             (shard) -> shard.filter((it) -> it.copyCursor() < first.get().copyCursor()).isPresent();
         final List<Optional<ShardStatus>> all =
             new Patience(COPY_WAIT, POLL_MS).poll(() -> statuses(client), (now) -> now.stream().noneMatch(lags));
-        for (int id = 1; id < all.size(); id++)
-        {
-            if (all.get(id).isEmpty())
-            {
-                output.progress("shard " + id + " does not answer: it gets changes of reference data when it is back");
-            }
-            else if (lags.test(all.get(id)))
-            {
-                output.progress("shard " + id + " lacks changes of reference data: it gets them from ./gavel courier");
-            }
-        }
+        final List<Integer> ids = IntStream.range(1, all.size())
+            .filter((id) -> all.get(id).isEmpty() || lags.test(all.get(id))).boxed().toList();
+        ids.forEach((id) -> output.progress("shard " + id + (all.get(id).isEmpty() ?
+            " does not answer: it gets changes of reference data when it is back" :
+            " lacks changes of reference data: it gets them from ./gavel courier")));
+        return ids;
     }
 
     /** Runs a courier until no shard is being filled, none lacks a change, and no asset moves. */
