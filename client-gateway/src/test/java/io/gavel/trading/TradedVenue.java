@@ -178,7 +178,8 @@ public final class TradedVenue implements AutoCloseable
         done(operator().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 1_000, 2_000, 1_000)));
         done(operator().addParticipant("web", core.password(), Role.GATEWAY));
         done(operator().addParticipant("desk", core.password(), Role.GATEWAY));
-        desk = GavelClient.connect(context("desk"));
+        // So that its answers have the ExecIDs of the client gateway.
+        desk = GavelClient.connect(OnTwoShards.isOn() ? context("desk").mergedShards() : context("desk"));
         marketData.add(launchMarketData(0, 0));
         if (OnTwoShards.isOn())
         {

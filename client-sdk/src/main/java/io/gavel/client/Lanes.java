@@ -15,8 +15,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Keeps each participant's commands in order, although an order may have to be sent again with funds. Commands go out
- * at
- * once unless one before them waits, one is being funded, or they name an order that is not answered yet.
+ * at once unless one before them waits, one is being funded, or they name an order that is not answered yet.
  */
 final class Lanes
 {
@@ -106,7 +105,17 @@ final class Lanes
                 CompletableFuture.anyOf(answer, links.after(waitMax)).exceptionally((itsFailure) -> null);
         }
 
-        private synchronized CompletableFuture<?> funded()
+        // While one command is being funded, those that were sent behind it may turn out to need funds too.
+        private CompletableFuture<?> funded()
+        {
+            return Futures.repeat(() ->
+            {
+                final CompletableFuture<?> last = lastFunded();
+                return last.isDone() ? completedFuture(false) : last.thenApply((done) -> true);
+            });
+        }
+
+        private synchronized CompletableFuture<?> lastFunded()
         {
             return funded;
         }
