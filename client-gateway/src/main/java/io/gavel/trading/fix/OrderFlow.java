@@ -366,8 +366,8 @@ final class OrderFlow implements AccountListener, AutoCloseable
             return true;
         }
         // On shards a request may be executed before an earlier one. Only an answer has a command's number.
-        return lookups.hasShards() ?
-            accepted.containsKey(eventSeq) || event.report().clientSeq() == 0 : eventSeq <= acceptedSeq;
+        return eventSeq <= acceptedSeq &&
+            (!lookups.hasShards() || accepted.containsKey(eventSeq) || event.report().clientSeq() == 0);
     }
 
     private void onOutcome(final Request request, final Outcome outcome)
