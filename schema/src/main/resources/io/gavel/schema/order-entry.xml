@@ -602,7 +602,7 @@
         <field name="shardId" id="5" type="int32"/>
         <field name="epoch" id="6" type="int32" description="of the shard"/>
         <field name="knownEpoch" id="7" type="int32" description="of the shard, as the last MergeReply gave it"/>
-        <field name="knownEpochLost" id="8" type="uint8" description="1 where a restore has lost all of knownEpoch"/>
+        <field name="keptEpoch" id="8" type="int32" description="the newest epoch up to knownEpoch that no restore has lost"/>
     </sbe:message>
 
     <sbe:message name="TotalsQuery" id="43" sinceVersion="10" description="For operators and risk officers; answered by TotalsReply">

@@ -452,7 +452,8 @@
         <field name="mergedEpoch" id="11" type="int32"/>
         <field name="joining" id="12" type="uint8"/>
         <field name="members" id="13" type="MemberList"/>
-        <field name="epochAfterSeq" id="14" type="int64" description="its last merged event before mergedEpoch"/>
+        <field name="keptSeq" id="14" type="int64" description="of the MergePoint that began mergedEpoch"/>
+        <field name="keptEpoch" id="15" type="int32" description="the same"/>
     </sbe:message>
 
     <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">

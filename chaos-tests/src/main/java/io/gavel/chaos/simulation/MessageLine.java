@@ -1,19 +1,36 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.engine.MessageText;
+import io.gavel.schema.ApplyCopiesDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.MergePointDecoder;
+import io.gavel.schema.MergeReplyDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.ReceiveFundsDecoder;
+import io.gavel.schema.SendFundsDecoder;
+import io.gavel.schema.ShardResultDecoder;
+import io.gavel.schema.ShardStepDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.venue.EventStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.Supplier;
 
 /** Messages in a few words, for the trace. */
 final class MessageLine
 {
     private static final String[] ORDER_ENTRY = {
         "?", "NewOrder", "Cancel", "Replace", "Resume", "MassCancel", "CancelOnDisconnect", "DeadMansTimer" };
+
+    // These are shown in full.
+    private static final List<Supplier<MessageDecoderFlyweight>> OF_SHARDS = List.of(ShardsChangedDecoder::new,
+        ApplyCopiesDecoder::new, ShardStepDecoder::new, SendFundsDecoder::new, ReceiveFundsDecoder::new,
+        MergePointDecoder::new, MergeReplyDecoder::new, ShardResultDecoder::new, MoveAssetDecoder::new);
 
     private MessageLine()
     {
@@ -28,6 +45,16 @@ final class MessageLine
         }
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
+        for (final Supplier<MessageDecoderFlyweight> each : OF_SHARDS)
+        {
+            final MessageDecoderFlyweight decoder = each.get();
+            if (decoder.sbeSchemaId() == header.schemaId() && decoder.sbeTemplateId() == header.templateId())
+            {
+                decoder.wrap(buffer, header.encodedLength(), header.blockLength(), header.version());
+
+                return decoder.toString().replaceFirst("\\(sbe.*?\\):", " ").replaceFirst("(commands|text)=[^|]*$", "");
+            }
+        }
         if (ExecutionReportDecoder.SCHEMA_ID == header.schemaId())
         {
             return new MessageText().event(buffer, 0);

@@ -19,14 +19,17 @@ final class ShardFaults
 
     private final ShardScene scene;
     private final ShardLoad load;
-    // By connection id less 1; null while one is dead.
+    // Null while one is dead.
     private final ShardClient[] processes = new ShardClient[2];
     private final Courier[] couriers = new Courier[2];
     // By shard: no backup is older than this entry of its log.
     private final int[] oldestBackups = new int[ShardSimulation.SHARDS];
 
-    // By shard: its log before the last restore, of which a better copy may turn up.
+    // By shard: its log before an earlier restore, of which a better copy may turn up.
     private final Map<Integer, List<Consumer<Exchange>>> lostLogs = new HashMap<>();
+
+    // Each takes another connection, as a late resume of a dead one would fence it.
+    private final int[] started = new int[2];
 
     ShardFaults(final ShardScene scene, final ShardLoad load)
     {
@@ -38,7 +41,8 @@ final class ShardFaults
     {
         if (null == processes[index])
         {
-            final ShardClient process = new ShardClient(scene, scene.shards.get(0), 0, 1 + index, false);
+            final ShardClient process =
+                new ShardClient(scene, scene.shards.get(0), 0, 1 + index + 2 * (started[index]++ % 7), false);
             processes[index] = process;
             couriers[index] = process.api().shards().courier((task, failure) ->
             {
@@ -99,13 +103,13 @@ final class ShardFaults
         {
             scene.note(0 == shardId ? CoverageEvent.SHARD_0_RESTORED : CoverageEvent.SHARD_RESTORED, shard);
             scene.coverage.count(CoverageEvent.SHARD_RESTORED_TOGETHER, isAnyRestored() ? 1 : 0);
-            final boolean isBetter = lostLogs.containsKey(shardId) && 0 == scene.dice(3);
+            final boolean isBetter = lostLogs.containsKey(shardId) && 0 == scene.dice(2);
             final List<Consumer<Exchange>> log = isBetter ? lostLogs.get(shardId) : shard.backup();
             scene.coverage.count(CoverageEvent.SHARD_BETTER_COPY, isBetter ? 1 : 0);
             // After a restore of shard 0, such a copy may have changes that it never gets back, and is refused.
             if (!scene.shards.get(0).venue().shards().isRestored())
             {
-                lostLogs.put(shardId, log);
+                lostLogs.merge(shardId, shard.backup(), (older, newer) -> 0 == scene.dice(2) ? older : newer);
             }
             shard.restore(log.subList(
                 0, log.size() - scene.dice(1 + Math.min(log.size() - oldestBackups[shardId], scene.any(LOSSES_MAX)))));

@@ -8,6 +8,9 @@ import io.gavel.schema.ReceiveFundsDecoder;
 import io.gavel.schema.ReceiveFundsEncoder;
 import io.gavel.schema.SendFundsDecoder;
 import io.gavel.schema.SendFundsEncoder;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +60,15 @@ class ShardSimulationTest
     @Test
     void shouldDoTheSameForTheSameSeed()
     {
-        assertEquals(ShardSimulation.run(7).toString(), ShardSimulation.run(7).toString());
+        assertEquals(trace(7), trace(7));
+    }
+
+    private static String trace(final long seed)
+    {
+        final ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        ShardSimulation.trace(seed, new PrintStream(lines, false, StandardCharsets.UTF_8));
+
+        return lines.toString(StandardCharsets.UTF_8);
     }
 
     @Test

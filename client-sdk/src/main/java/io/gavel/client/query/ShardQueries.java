@@ -258,12 +258,12 @@ public final class ShardQueries
     public static Query<?, ?, Places> merge(final int shardId, final int epoch, final long upToSeq,
         final int knownEpoch, final Epochs epochs, final long fromSeq)
     {
-        final boolean isLost =
-            knownEpoch != 0 && epochs.restores().stream().noneMatch((each) -> each.epoch() == knownEpoch);
+        final int keptEpoch = epochs.restores().stream().mapToInt(Epochs.Restore::epoch)
+            .filter((each) -> each <= knownEpoch).max().orElse(0);
 
         return single("the merging of shard " + shardId + "'s events",
             (id) -> message(new MergePointEncoder()).correlationId(id).shardId(shardId).epoch(epoch).upToSeq(upToSeq)
-            .knownEpoch(knownEpoch).keptSeq(epochs.keptSeq(knownEpoch)).knownEpochLost(flag(isLost)).fromSeq(fromSeq),
+            .knownEpoch(knownEpoch).keptSeq(epochs.keptSeq(knownEpoch)).keptEpoch(keptEpoch).fromSeq(fromSeq),
             new MergeReplyDecoder(), (reply) ->
             {
                 final NavigableMap<Long, Long> runs = new TreeMap<>();

@@ -50,20 +50,29 @@ public final class Merges
         }
         if (isNewEpoch)
         {
-            // A restore from a better copy has other events under the numbers of an epoch that it lacks.
-            final long sameSeq =
-                Math.min(point.keptSeq(), 0 != point.knownEpochLost() ? peer.epochAfterSeq : peer.mergedSeq);
-            beginEpoch(sameSeq < peer.mergedSeq ? peer.runs.placeBefore(sameSeq + 1) : mergedSeq());
-            peer.mergedSeq = Math.min(peer.mergedSeq, point.keptSeq());
-            peer.epochAfterSeq = sameSeq;
-            peer.mergedEpoch = point.epoch();
-            forgetPlaces();
+            onRestore(point, peer);
         }
         events.begin(new EventsMergedEncoder()).upToSeq(point.upToSeq()).shardId(peer.shardId).epoch(peer.mergedEpoch)
             .mergedEpoch(shards.merged.current());
         peer.runs.add(peer.mergedSeq + 1, mergedSeq() - peer.mergedSeq);
         peer.mergedSeq = point.upToSeq();
         beginOwnRun();
+    }
+
+    private void onRestore(final MergePointDecoder point, final Peer peer)
+    {
+        // A better copy may bring back events that were merged and then lost. Their old places are not known any more.
+        final boolean mayBringBack = point.keptEpoch() != peer.mergedEpoch &&
+            (point.keptEpoch() != peer.keptEpoch || point.keptSeq() > peer.keptSeq);
+        beginEpoch(mayBringBack ? 0 :
+            point.keptSeq() < peer.mergedSeq ? peer.runs.placeBefore(point.keptSeq() + 1) : mergedSeq());
+        peer.mergedSeq = mayBringBack ? point.keptSeq() : Math.min(peer.mergedSeq, point.keptSeq());
+        peer.mergedEpoch = point.epoch();
+        peer.keptSeq = point.keptSeq();
+        peer.keptEpoch = point.keptEpoch();
+        forgetPlaces();
+        // Nor is it known how many of them come before the EventsMerged that follows.
+        shards.get(0).runs.exactFromSeq += mayBringBack ? 1 : 0;
     }
 
     /** Shard 0 was restored, and its next event begins its epoch. */

@@ -25,8 +25,9 @@ public final class Peer
     /** Its events up to this one have a place in the one sequence. */
     public long mergedSeq;
     public int mergedEpoch;
-    /** Its last merged event before that epoch. */
-    public long epochAfterSeq;
+    /** Where that epoch began: behind this event of that earlier one. */
+    public long keptSeq;
+    public int keptEpoch;
 
     Peer(final int shardId, final long venueId, final String members, final int firstSlot)
     {

@@ -70,7 +70,7 @@ final class ShardRecords
             .members(peer.members).firstSlot(peer.firstSlot).fencedEpoch(peer.fencedEpoch).sentSeq(peer.sentSeq)
             .receivedSeq(peer.receivedSeq).joining(RecordWriter.flag(peer.isJoining)).filledAtCopy(peer.filledAtCopy)
             .confirmedCopies(peer.confirmedCopies).mergedSeq(peer.mergedSeq).mergedEpoch(peer.mergedEpoch)
-            .exactFromSeq(peer.runs.exactFromSeq).epochAfterSeq(peer.epochAfterSeq));
+            .exactFromSeq(peer.runs.exactFromSeq).keptSeq(peer.keptSeq).keptEpoch(peer.keptEpoch));
         writer.writeRows(new SnapshotRunsEncoder(), (record, count) -> record.shardId(peer.shardId).runsCount(count),
             peer.runs.count(), (rows, i) -> rows.next().firstSeq(peer.runs.firstSeq(i)).shift(peer.runs.offset(i)));
     }
@@ -99,7 +99,8 @@ final class ShardRecords
         peer.confirmedCopies = from.confirmedCopies();
         peer.mergedSeq = from.mergedSeq();
         peer.mergedEpoch = from.mergedEpoch();
-        peer.epochAfterSeq = from.epochAfterSeq();
+        peer.keptSeq = from.keptSeq();
+        peer.keptEpoch = from.keptEpoch();
         peer.runs.exactFromSeq = from.exactFromSeq();
     }
 
