@@ -64,8 +64,14 @@ public final class TradedVenue implements AutoCloseable
         /** How a participant logs on; the first operator too. */
         GavelClient.Context context(String participant);
 
-        /** Tells a market data gateway where the events of its shard are. */
-        GatewayContext feed(GatewayContext marketData, int shardId);
+        /** Tells a market data gateway where the events are. */
+        GatewayContext feed(GatewayContext marketData);
+
+        /** The same for the gateway of any shard. */
+        default GatewayContext feed(final GatewayContext marketData, final int shardId)
+        {
+            return shardId == 0 ? feed(marketData) : marketData.events(embedded().events(shardId));
+        }
 
         /** Null where the venue is a cluster. */
         EmbeddedVenue embedded();
@@ -121,6 +127,12 @@ public final class TradedVenue implements AutoCloseable
                 .password("operator".equals(participant) ? cluster.operatorPassword() : password())
                 .connectTimeout(Duration.ofSeconds(60));
             return shards.size() > 1 ? context.allShards() : context;
+        }
+
+        @Override
+        public GatewayContext feed(final GatewayContext marketData)
+        {
+            return feed(marketData, 0);
         }
 
         @Override

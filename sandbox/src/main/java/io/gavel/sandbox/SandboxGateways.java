@@ -285,6 +285,7 @@ public final class SandboxGateways implements AutoCloseable
             return events(0);
         }
 
+        @Override
         public EventSource events(final int shardId)
         {
             return new FollowedEvents(sandbox, shardId, "the client gateway");

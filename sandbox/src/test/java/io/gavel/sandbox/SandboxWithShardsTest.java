@@ -6,8 +6,11 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.DialectClient;
+import io.gavel.trading.TradedVenue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -89,6 +92,28 @@ class SandboxWithShardsTest
 
         assertEquals(List.of(VenueClock.nanos(sooner), VenueClock.nanos(later)), alice.reports().stream()
             .filter((report) -> report.execType() == ExecType.EXPIRED).map(ExecutionReport::timeNs).toList());
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldServeEachShardAtTheGatewaysAndLoseTheAnswerOfAFundedOrder()
+    {
+        try (SandboxGateways gateways = SandboxGateways.start(sandbox))
+        {
+            final Access access = gateways.access("alice");
+            final DialectClient client =
+                new DialectClient(access.url(), new TradedVenue.Trader(0, 0, access.apiKey(), access.secret(), null));
+            sandbox.outcomes().next(Outcome.lostAnswer());
+
+            assertEquals(504, client.v1("POST", "/v1/order", "{'clOrdId':'a','symbol':'AAPL','side':'BUY'," +
+                "'ordType':'LIMIT','orderQty':'10','price':'320.00'}").status());
+
+            sandbox.clock().catchUp();
+            assertEquals("NEW", client.v1("GET", "/v1/order?clOrdId=a", "").text("ordStatus"));
+            assertEquals(List.of(320.0, 99.99), Stream.of("AAPLUSD", "MSFTUSD").map((symbol) ->
+                client.v1("GET", "/api/v3/depth?symbol=" + symbol, "").body().at("/bids/0/0").asDouble())
+                .toList());
+        }
     }
 
     @Test

@@ -56,14 +56,10 @@ public final class SandboxCore implements TradedVenue.Core, EmbeddedVenue
         return sandbox.context(participant);
     }
 
+    @Override
     public GatewayContext feed(final GatewayContext marketData)
     {
-        return feed(marketData, 0);
-    }
-
-    public GatewayContext feed(final GatewayContext marketData, final int shardId)
-    {
-        return marketData.events(events(shardId));
+        return marketData.events(events());
     }
 
     @Override
@@ -84,6 +80,7 @@ public final class SandboxCore implements TradedVenue.Core, EmbeddedVenue
         return events(0);
     }
 
+    @Override
     public EventSource events(final int shardId)
     {
         return new EventSource()
