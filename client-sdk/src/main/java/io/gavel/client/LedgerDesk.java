@@ -34,7 +34,8 @@ public final class LedgerDesk
      * @param asset      its symbol.
      * @param amount     &gt; 0, with at most the asset's decimals.
      * @param requestKey &gt; 0, or {@link #NO_KEY}.
-     * @return the report; its resultId is the balance after, in the asset's smallest unit.
+     * @return the report; its resultId is the balance after, in the asset's smallest unit. On a venue with shards it is
+     * only the part on the asset's home shard, also for the other calls here.
      */
     public CompletableFuture<AdminReport> deposit(
         final long accountId, final String asset, final BigDecimal amount, final long requestKey)

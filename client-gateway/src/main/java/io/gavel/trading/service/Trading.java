@@ -236,7 +236,10 @@ public final class Trading
             final Asset asset = assets.stream().filter(each -> each.symbol().equals(symbol)).findFirst()
                 .orElseThrow(() -> rejected(RejectReason.UNKNOWN_ASSET));
             return trader.transfer(fromAccountId, toAccountId, symbol, amount, requestKey)
-                .thenApply(answer -> asset.toDecimal(accepted(answer).resultId()));
+                .thenApply(answer -> asset.toDecimal(accepted(answer).resultId()))
+                // A shard tells only its own part of the balance.
+                .thenCompose(own -> !link.hasShards() ? completedFuture(own) : trader.account(fromAccountId)
+                .thenApply(account -> account.balance(symbol).balance().setScale(own.scale())));
         }));
     }
 

@@ -2,8 +2,10 @@ package io.gavel.ops.trading;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.VenueOptions;
@@ -54,7 +56,7 @@ abstract class AccountAdjustCommand extends SetupCommand
     protected final void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         final String asset = shares.asset(client, symbol, amount);
-        final String balance = balance(client, asset, AdminReports.resultOf(isDeposit ?
+        final String balance = balance(client, accountId, asset, AdminReports.resultOf(isDeposit ?
             operator.ledger().deposit(accountId, asset, amount, key.value()) :
             operator.ledger().withdraw(accountId, asset, amount, key.value())));
         final ObjectNode document =
@@ -66,12 +68,26 @@ abstract class AccountAdjustCommand extends SetupCommand
         output.print(document, "account " + accountId + " has " + balance + " " + asset);
     }
 
-    /** A balance as people read it. */
-    static String balance(final GavelClient client, final String symbol, final long minor) throws InterruptedException
+    /** A balance as people read it. The answer of a shard has only its own part, so the others are asked too. */
+    static String balance(final GavelClient client, final long accountId, final String symbol, final long minor)
+        throws InterruptedException
     {
         final Asset asset = VenueOptions.await(client.assets()).stream()
             .filter((each) -> symbol.equals(each.symbol())).findFirst().orElseThrow();
-        return asset.toDecimal(minor).toPlainString();
+        if (!client.shards().placement().map().isSharded())
+        {
+            return asset.toDecimal(minor).toPlainString();
+        }
+        try
+        {
+            return VenueOptions.await(client.account(accountId)).balance(symbol).balance().setScale(asset.decimals())
+                .toPlainString();
+        }
+        catch (final CommandFailure | GavelException e)
+        {
+            throw new CommandFailure(
+                "it is booked, so don't repeat it. But the balance needs all shards: " + e.getMessage());
+        }
     }
 
     /** Moves in. */

@@ -43,7 +43,7 @@ final class AccountTransferCommand extends OperatorCommand
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         final String asset = shares.asset(client, symbol, amount);
-        final String balance = AccountAdjustCommand.balance(client, asset, AdminReports.resultOf(
+        final String balance = AccountAdjustCommand.balance(client, fromAccountId, asset, AdminReports.resultOf(
             operator.ledger().transfer(fromAccountId, toAccountId, asset, amount, key.value())));
         final ObjectNode document = Output.object().put("fromAccountId", fromAccountId).put("toAccountId", toAccountId)
             .put("amount", amount.toPlainString()).put("asset", asset).put("fromBalance", balance);
