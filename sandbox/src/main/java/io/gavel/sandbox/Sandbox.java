@@ -108,6 +108,9 @@ public final class Sandbox implements AutoCloseable
         {
             sandbox.courier = sandbox.operator.shards().courier(Sandbox::onCourier);
             sandbox.setup.addShards();
+            // A new one carries funds at once. The first would hear of the last shard only at its next look.
+            sandbox.courier.close();
+            sandbox.courier = sandbox.operator.shards().courier(Sandbox::onCourier);
         }
         catch (final RuntimeException e)
         {
