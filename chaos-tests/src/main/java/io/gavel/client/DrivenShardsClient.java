@@ -44,12 +44,12 @@ public final class DrivenShardsClient
             {
                 final ClientCore core = newCore(clusters.apply(shard.venueId()));
                 core.useAllShards(settings, () -> {});
-                core.session().connected().thenRun(() ->
+                core.session().connected().thenRun(() -> link.complete(core));
+                link.exceptionally((removed) ->
                 {
-                    if (!link.complete(core))
-                    {
-                        core.close();
-                    }
+                    core.close();
+
+                    return null;
                 });
             }
 
