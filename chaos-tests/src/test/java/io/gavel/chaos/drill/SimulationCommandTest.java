@@ -51,6 +51,16 @@ class SimulationCommandTest
     }
 
     @Test
+    void shouldRunSeedsOfThreeShards() throws IOException
+    {
+        assertEquals(0, run("--shards", "3", "--seed", "5", "--json", "--report", "" + directory));
+
+        final JsonNode document = Output.JSON.readTree(out.toString());
+        assertTrue(document.path("happened").path("funds_sent").asInt() > 0);
+        assertEquals("./gavel drill simulation --shards 3 --seed 5 --rounds 1", document.path("command").asText());
+    }
+
+    @Test
     void shouldShowExamplesThatAreUnderstood()
     {
         final CommandLine gavel = Gavel.commandLine(new PrintWriter(out), new PrintWriter(err));
@@ -81,6 +91,7 @@ class SimulationCommandTest
         assertEquals(2, run("--seed", "-1"));
         assertEquals(2, run("--threads", "0"));
         assertEquals(2, run("--trace"));
+        assertEquals(2, run("--shards", "2"));
         assertEquals(2, run("--trace", "--seed", "1", "--rounds", "2"));
         assertEquals(2, run("--rounds", "2", "--for", "1s"));
     }
