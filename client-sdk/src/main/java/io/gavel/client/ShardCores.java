@@ -57,6 +57,7 @@ class ShardCores implements ShardLinks, AutoCloseable
         {
             while (!core.isDone())
             {
+                final boolean isJoining = filled().noneMatch((id) -> id == shardId);
                 try
                 {
                     final ClientCore connected = connector.apply(placement.map().shards().get(shardId));
@@ -67,7 +68,9 @@ class ShardCores implements ShardLinks, AutoCloseable
                 }
                 catch (final RuntimeException e)
                 {
-                    if (!core.isDone() && !problem.equals(e.getClass().getSimpleName()))
+                    // Until it is filled, it knows nobody but the first operator.
+                    final boolean isExpected = isJoining && e instanceof LogonRefusedException;
+                    if (!core.isDone() && !isExpected && !problem.equals(e.getClass().getSimpleName()))
                     {
                         problem = e.getClass().getSimpleName();
                         errorHandler.accept(new GavelException("shard " + shardId + ": " + e.getMessage(), e));
