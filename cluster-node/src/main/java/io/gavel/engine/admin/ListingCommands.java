@@ -209,9 +209,9 @@ final class ListingCommands
     // The nearest price in other ticks; 0, which is none, stays 0, and no other becomes it.
     private static long price(final Instrument old, final long ticks, final long tickSize)
     {
-        return 0 == ticks ? 0 : 
-            Math.min(Limits.PRICE_TICKS_MAX,
-            Math.max(1, convert(ticks, old.tickSize(), tickSize, RoundingMode.HALF_UP)));
+        final long nearest = convert(ticks, old.tickSize(), tickSize, RoundingMode.HALF_UP);
+
+        return 0 == ticks ? 0 : Math.min(Limits.PRICE_TICKS_MAX, Math.max(1, nearest));
     }
 
     /** So many steps of one size in steps of another, at most what a long holds. */

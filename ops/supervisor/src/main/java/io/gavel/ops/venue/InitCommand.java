@@ -35,7 +35,7 @@ public final class InitCommand extends GavelCommand
     private static final List<Integer> NODE_COUNTS = List.of(1, 3, 5, 7);
     private static final int GROUPS_MAX = 32;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = 
+    @Parameters(index = "0", paramLabel = "DIR", description =
         "A folder that is empty, or not there yet. With --shards also a venue's, which gets those that it lacks.")
     private Path directory;
 

@@ -212,7 +212,7 @@ public final class NewVenue
         {
             Secrets.write(folder.path().resolve("node" + node.nodeId() + ".properties"), node(machine, node));
         }
-        Files.writeString(folder.path().resolve("gateway.properties"), 
+        Files.writeString(folder.path().resolve("gateway.properties"),
             gateway(machine.members, local(machine), ports.gateway, ports.metrics, settings));
         venueFile(machine, Map.of()).write(folder.venueFile());
         Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(machine, region.isEmpty()));
