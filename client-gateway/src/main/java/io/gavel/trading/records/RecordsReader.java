@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -122,7 +123,7 @@ public final class RecordsReader
             new RowLists(store, wanted).page(Blocks.HAS_TRADE, row -> row.matchId() > 0, this::execution);
         completeFrom().ifPresent(time ->
         {
-            if (wanted.fromMatchId > 1 && !isKeptFrom(wanted.fromMatchId) ||
+            if (wanted.fromMatchId > 1 && !isKeptFrom(wanted.fromMatchId, wanted.instrumentIds) ||
                 0 != wanted.orderId && page.rows().isEmpty() && order(wanted.participantId, wanted.orderId).isEmpty())
             {
                 throw new IllegalArgumentException("the records are complete from " + time + " on only: " +
@@ -132,12 +133,18 @@ public final class RecordsReader
         return page;
     }
 
-    // The venue numbers all its trades in one row. Those behind the forgotten events are whole.
-    private boolean isKeptFrom(final long matchId)
+    // Each shard numbers all its trades in one row. Those behind the forgotten events are whole.
+    private boolean isKeptFrom(final long matchId, final int[] instrumentIds)
     {
+        // With shards, only a trade of the same instrument is known to be in the same row.
+        final int[] alike = sql.number("SELECT COUNT(*) FROM " + Lateness.TABLE) > 0 ? instrumentIds : new int[0];
+        final long mask = IntStream.of(alike).mapToLong(Blocks::bit).reduce((a, b) -> a | b).orElse(-1);
         final List<Row> firstKept = new ArrayList<>();
-        store.blocks.scanAll(Tables.lastId(extent().forgottenSeq()), Blocks.HAS_TRADE,
-            collect(firstKept, row -> row.matchId() > 0, 1));
+        store.blocks.scanAll(Tables.lastId(extent().forgottenSeq()),
+            Blocks.HAS_TRADE + " AND (instruments & (" + mask + ")) <> 0", collect(firstKept, row ->
+            row.matchId() > 0 && (0 == alike.length || IntStream.of(alike).anyMatch(id -> id == row.instrumentId())),
+            1));
+
         return !firstKept.isEmpty() && matchId >= firstKept.get(0).matchId();
     }
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Records with enough blocks for every level of their index, against a list of all that has happened. */
@@ -122,6 +123,43 @@ class ManyBlocksTest
             happen(4);
         }
         check(order -> true);
+    }
+
+    @Test
+    void shouldFindByTimeWhatAShardWithASlowClockHasDone() throws SQLException
+    {
+        restart(0);
+        orders.addShard();
+        for (int i = 1; i <= 100; i++)
+        {
+            orders.at(ReportedOrders.FIRST_NS + TimeUnit.SECONDS.toNanos(i % 2 == 0 ? i : i - 30));
+            orders.place(1, 1, 1, "order-" + i, 1);
+            happen(0);
+        }
+        final long fromNs = ReportedOrders.FIRST_NS + TimeUnit.SECONDS.toNanos(20);
+        final long toNs = ReportedOrders.FIRST_NS + TimeUnit.SECONDS.toNanos(60);
+
+        assertEquals(orders.all.stream().filter(order -> order.placedNs >= fromNs && order.placedNs < toNs)
+            .map(order -> order.orderId).toList(),
+            reader.orders(new RecordsQuery(1, 0).oldestFirst().between(fromNs, toNs)).rows().stream()
+            .map(OrderRecord::orderId).toList());
+    }
+
+    @Test
+    void shouldJudgeATradeIdByItsOwnShardWhenOlderTradesAreGone() throws SQLException
+    {
+        restart(0);
+        orders.addShard();
+        orders.nextMatchId(900);
+        orders.trade(orders.place(1, 1, 1, "busy", 1), 1, 100);
+        orders.nextMatchId(7);
+        orders.trade(orders.place(1, 1, 2, "quiet", 1), 1, 100);
+        happen(0);
+        Tables.completeFrom(reader.sql, ReportedOrders.FIRST_NS);
+
+        assertEquals(1, reader.trades(new RecordsQuery(1, 0).instrument(2).fromMatchId(7)).rows().size());
+        assertThrows(
+            IllegalArgumentException.class, () -> reader.trades(new RecordsQuery(1, 0).instrument(2).fromMatchId(6)));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.ShardsChangedEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.StateHashedEncoder;
 import io.gavel.schema.TimeInForce;
@@ -123,6 +124,18 @@ final class ReportedOrders
         matchId++;
         report(order, ExecType.TRADE, lots, ticks, "");
         trades.add(new Trade(order, eventSeq, timeNs));
+    }
+
+    /** The next trade is numbered as another shard would. */
+    void nextMatchId(final long id)
+    {
+        matchId = id - 1;
+    }
+
+    /** The venue has shards from here on. */
+    void addShard()
+    {
+        next(new ShardsChangedEncoder()).shardCount(2);
     }
 
     void cancel(final Order order)
