@@ -1,5 +1,6 @@
 package io.gavel.ops.console;
 
+import io.gavel.client.AdminReport;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.EventNode;
 import io.gavel.gateway.feed.Checkpoint;
@@ -25,6 +26,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,6 +36,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class AuditTrailTest
 {
+    @Test
+    void shouldKeepShardsEventsApartAndLoseOnlyTheRestoredOnes(@TempDir final Path folder) throws IOException
+    {
+        try (AuditTrail trail = new AuditTrail(folder.resolve("audit.db")))
+        {
+            final LongFunction<AuditTrail.Entry> told =
+                seq -> new AuditTrail.Entry(seq, "olga", "events", "Halt", "", "", AuditTrail.Outcome.DONE, "", seq);
+            final LongConsumer act =
+                seq -> trail.end(trail.begin("olga", "here", "Halt", "", ""), AuditTrail.Outcome.DONE, "",
+                new AdminReport(seq, seq, 0, 0, 0, 0, RejectReason.NONE, ""));
+            act.accept(5);
+            trail.add(1, List.of(told.apply(5), told.apply(6), told.apply(7)), new Checkpoint(7, 70, 7, 1, 0));
+            act.accept(6);
+            trail.add(0, List.of(told.apply(7)), new Checkpoint(9, 90, 9, 2, 0));
+
+            assertEquals(3, trail.lose(1, 4, 100));
+            assertEquals(List.of("events DONE", "events FAILED", "console, here FAILED", "console, here FAILED"),
+                trail.find("", 0, 10).stream().map(entry -> entry.source() + " " + entry.outcome()).toList());
+            assertEquals(List.of(9L, 7L), List.of(trail.reached(0).eventSeq(), trail.reached(1).eventSeq()));
+        }
+    }
+
     @Test
     @Tag("slow")
     void shouldMarkWhatARestoreHasLost(@TempDir final Path directory) throws IOException, InterruptedException
