@@ -80,7 +80,7 @@ final class Lanes
 
         private CompletableFuture<Boolean> next()
         {
-            Step step;
+            final Step step;
             synchronized (this)
             {
                 step = waiting.poll();
@@ -131,7 +131,7 @@ final class Lanes
         <T> CompletableFuture<T> fund(final Supplier<CompletableFuture<T>> funding)
         {
             final CompletableFuture<Void> mine = new CompletableFuture<>();
-            CompletableFuture<?> before;
+            final CompletableFuture<?> before;
             synchronized (this)
             {
                 before = funded;

@@ -263,7 +263,7 @@ class ShardCores implements ShardLinks, AutoCloseable
     @Override
     public void close()
     {
-        List<Link> open;
+        final List<Link> open;
         synchronized (this)
         {
             isClosed = true;

@@ -20,7 +20,7 @@ public final class SharedQuestion<T>
     /** Gives the answer to a question that is asked after this call. For any thread. */
     public CompletableFuture<T> ask()
     {
-        CompletableFuture<T> answer;
+        final CompletableFuture<T> answer;
         synchronized (this)
         {
             next = next != null ? next : new CompletableFuture<>();
@@ -38,7 +38,7 @@ public final class SharedQuestion<T>
 
     private CompletableFuture<Boolean> askNext()
     {
-        CompletableFuture<T> answer;
+        final CompletableFuture<T> answer;
         synchronized (this)
         {
             answer = next;
