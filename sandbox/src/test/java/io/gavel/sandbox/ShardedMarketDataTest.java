@@ -160,7 +160,7 @@ class ShardedMarketDataTest
     }
 
     @Test
-    void shouldNotMixTheLargeMessagesOfTwoShards()
+    void shouldPassOnMessagesLargerThanItsBuffer()
     {
         for (int price = 1; price <= 1_500; price++)
         {
