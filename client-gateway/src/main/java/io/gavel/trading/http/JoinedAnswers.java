@@ -40,7 +40,7 @@ final class JoinedAnswers
     static boolean serve(final ShardedQueries queries, final MarketRequest asked, final Request request,
         final Response response, final Callback callback)
     {
-        CompletableFuture<ObjectNode> answer;
+        final CompletableFuture<ObjectNode> answer;
         if (HttpMethod.GET.is(request.getMethod()) || HttpMethod.HEAD.is(request.getMethod()))
         {
             answer = queries.get(asked);

@@ -159,7 +159,6 @@ class ShardedGatewaysTest
     private DropCopyServer dropCopy() throws IOException
     {
         return open(DropCopyServer.launch(new DropCopyContext().members(venue.members()).port(0)
-
             .credentials(logon("operator", venue.operatorPassword()).archiveCredentials())));
     }
 

@@ -139,7 +139,7 @@ final class ShardKill
     {
         final String fault = "kill -9 of " + victim.name + ", during " + work.text;
         final boolean waitsForCouriers = stage.random().nextBoolean();
-        CompletableFuture<AdminReport> answer;
+        final CompletableFuture<AdminReport> answer;
         signalCouriers("STOP");
         try
         {

@@ -141,7 +141,7 @@ final class FolderShards implements AutoCloseable
             throw new CommandFailure(folders.get(shardId).path() + " can't become shard " + shardId +
                 ", as the venue's next shard is " + map.count() + ": see ./gavel shard list");
         }
-        long venueId;
+        final long venueId;
         try (GavelClient empty = GavelClient.connect(FirstStart.operator(shard.file(), password)))
         {
             venueId = VenueOptions.await(empty.epochs()).venueId();
