@@ -119,4 +119,25 @@ class LocalVenueTest
         }
         ProcessHandle.of(venue.gatewayPid()).ifPresent(children::add);
     }
+
+    @Test
+    void shouldAddAShardWhoseProcessesAreKeptAndEndedWithTheVenue() throws IOException, InterruptedException
+    {
+        final List<Long> pids;
+        try (LocalVenue venue = LocalVenue.start(new VenueContext().nodes(1).withGateway(false));
+            VenueKeeper keeper = venue.keeper(System.out::println))
+        {
+            final LocalVenue shard = venue.addShard();
+            final LocalCourier courier = venue.couriers().get(0);
+            assertEquals(shard.members().toString(), VenueFile.read(venue.venueFile()).shards().get(1).members());
+
+            shard.killNode(0);
+            courier.kill();
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> shard.isNodeAlive(0) && courier.isAlive());
+            assertEquals(2, keeper.restarts());
+            pids = List.of(venue.nodePid(0), shard.nodePid(0), courier.pid());
+        }
+        assertEquals(List.of(), pids.stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList());
+    }
 }
