@@ -93,7 +93,8 @@ public final class ShardFigures
             (now) -> TimeUnit.MILLISECONDS.toSeconds(courierSilenceMs()));
         meters.gauges("gavel_shard_funds_sent", "Sendings of funds from one shard to another, such as 0>1.", "route",
             () -> routes(true));
-        meters.gauges("gavel_shard_funds_received", "Those of them that are credited.", "route", () -> routes(false));
+        meters.gauges("gavel_shard_funds_received", "Sendings of funds that their target has credited.", "route",
+            () -> routes(false));
     }
 
     private void gauge(final Meters meters, final String name, final String help, final ToLongFunction<Figures> value)
