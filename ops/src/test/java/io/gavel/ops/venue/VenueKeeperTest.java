@@ -35,7 +35,8 @@ class VenueKeeperTest
         final List<String> said = new CopyOnWriteArrayList<>();
         try (FolderVenue venue = new FolderVenue(new VenueFolder(folder), said::add))
         {
-            assertThrows(RuntimeException.class, () -> venue.startNodes(Duration.ofMinutes(1)));
+            venue.startNodes();
+            assertThrows(RuntimeException.class, () -> venue.awaitNodes(Duration.ofMinutes(1)));
             await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertTrue(said.toString().contains("belongs to node 0 of"), said::toString));
             final List<String> first = List.copyOf(said);
