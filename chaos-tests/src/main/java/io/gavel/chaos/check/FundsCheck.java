@@ -57,7 +57,7 @@ record FundsCheck(GavelClient operator, List<LedgerModel> ledgers, Violations vi
         checkTotals();
     }
 
-    private void checkTransfers(final int source, final int target)
+    void checkTransfers(final int source, final int target)
     {
         final Map<LedgerModel.Holding, Long> sent = ledgers.get(source).sentTo(target);
         final Map<LedgerModel.Holding, Long> received = ledgers.get(target).receivedFrom(source);

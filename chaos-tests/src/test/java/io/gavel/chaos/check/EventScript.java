@@ -5,6 +5,8 @@ import io.gavel.schema.BalanceAdjustedEncoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportEncoder;
 import io.gavel.schema.FeeAccountSetEncoder;
+import io.gavel.schema.FundsReceivedEncoder;
+import io.gavel.schema.FundsSentEncoder;
 import io.gavel.schema.InstrumentAddedEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderAddedEncoder;
@@ -59,6 +61,22 @@ final class EventScript
         return event(BalanceAdjustedEncoder.TEMPLATE_ID, () -> new BalanceAdjustedEncoder()
             .wrapAndApplyHeader(buffer, 0, header).eventSeq(eventSeq).accountId(accountId).deltaMinor(deltaMinor)
             .balanceMinor(balanceMinor).assetId(assetId));
+    }
+
+    /** Cash of account 1. */
+    EventScript sent(final int toShardId, final long amountMinor, final long balanceMinor)
+    {
+        return event(FundsSentEncoder.TEMPLATE_ID, () -> new FundsSentEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .eventSeq(eventSeq).accountId(1).amountMinor(amountMinor).balanceMinor(balanceMinor).assetId(CURRENCY)
+            .shardId(toShardId));
+    }
+
+    /** Cash of account 1. */
+    EventScript received(final int fromShardId, final long amountMinor, final long balanceMinor)
+    {
+        return event(FundsReceivedEncoder.TEMPLATE_ID, () -> new FundsReceivedEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).eventSeq(eventSeq).accountId(1).amountMinor(amountMinor)
+            .balanceMinor(balanceMinor).assetId(CURRENCY).shardId(fromShardId));
     }
 
     /** Of each execution from here on. */

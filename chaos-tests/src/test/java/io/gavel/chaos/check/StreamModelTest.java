@@ -7,6 +7,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import java.io.IOException;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -135,6 +136,29 @@ class StreamModelTest
     {
         twoOrders().deposit(1, EventScript.SHARE, 1, 52);
         assertFoundInBalances("account 1 has 52 of asset 2, but deposits, trades and fees make 51");
+    }
+
+    @Test
+    void shouldFindFundsThatWereNotCreditedOrCreditedTwice()
+    {
+        final StreamModel other = new StreamModel(1, new GatewayReports());
+        final EventScript ofOther = new EventScript(other);
+        events.deposit(1, EventScript.CURRENCY, 100, 100).sent(1, 30, 70);
+        assertFound("lost=0 duplicated=0 unresolved=0 diverged=0");
+        assertEquals("lost=1 duplicated=0 unresolved=0 diverged=0", transfersTo(other));
+
+        ofOther.received(0, 30, 30);
+        assertEquals("lost=0 duplicated=0 unresolved=0 diverged=0", transfersTo(other));
+
+        ofOther.received(0, 30, 60);
+        assertEquals("lost=0 duplicated=1 unresolved=0 diverged=0", transfersTo(other));
+    }
+
+    private String transfersTo(final StreamModel other)
+    {
+        final Violations violations = new Violations();
+        new FundsCheck(null, List.of(model.ledger(), other.ledger()), violations).checkTransfers(0, 1);
+        return violations.toString();
     }
 
     @Test
