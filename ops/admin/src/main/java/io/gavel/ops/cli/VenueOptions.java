@@ -20,6 +20,8 @@ import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -387,11 +389,12 @@ public final class VenueOptions
     /** The gateway that lists a symbol. Each shard has its own. */
     public URI gateway(final Output output, final String symbol) throws IOException, InterruptedException
     {
+        final String path = "/v1/instruments/" + URLEncoder.encode(symbol, StandardCharsets.UTF_8);
         for (final VenueFile.Shard shard : gateway != null ? List.<VenueFile.Shard>of() :
             venue(output).shards().values())
         {
-            if (shard.gateway() != null && NodeStatus.json(shard.gateway().resolve("/v1/instruments"))
-                .filter(told -> told.findValuesAsText("symbol").contains(symbol)).isPresent())
+            if (shard.gateway() != null && NodeStatus.json(shard.gateway().resolve(path))
+                .filter(told -> !told.path("delisted").asBoolean()).isPresent())
             {
                 return shard.gateway();
             }
