@@ -1,7 +1,6 @@
 package io.gavel.chaos.load;
 
 import io.gavel.ops.venue.Patience;
-import io.gavel.schema.RejectReason;
 
 import java.time.Duration;
 import java.util.Set;
@@ -20,9 +19,8 @@ public abstract class GatewayTrader implements AutoCloseable
     static final int KEPT_ORDERS = 20;
     static final int LOTS_MAX = 100;
 
-    private static final Set<String> REFUSALS_OF_SHARDS = Set.of(RejectReason.INSUFFICIENT_BALANCE.name(),
-        RejectReason.INSTRUMENT_DELISTED.name(), RejectReason.INSTRUMENT_HALTED.name(),
-        RejectReason.SHARD_NOT_READY.name());
+    private static final Set<String> REFUSALS_OF_SHARDS = Set.of("INSUFFICIENT_BALANCE", "SHARD_NOT_READY",
+        "INSTRUMENT_CHANGED", "INSTRUMENT_DELISTED", "INSTRUMENT_HALTED", "UNKNOWN_INSTRUMENT", "WRONG_SHARD");
 
     final String name;
     private final int participantId;

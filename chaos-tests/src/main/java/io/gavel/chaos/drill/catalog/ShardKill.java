@@ -158,6 +158,8 @@ final class ShardKill
         }
         victim.restart.run();
         victim.awaitReady.run();
+        // First, as it names a trader who has had to give up.
+        stage.load().awaitAnswersOfEach(ANSWERS);
         stage.awaitNewAnswer();
         if (answer != null)
         {
@@ -167,7 +169,6 @@ final class ShardKill
         steps.await("the end of " + work.text, settled::isDone);
         VenueOptions.await(settled);
         steps.awaitFundsBothWays();
-        stage.load().awaitAnswersOfEach(ANSWERS);
     }
 
     /** Returns when the work waits for a courier. Gives the answer to its command; null for a transfer. */
