@@ -1,7 +1,7 @@
 package io.gavel.client;
 
 import io.gavel.client.session.ClientSettings;
-import io.gavel.client.shard.ShardLinks;
+import io.gavel.client.session.ShardLinks;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
 import io.gavel.venue.ShardMap;

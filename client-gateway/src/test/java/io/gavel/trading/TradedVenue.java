@@ -1,10 +1,10 @@
 package io.gavel.trading;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Courier;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.client.shard.Courier;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;

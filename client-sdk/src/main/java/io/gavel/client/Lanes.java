@@ -1,7 +1,7 @@
 package io.gavel.client;
 
-import io.gavel.client.shard.Futures;
-import io.gavel.client.shard.ShardLinks;
+import io.gavel.client.session.Futures;
+import io.gavel.client.session.ShardLinks;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -2,10 +2,9 @@ package io.gavel.client;
 
 import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.shard.Futures;
-import io.gavel.client.shard.Placement;
-import io.gavel.client.shard.ShardLinks;
-import io.gavel.client.shard.SharedQuestion;
+import io.gavel.client.session.Futures;
+import io.gavel.client.session.ShardLinks;
+import io.gavel.client.session.SharedQuestion;
 import io.gavel.venue.ShardMap;
 
 import java.time.Duration;

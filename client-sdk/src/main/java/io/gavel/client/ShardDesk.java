@@ -1,15 +1,11 @@
 package io.gavel.client;
 
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.shard.AssetTotal;
-import io.gavel.client.shard.CopiedHash;
-import io.gavel.client.shard.Courier;
-import io.gavel.client.shard.Funding;
-import io.gavel.client.shard.Futures;
-import io.gavel.client.shard.MergedSequence;
-import io.gavel.client.shard.Placement;
-import io.gavel.client.shard.Reconciler;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.session.CopiedHash;
+import io.gavel.client.session.Funding;
+import io.gavel.client.session.Futures;
+import io.gavel.client.session.MergedSequence;
+import io.gavel.client.session.Reconciler;
 import io.gavel.schema.AddShardEncoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RemoveShardEncoder;

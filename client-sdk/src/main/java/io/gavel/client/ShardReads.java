@@ -2,7 +2,7 @@ package io.gavel.client;
 
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
-import io.gavel.client.shard.Futures;
+import io.gavel.client.session.Futures;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.Scope;
 import io.gavel.schema.TradingPhase;

@@ -1,13 +1,12 @@
 package io.gavel.client;
 
+import io.gavel.client.query.Progress;
 import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.shard.Funding;
-import io.gavel.client.shard.Futures;
-import io.gavel.client.shard.MergedSequence;
-import io.gavel.client.shard.Placement;
-import io.gavel.client.shard.Progress;
-import io.gavel.client.shard.SharedQuestion;
+import io.gavel.client.session.Funding;
+import io.gavel.client.session.Futures;
+import io.gavel.client.session.MergedSequence;
+import io.gavel.client.session.SharedQuestion;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.KillDecoder;

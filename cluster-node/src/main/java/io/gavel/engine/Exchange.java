@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.engine.admin.AdminAdapter;
 import io.gavel.engine.admin.Permissions;
+import io.gavel.engine.admin.ShardAdapter;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.event.EventEncoder;
@@ -19,7 +20,6 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
-import io.gavel.engine.shard.ShardAdapter;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;

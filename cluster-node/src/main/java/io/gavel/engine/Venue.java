@@ -15,7 +15,6 @@ import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Sessions;
-import io.gavel.engine.shard.Shards;
 import io.gavel.engine.trade.TradeHistory;
 
 /**

@@ -1,8 +1,8 @@
 package io.gavel.engine;
 
+import io.gavel.engine.admin.ShardAdapter;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.session.CommandBatch;
-import io.gavel.engine.shard.ShardAdapter;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.BracketDecoder;
 import io.gavel.schema.CommandBatchDecoder;

@@ -1,8 +1,8 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.client.shard.Courier;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Limits;
 import io.gavel.events.EventSource;

@@ -1,9 +1,9 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.session.ClientSettings;
-import io.gavel.client.shard.Courier;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Transport;
 import io.gavel.schema.RejectReason;

@@ -4,10 +4,10 @@ import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
 import static io.gavel.chaos.check.Violations.Kind.LOST;
 
+import io.gavel.client.AssetTotal;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
-import io.gavel.client.shard.AssetTotal;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.ShardStatus;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.Patience;
 

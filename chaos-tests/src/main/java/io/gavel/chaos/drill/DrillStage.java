@@ -1,9 +1,9 @@
 package io.gavel.chaos.drill;
 
+import io.gavel.chaos.check.BlankGateway;
 import io.gavel.chaos.check.VenueCheck;
 import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.fault.FaultMakers;
-import io.gavel.chaos.load.BlankGateway;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.itch.receiver.ItchBooks;
 import io.gavel.ops.venue.LocalVenue;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.Courier;
 import io.gavel.client.GavelException;
-import io.gavel.client.shard.Courier;
 import io.gavel.engine.Exchange;
 
 import java.util.HashMap;

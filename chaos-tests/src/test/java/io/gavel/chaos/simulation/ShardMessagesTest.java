@@ -1,10 +1,10 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.shard.Futures;
+import io.gavel.client.session.Futures;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.Venue;
-import io.gavel.engine.shard.ShardAdapter;
+import io.gavel.engine.admin.ShardAdapter;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.ApplyCopiesDecoder;
 import io.gavel.schema.ApplyCopiesEncoder;

@@ -1,6 +1,6 @@
 package io.gavel.trading.marketdata;
 
-import io.gavel.client.shard.Placement;
+import io.gavel.client.Placement;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;

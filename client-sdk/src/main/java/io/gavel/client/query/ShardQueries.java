@@ -1,12 +1,8 @@
 package io.gavel.client.query;
 
-import io.gavel.client.shard.AssetTotal;
-import io.gavel.client.shard.CopyPage;
-import io.gavel.client.shard.FundsPage;
-import io.gavel.client.shard.Placement;
-import io.gavel.client.shard.Places;
-import io.gavel.client.shard.Progress;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.AssetTotal;
+import io.gavel.client.Placement;
+import io.gavel.client.ShardStatus;
 import io.gavel.schema.ApplyCopiesEncoder;
 import io.gavel.schema.AwaitCopiesEncoder;
 import io.gavel.schema.AwaitFundsEncoder;

@@ -18,7 +18,7 @@ import io.gavel.cluster.storage.Replay;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Lineage;
-import io.gavel.engine.shard.Shards;
+import io.gavel.engine.Shards;
 import io.gavel.venue.Epochs;
 
 import java.io.File;

@@ -1,7 +1,7 @@
 package io.gavel.cluster.metrics;
 
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
-import io.gavel.engine.shard.Shards;
 import io.gavel.monitoring.LogFormat;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ShardMap;

@@ -1,15 +1,13 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.Limits;
+import io.gavel.engine.Peer;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.session.InboundMessage;
-import io.gavel.engine.shard.Commands;
-import io.gavel.engine.shard.FundsMoves;
-import io.gavel.engine.shard.Peer;
-import io.gavel.engine.shard.Shards;
 import io.gavel.schema.AddAccountDecoder;
 import io.gavel.schema.AddApiKeyDecoder;
 import io.gavel.schema.AddAssetDecoder;

@@ -1,10 +1,9 @@
 package io.gavel.engine.admin;
 
+import io.gavel.engine.Shards;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.KillSwitches;
-import io.gavel.engine.shard.Commands;
-import io.gavel.engine.shard.Shards;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.KillDecoder;

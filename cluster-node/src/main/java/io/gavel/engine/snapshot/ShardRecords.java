@@ -1,10 +1,10 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.Peer;
+import io.gavel.engine.Runs;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
-import io.gavel.engine.shard.Peer;
-import io.gavel.engine.shard.Runs;
-import io.gavel.engine.shard.Shards;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotCopyEncoder;
 import io.gavel.schema.SnapshotFundsDecoder;

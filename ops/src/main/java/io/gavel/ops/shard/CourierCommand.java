@@ -2,11 +2,11 @@ package io.gavel.ops.shard;
 
 import io.gavel.client.ClientClosedException;
 import io.gavel.client.ConnectTimeoutException;
+import io.gavel.client.Courier;
 import io.gavel.client.FencedException;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.client.QueryRejectedException;
-import io.gavel.client.shard.Courier;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.ops.cli.CommandFailure;

@@ -1,7 +1,7 @@
 package io.gavel.ops.shard;
 
 import io.gavel.client.GavelClient;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.ShardStatus;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;

@@ -2,10 +2,10 @@ package io.gavel.ops.shard;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AssetTotal;
 import io.gavel.client.GavelClient;
-import io.gavel.client.shard.AssetTotal;
-import io.gavel.client.shard.Placement;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.Placement;
+import io.gavel.client.ShardStatus;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.ShardCalls;

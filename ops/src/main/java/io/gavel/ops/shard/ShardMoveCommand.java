@@ -2,8 +2,8 @@ package io.gavel.ops.shard;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.ShardStatus;
 import io.gavel.client.TradingState;
-import io.gavel.client.shard.ShardStatus;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;

@@ -1,8 +1,8 @@
 package io.gavel.client.query;
 
-import io.gavel.client.shard.Courier;
-import io.gavel.client.shard.Reconciler;
-import io.gavel.client.shard.ShardLinks;
+import io.gavel.client.Courier;
+import io.gavel.client.session.Reconciler;
+import io.gavel.client.session.ShardLinks;
 import io.gavel.client.transport.Message;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.ReportedVenue;

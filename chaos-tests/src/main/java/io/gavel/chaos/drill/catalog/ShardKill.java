@@ -9,7 +9,7 @@ import io.gavel.chaos.load.TradingLoad;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.ShardStatus;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalCourier;
 import io.gavel.ops.venue.LocalVenue;

@@ -3,15 +3,15 @@ package io.gavel.chaos.drill.catalog;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.client.ShardDesk;
-import io.gavel.client.shard.ShardStatus;
-import io.gavel.ops.venue.NodeStatus;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.ShardStatus;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.schema.RejectReason;
+import com.fasterxml.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.gavel.ops.apply;
 
 import io.gavel.client.GavelClient;
-import io.gavel.client.shard.Placement;
+import io.gavel.client.Placement;
 import io.gavel.engine.Limits;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.VenueOptions;

@@ -1,9 +1,9 @@
 package io.gavel.ops.cli;
 
+import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
-import io.gavel.client.shard.Courier;
-import io.gavel.client.shard.ShardStatus;
+import io.gavel.client.ShardStatus;
 import io.gavel.ops.venue.Patience;
 
 import java.time.Duration;

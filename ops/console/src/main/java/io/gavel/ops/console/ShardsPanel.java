@@ -2,7 +2,7 @@ package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.gavel.client.shard.AssetTotal;
+import io.gavel.client.AssetTotal;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.watch.Sample;
 import io.gavel.venue.Asset;

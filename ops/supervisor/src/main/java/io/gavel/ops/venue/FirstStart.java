@@ -1,8 +1,8 @@
 package io.gavel.ops.venue;
 
+import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
-import io.gavel.client.shard.Courier;
 import io.gavel.format.SyncedFiles;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.apply.Plan;

@@ -1,7 +1,7 @@
 package io.gavel.ops.venue;
 
+import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
-import io.gavel.client.shard.Courier;
 import io.gavel.engine.Behaviour;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;

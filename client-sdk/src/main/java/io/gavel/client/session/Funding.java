@@ -1,5 +1,6 @@
-package io.gavel.client.shard;
+package io.gavel.client.session;
 
+import io.gavel.client.query.FundsPage;
 import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.transport.Message;

@@ -1,7 +1,8 @@
-package io.gavel.client.shard;
+package io.gavel.client.session;
 
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
+import io.gavel.client.query.Places;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.venue.Epochs;

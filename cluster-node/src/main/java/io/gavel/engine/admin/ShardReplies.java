@@ -1,6 +1,9 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Peer;
+import io.gavel.engine.Runs;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;

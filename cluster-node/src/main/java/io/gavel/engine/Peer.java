@@ -1,4 +1,4 @@
-package io.gavel.engine.shard;
+package io.gavel.engine;
 
 /** What a shard knows of one shard of its venue. It has one for itself too. */
 public final class Peer

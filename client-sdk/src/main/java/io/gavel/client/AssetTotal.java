@@ -1,4 +1,4 @@
-package io.gavel.client.shard;
+package io.gavel.client;
 
 /**
  * One asset on one shard, or on all of them, in minor units. On all, {@code netSentMinor} is what is in transit, and

@@ -1,6 +1,5 @@
-package io.gavel.engine.shard;
+package io.gavel.engine;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.participant.Connection;

@@ -1,4 +1,4 @@
-package io.gavel.engine.shard;
+package io.gavel.engine;
 
 import io.gavel.engine.snapshot.StateHash;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,17 +1,17 @@
-package io.gavel.chaos.load;
+package io.gavel.chaos.check;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
 import static io.gavel.chaos.check.Violations.Kind.LOST;
 
-import io.gavel.chaos.check.Violations;
+import io.gavel.chaos.load.HttpJournal;
+import io.gavel.chaos.load.PrivateStreams;
+import io.gavel.chaos.load.SignedHttp;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.LocalClientGateway;
-import io.gavel.ops.venue.Patience;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,8 +19,6 @@ import java.util.TreeMap;
 /** Holds the private streams of a client gateway that has lost its records against those that it gave before. */
 public final class BlankGateway
 {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private BlankGateway()
     {
     }
@@ -39,18 +37,18 @@ public final class BlankGateway
         {
             signers.put(participantId, new SignedHttp(gateway.url(), gateway.addKey(operator, participantId)));
         }
-        final Map<Integer, List<HttpJournal.Report>> running = read(gateway, signers, counts);
+        final Map<Integer, List<HttpJournal.Report>> running = PrivateStreams.read(gateway, signers, counts);
         gateway.kill();
         IoUtil.delete(gateway.data().toFile(), false);
         gateway.restart();
-        final Map<Integer, List<HttpJournal.Report>> blank = read(gateway, signers, counts);
+        final Map<Integer, List<HttpJournal.Report>> blank = PrivateStreams.read(gateway, signers, counts);
 
         final Violations violations = new Violations();
         counts.forEach((id, count) ->
         {
             violations.check(running.get(id).size() == count, running.get(id).size() < count ? LOST : DUPLICATED,
-                "participant " + id + " has " + count + " reports, and the running gateway gives " + running.get(id)
-                .size());
+                "participant " + id + " has " + count + " reports, and the running gateway gives " +
+                running.get(id).size());
             if (violations.compare("the blank gateway, unlike the running one,", running.get(id), blank.get(id)))
             {
                 violations.check(running.get(id).equals(blank.get(id)), DIVERGED,
@@ -58,22 +56,5 @@ public final class BlankGateway
             }
         });
         return violations;
-    }
-
-    private static Map<Integer, List<HttpJournal.Report>> read(
-        final LocalClientGateway gateway, final Map<Integer, SignedHttp> signers, final Map<Integer, Integer> counts)
-        throws InterruptedException
-    {
-        gateway.awaitReady(GatewayTrader.PATIENCE);
-        final Map<Integer, List<HttpJournal.Report>> reports = new TreeMap<>();
-        final Patience patience = new Patience(PATIENCE, GatewayTrader.RETRY_MS);
-        for (final int id : signers.keySet())
-        {
-            try (ResumingStream stream = new ResumingStream(signers.get(id)))
-            {
-                reports.put(id, patience.poll(stream::reports, read -> read.size() >= counts.get(id)));
-            }
-        }
-        return reports;
     }
 }

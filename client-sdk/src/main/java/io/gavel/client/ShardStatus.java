@@ -1,4 +1,4 @@
-package io.gavel.client.shard;
+package io.gavel.client;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.gavel.engine.shard;
+package io.gavel.engine;
 
 import org.agrona.collections.LongArrayList;
 
@@ -51,7 +51,7 @@ public final class Runs
     }
 
     /** Events behind a place may have been lost, so the places of the runs that begin there mean nothing any more. */
-    void forgetBehind(final long place)
+    public void forgetBehind(final long place)
     {
         int runs = count();
         while (runs > 0 && firstSeq(runs - 1) + offset(runs - 1) > place)
@@ -62,7 +62,7 @@ public final class Runs
     }
 
     /** A place that is before that of an event: the one right before it, unless its run is no longer kept. */
-    long placeBefore(final long seq)
+    public long placeBefore(final long seq)
     {
         final int run = countUpTo(seq) - 1;
 

@@ -1,4 +1,4 @@
-package io.gavel.client.shard;
+package io.gavel.client.session;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

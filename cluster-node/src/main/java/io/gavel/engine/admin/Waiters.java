@@ -1,4 +1,4 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
-package io.gavel.client.shard;
+package io.gavel.client.session;
 
 import io.gavel.client.QueryRejectedException;
+import io.gavel.client.ShardStatus;
+import io.gavel.client.query.Progress;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;
@@ -8,17 +10,17 @@ import io.gavel.schema.ShardStepType;
 import java.util.concurrent.CompletableFuture;
 
 /** Carries what one shard has for another. Each step may be repeated, and any number of callers may take it at once. */
-final class Deliveries
+public final class Deliveries
 {
     private final ShardLinks links;
 
-    Deliveries(final ShardLinks links)
+    public Deliveries(final ShardLinks links)
     {
         this.links = links;
     }
 
     /** Has the target refuse the source's earlier epochs. Gives the sending up to which it has credited all. */
-    CompletableFuture<Long> fence(final int sourceId, final int targetId)
+    public CompletableFuture<Long> fence(final int sourceId, final int targetId)
     {
         return links.ask(sourceId, ShardQueries.sendings(targetId, Long.MAX_VALUE, false))
             .thenCompose((none) -> links.ask(targetId, ShardQueries.receive(sourceId, none, Long.MAX_VALUE, false)))
@@ -26,7 +28,7 @@ final class Deliveries
     }
 
     /** Delivers all sendings behind one. Gives how far the target is, and why the first has to wait that does. */
-    CompletableFuture<Progress> funds(final int sourceId, final int targetId, final long afterSeq, final boolean waits)
+    public CompletableFuture<Progress> funds(final int sourceId, final int targetId, final long afterSeq, final boolean waits)
     {
         final long[] cursor = {afterSeq};
         final Progress[] reached = {new Progress(0, RejectReason.NONE)};
@@ -48,7 +50,7 @@ final class Deliveries
      *
      * @param target as it was at any time before this call. It refuses the page if it was restored since.
      */
-    CompletableFuture<Progress> copies(final int sourceId, final int targetId, final ShardStatus target,
+    public CompletableFuture<Progress> copies(final int sourceId, final int targetId, final ShardStatus target,
         final long moveId, final long cursor, final boolean waits)
     {
         return links.ask(sourceId, ShardQueries.copies(targetId, moveId, cursor, waits))
@@ -56,7 +58,7 @@ final class Deliveries
     }
 
     /** As {@link #taken}, for a page of changes. */
-    static long copied(final Progress progress, final int shardId)
+    public static long copied(final Progress progress, final int shardId)
     {
         if (progress.reason() == RejectReason.INVALID_SHARD)
         {
@@ -69,7 +71,7 @@ final class Deliveries
     }
 
     /** Has a shard send home all balances that belong on another. */
-    CompletableFuture<Void> sweep(final int shardId)
+    public CompletableFuture<Void> sweep(final int shardId)
     {
         final long[] lastAccountId = {0};
 
@@ -84,7 +86,7 @@ final class Deliveries
     }
 
     /** Fails where a shard has not taken something. */
-    static Progress taken(final Progress progress, final int shardId, final String what)
+    public static Progress taken(final Progress progress, final int shardId, final String what)
     {
         if (progress.reason() != RejectReason.NONE)
         {

@@ -1,7 +1,10 @@
-package io.gavel.client.shard;
+package io.gavel.client;
 
-import io.gavel.client.GavelException;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.client.session.Deliveries;
+import io.gavel.client.session.Futures;
+import io.gavel.client.session.MergedSequence;
+import io.gavel.client.session.ShardLinks;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.ShardMap;

@@ -1,5 +1,6 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;

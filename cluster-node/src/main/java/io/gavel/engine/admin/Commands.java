@@ -1,4 +1,4 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.venue.SchemaVersion;

@@ -1,7 +1,9 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.Peer;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.fee.FeeSchedule;

@@ -1,6 +1,8 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
 import io.gavel.engine.Lineage;
+import io.gavel.engine.Peer;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.schema.EventsMergedEncoder;

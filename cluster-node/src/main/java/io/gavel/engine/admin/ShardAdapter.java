@@ -1,17 +1,17 @@
-package io.gavel.engine.shard;
+package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Peer;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.RequestKeys;
-import io.gavel.engine.admin.Permissions;
-import io.gavel.engine.admin.ShardCommands;
+import io.gavel.engine.admin.ShardReplies.Asker;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
-import io.gavel.engine.shard.ShardReplies.Asker;
 import io.gavel.schema.ApplyCopiesDecoder;
 import io.gavel.schema.AwaitCopiesDecoder;
 import io.gavel.schema.AwaitFundsDecoder;

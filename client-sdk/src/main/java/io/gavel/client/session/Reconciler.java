@@ -1,6 +1,7 @@
-package io.gavel.client.shard;
+package io.gavel.client.session;
 
 import io.gavel.client.GavelException;
+import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.ShardStepType;
 

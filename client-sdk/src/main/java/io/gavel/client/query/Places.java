@@ -1,4 +1,4 @@
-package io.gavel.client.shard;
+package io.gavel.client.query;
 
 import java.util.Map;
 import java.util.NavigableMap;
