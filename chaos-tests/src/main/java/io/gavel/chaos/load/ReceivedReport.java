@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import io.gavel.client.ExecutionReport;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.RejectReason;
 
 /**
  * An execution report that a broker got, or that an event says it is to get.
@@ -20,7 +21,7 @@ public record ReceivedReport(long reportSeq, long eventSeq, long fingerprint)
             report.clOrdId().hashCode(), report.origClOrdId().hashCode(), report.matchId(), report.priceTicks(),
             report.orderQtyLots(), report.lastPxTicks(),
             report.lastQtyLots(), report.cumQtyLots(), report.leavesQtyLots(), report.feeMinor(),
-            report.execType().value(), report.rejectReason().value()));
+            report.execType().value(), code(report.rejectReason())));
     }
 
     /** Of an event. */
@@ -32,13 +33,19 @@ public record ReceivedReport(long reportSeq, long eventSeq, long fingerprint)
             event.timeNs(), event.clientSeq(), event.accountId(), event.orderId(), clOrdId.hashCode(),
             origClOrdId.hashCode(), event.matchId(), event.priceTicks(), event.orderQtyLots(), event.lastPxTicks(),
             event.lastQtyLots(), event.cumQtyLots(), event.leavesQtyLots(), event.feeMinor(),
-            event.execType().value(), event.rejectReason().value()));
+            event.execType().value(), code(event.rejectReason())));
     }
 
     /** The client's id of the order; texts of variable length are read from the first on. */
     public static String clOrdId(final ExecutionReportDecoder event)
     {
         return event.sbeRewind().clOrdId();
+    }
+
+    // An SDK from before shards has no such constant, and gives NULL_VAL. This class also runs on that SDK.
+    private static int code(final RejectReason reason)
+    {
+        return ("WRONG_SHARD".equals(reason.name()) ? RejectReason.NULL_VAL : reason).value();
     }
 
     private static long fingerprint(final long... fields)
