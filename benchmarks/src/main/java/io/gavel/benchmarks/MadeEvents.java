@@ -41,7 +41,7 @@ public final class MadeEvents
         {
             emit(new InstrumentAddedEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(eventSeq + 1)
                 .timeNs(System.nanoTime()).tickSize(CENT).lotSize(1).instrumentId(i + 1).baseAssetId(2)
-                .quoteAssetId(1).symbol(symbol(i)));
+                .quoteAssetId(1).symbol(symbol(i)).elsewhere((short)0).ownShardId((short)0));
             rest(i, Side.BUY, bidTicks);
             if (hasAsks)
             {

@@ -76,7 +76,15 @@ public final class Shards
     /** The shard that has a venue id; null for none. */
     public Peer find(final long venueId)
     {
-        return peers.stream().filter((each) -> each.venueId == venueId).findFirst().orElse(null);
+        for (final Peer each : peers)
+        {
+            if (each.venueId == venueId)
+            {
+                return each;
+            }
+        }
+
+        return null;
     }
 
     public Peer add(final long venueId, final String members, final int firstSlot)
@@ -139,8 +147,20 @@ public final class Shards
     /** Whether this is shard 0, and can keep one more change for the others. */
     public boolean mayLogCopy()
     {
-        return 0 == ownId && isReady() && peers.stream().skip(1)
-            .allMatch((each) -> copies.cursor() - each.confirmedCopies < CopyLog.COMMANDS_MAX);
+        return 0 == ownId && isReady() && 0 ==
+            Ints.all(1, count(), (id) -> copies.cursor() - get(id).confirmedCopies >= CopyLog.COMMANDS_MAX).length;
+    }
+
+    /** The characters of all shards' lists of members. */
+    public int membersLength()
+    {
+        int length = 0;
+        for (final Peer each : peers)
+        {
+            length += each.members.length();
+        }
+
+        return length;
     }
 
     public boolean isAnyJoining()
@@ -248,8 +268,10 @@ public final class Shards
 
     public ShardMap map()
     {
-        return new ShardMap(ownId, peers.stream().map((each) -> new ShardMap.Shard(
-            each.shardId, each.venueId, each.mergedEpoch, each.members, each.firstSlot, each.isJoining)).toList(),
-            merged);
+        final List<ShardMap.Shard> all = new ArrayList<>();
+        peers.forEach((each) -> all.add(new ShardMap.Shard(
+            each.shardId, each.venueId, each.mergedEpoch, each.members, each.firstSlot, each.isJoining)));
+
+        return new ShardMap(ownId, List.copyOf(all), merged);
     }
 }

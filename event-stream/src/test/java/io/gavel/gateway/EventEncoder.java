@@ -142,7 +142,7 @@ public final class EventEncoder
         final InstrumentAddedEncoder event = new InstrumentAddedEncoder();
         event.wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq).timeNs(timeNs)
             .tickSize(tickSize).lotSize(lotSize).instrumentId(instrumentId).baseAssetId(baseAssetId)
-            .quoteAssetId(quoteAssetId).symbol(symbol);
+            .quoteAssetId(quoteAssetId).symbol(symbol).elsewhere((short)0).ownShardId((short)0);
         return end(event.encodedLength());
     }
 

@@ -103,7 +103,8 @@ final class EventTape
         for (int id = 1; id <= SYMBOLS; id++)
         {
             instrument.wrapAndApplyHeader(buffer, length, header).eventSeq(++eventSeq).timeNs(timeNs())
-                .tickSize(CENT).lotSize(1).instrumentId(id).baseAssetId(2).quoteAssetId(1).symbol(symbol(id));
+                .tickSize(CENT).lotSize(1).instrumentId(id).baseAssetId(2).quoteAssetId(1).symbol(symbol(id))
+                .elsewhere((short)0).ownShardId((short)0);
             end(instrument);
         }
     }

@@ -37,7 +37,8 @@ final class EventScript
         asset(SHARE, "DRILL", 0);
         event(InstrumentAddedEncoder.TEMPLATE_ID, () -> new InstrumentAddedEncoder()
             .wrapAndApplyHeader(buffer, 0, header).eventSeq(eventSeq).tickSize(10_000_000_000L).lotSize(1)
-            .instrumentId(INSTRUMENT).baseAssetId(SHARE).quoteAssetId(CURRENCY).symbol("DRILL"));
+            .instrumentId(INSTRUMENT).baseAssetId(SHARE).quoteAssetId(CURRENCY).symbol("DRILL")
+            .elsewhere((short)0).ownShardId((short)0));
         event(FeeAccountSetEncoder.TEMPLATE_ID, () -> new FeeAccountSetEncoder()
             .wrapAndApplyHeader(buffer, 0, header).eventSeq(eventSeq).accountId(FEE_ACCOUNT));
     }

@@ -54,7 +54,7 @@ final class ExecutionBatch
         final InstrumentAddedEncoder event = new InstrumentAddedEncoder();
         event.wrapAndApplyHeader(buffer, length, header).eventSeq(++eventSeq).timeNs(eventSeq)
             .tickSize(2_500_000_000L).lotSize(100_000).instrumentId(instrumentId).baseAssetId(2).quoteAssetId(1)
-            .symbol(symbol);
+            .symbol(symbol).elsewhere((short)0).ownShardId((short)0);
         length += MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
         return this;
     }

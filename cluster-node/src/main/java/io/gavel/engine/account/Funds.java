@@ -7,9 +7,6 @@ import io.gavel.venue.ShardMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 
-import java.util.Iterator;
-import java.util.TreeMap;
-
 /**
  * What each balance has ever sent to each other shard, and received from it. A delivery names the total, so one that is
  * repeated or late credits nothing. An account has, over all shards, the sum of balance + sent - received.
@@ -22,8 +19,7 @@ public final class Funds extends RowTable
     private static final int DEBT = 6;
     private static final int ROW_SHIFT = 3;
 
-    // For each other shard: the rows that have sent to it, by the number of their last sending.
-    private final Int2ObjectHashMap<TreeMap<Long, Integer>> bySendSeq = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<Sendings> sendingsByShard = new Int2ObjectHashMap<>();
     // By asset. Sums of the lower 64 bits are exact, as the differences are small.
     private final Long2LongCounterMap netSent = new Long2LongCounterMap(0);
     private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
@@ -83,11 +79,11 @@ public final class Funds extends RowTable
     {
         netSent.addAndGet(assetId(row), total.low() - get(row, SENT + 1));
         put(row, SENT, total);
-        sendings(shardId(row)).remove(sendSeq(row));
+        final long seqBefore = sendSeq(row);
         set(row, SEND_SEQ, sendSeq);
-        if (sendSeq > 0)
+        if (sendSeq != seqBefore)
         {
-            sendings(shardId(row)).put(sendSeq, row);
+            sendings(shardId(row)).onRenumbered(row, seqBefore);
         }
     }
 
@@ -109,15 +105,15 @@ public final class Funds extends RowTable
         set(row, cell + 1, total.low());
     }
 
-    /** The rows that have sent to a shard after a sending, oldest first. */
-    public Iterator<Integer> sentAfter(final int shardId, final long sendSeq)
+    /** The first rows that have sent to a shard after a sending, oldest first. */
+    public int[] sentAfter(final int shardId, final long sendSeq, final int countMax)
     {
-        return sendings(shardId).tailMap(sendSeq, false).values().iterator();
+        return sendings(shardId).after(sendSeq, countMax);
     }
 
-    private TreeMap<Long, Integer> sendings(final int shardId)
+    private Sendings sendings(final int shardId)
     {
-        return bySendSeq.computeIfAbsent(shardId, (id) -> new TreeMap<>());
+        return sendingsByShard.computeIfAbsent(shardId, (id) -> new Sendings(this));
     }
 
     /** What a balance has sent to so many shards, less what it has received from them. */

@@ -95,8 +95,13 @@ final class CopyPages
 
     private boolean fits(final List<byte[]> more)
     {
-        return length + more.stream().mapToInt((each) -> CopiedCommands.ENTRY_HEADER_BYTES + each.length).sum() <=
-            CopiedCommands.PAGE_BYTES_MAX - CopiedCommands.ENTRY_HEADER_BYTES;
+        int bytes = length;
+        for (final byte[] each : more)
+        {
+            bytes += CopiedCommands.ENTRY_HEADER_BYTES + each.length;
+        }
+
+        return bytes <= CopiedCommands.PAGE_BYTES_MAX - CopiedCommands.ENTRY_HEADER_BYTES;
     }
 
     /**

@@ -15,8 +15,6 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.venue.FundsTotal;
 
-import java.util.stream.IntStream;
-
 /** Moves funds between this shard and the others. */
 public final class FundsMoves
 {
@@ -166,8 +164,13 @@ public final class FundsMoves
     /** What a balance owes on this shard. */
     public long debtMinor(final int accountId, final int assetId)
     {
-        return IntStream.range(0, shards.count())
-            .mapToLong((shardId) -> funds.debtMinor(funds.find(accountId, assetId, shardId))).sum();
+        long sum = 0;
+        for (int shardId = 0; shardId < shards.count(); shardId++)
+        {
+            sum += funds.debtMinor(funds.find(accountId, assetId, shardId));
+        }
+
+        return sum;
     }
 
     /** Pays as much of the debt as is available. Emits DebtChanged. */

@@ -37,7 +37,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 import static io.gavel.schema.RejectReason.ALREADY_SO;
 import static io.gavel.schema.RejectReason.INVALID_LOT_SIZE;
@@ -169,8 +168,14 @@ final class ListingCommands
 
     void endMove(final int assetId)
     {
-        instruments.listedAnywhere(assetId).stream().map((next) -> instruments.get(next.trading().predecessorId))
-            .filter(Objects::nonNull).forEach((old) -> handOverLimits(old, null));
+        for (final Instrument next : instruments.listedAnywhere(assetId))
+        {
+            final Instrument old = instruments.get(next.trading().predecessorId);
+            if (null != old)
+            {
+                handOverLimits(old, null);
+            }
+        }
     }
 
     /** Emits InstrumentAdjusted. */

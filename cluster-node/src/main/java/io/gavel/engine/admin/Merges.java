@@ -9,6 +9,9 @@ import io.gavel.schema.EventsMergedEncoder;
 import io.gavel.schema.MergePointDecoder;
 import io.gavel.venue.Epochs;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Shard 0 puts the events of all shards into one sequence. Its own events follow each other there, and each
  * EventsMerged is followed by the events that it names. So an event's place is the count of all events up to it.
@@ -87,8 +90,10 @@ public final class Merges
     {
         final Epochs before = shards.merged;
         final int age = (int)((venue.timeNs() / NS_PER_MS - before.venueId()) / MS_PER_SECOND);
-        shards.merged = new Epochs(before.venueId(), before.restores().stream()
-            .filter((each) -> each.afterSeq() < afterSeq).limit(Lineage.RESTORES_MAX - 1).toList())
+        final List<Epochs.Restore> kept = new ArrayList<>(before.restores());
+        kept.removeIf((each) -> each.afterSeq() >= afterSeq);
+        shards.merged =
+            new Epochs(before.venueId(), kept.subList(0, Math.min(kept.size(), Lineage.RESTORES_MAX - 1)))
             .then(Math.max(before.current(), age) + 1, afterSeq);
     }
 

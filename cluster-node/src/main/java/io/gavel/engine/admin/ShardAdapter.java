@@ -33,7 +33,6 @@ import io.gavel.venue.FundsTotal;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 import static io.gavel.schema.RejectReason.INVALID_SHARD;
 import static io.gavel.schema.RejectReason.NONE;
@@ -304,10 +303,16 @@ public final class ShardAdapter
 
     private int nextBlindTrader(final long afterId)
     {
-        return IntStream.range(1, venue.participants().count()).filter((id) -> id > afterId)
-            .mapToObj(venue.participants()::get)
-            .filter((each) -> Role.TRADER == each.role() && shards.hasBlindClient(each, venue.timeNs()))
-            .mapToInt(Participant::participantId).findFirst().orElse(0);
+        for (int id = 1; id < venue.participants().count(); id++)
+        {
+            final Participant each = venue.participants().get(id);
+            if (id > afterId && Role.TRADER == each.role() && shards.hasBlindClient(each, venue.timeNs()))
+            {
+                return id;
+            }
+        }
+
+        return 0;
     }
 
     private RejectReason checkBalance(final long accountId, final int assetId)

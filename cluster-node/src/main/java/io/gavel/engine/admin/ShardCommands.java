@@ -57,7 +57,6 @@ import org.agrona.DirectBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 
 import static io.gavel.schema.RejectReason.ACTION_UNDER_WAY;
 import static io.gavel.schema.RejectReason.ALREADY_SO;
@@ -259,8 +258,7 @@ public final class ShardCommands
                 INVALID_SHARD :
             null != known && known.members.equals(members) ? ALREADY_SO :
             shards.isAnyJoining() && !admin.isCopy() ? SHARD_NOT_READY :
-            IntStream.range(0, shards.count()).map((id) -> shards.get(id).members.length()).sum() + members.length() >
-                MEMBERS_CHARACTERS_MAX ? TOO_MANY :
+            shards.membersLength() + members.length() > MEMBERS_CHARACTERS_MAX ? TOO_MANY :
             null != known ? NONE :
             0 != shards.moveId ? ACTION_UNDER_WAY :
             command.slotRanges() < 1 || firstSlot < Math.max(1, isFirst ? venue.pool().slotCount() : 0) ?

@@ -1,6 +1,7 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Ints;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Runs;
 import io.gavel.engine.Shards;
@@ -15,14 +16,12 @@ import io.gavel.schema.ShardMapReplyEncoder;
 import io.gavel.schema.ShardResultEncoder;
 import io.gavel.schema.ShardStatusReplyEncoder;
 import io.gavel.schema.TotalsReplyEncoder;
-import org.agrona.collections.IntArrayList;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /** Answers the messages of shards. */
 final class ShardReplies
@@ -89,8 +88,9 @@ final class ShardReplies
 
     private int[] assetsAfter(final int afterAssetId, final IntPredicate isWanted)
     {
-        return IntStream.range(Math.max(0, afterAssetId), venue.assets().count()).map((i) -> i + 1).filter(isWanted)
-            .limit(ROWS_MAX).toArray();
+        final int count = venue.assets().count();
+
+        return Ints.first(ROWS_MAX, Math.min(Math.max(0, afterAssetId), count) + 1, count + 1, isWanted);
     }
 
     private static int next(final int[] ids)
@@ -105,7 +105,7 @@ final class ShardReplies
             .shardId(shards.ownId).copyCursor(shards.copies.cursor()).restored((short)(shards.isRestored() ? 1 : 0))
             .moveId(shards.moveId).termsCursor(shards.termsCursor).movingAssetId(shards.movingAssetId)
             .moveSourceId(shards.moveSourceId).moveTargetId(shards.homeOf(shards.movingAssetId))
-            .strayAssets((int)IntStream.rangeClosed(1, venue.assets().count()).filter(moves::isStray).count());
+            .strayAssets(Ints.all(1, venue.assets().count() + 1, moves::isStray).length);
         final ShardStatusReplyEncoder.ShardsEncoder rows = reply.shardsCount(shards.count());
         for (int id = 0; id < shards.count(); id++)
         {
@@ -124,21 +124,17 @@ final class ShardReplies
     /** The totals of one balance with each other shard. */
     void totalsOf(final Asker asker, final int accountId, final int assetId, final long sentMinor)
     {
-        funds(asker, beginFunds(0, false).amountMinor(sentMinor), IntStream.range(0, shards.count())
-            .map((shardId) -> funds.find(accountId, assetId, shardId)).filter((row) -> Funds.NIL != row).toArray());
+        final int[] rows = Ints.all(0, shards.count(), (id) -> Funds.NIL != funds.find(accountId, assetId, id));
+        Arrays.setAll(rows, (i) -> funds.find(accountId, assetId, rows[i]));
+        funds(asker, beginFunds(0, false).amountMinor(sentMinor), rows);
     }
 
     void sendings(final Asker asker, final Peer target, final long afterSeq)
     {
-        final Iterator<Integer> rows = funds.sentAfter(target.shardId, afterSeq);
-        final IntArrayList page = new IntArrayList();
-        while (rows.hasNext() && page.size() < ROWS_MAX)
-        {
-            page.addInt(rows.next());
-        }
-        funds(asker, beginFunds(
-            rows.hasNext() ? funds.sendSeq(page.getInt(ROWS_MAX - 1)) : target.sentSeq, rows.hasNext()),
-            page.toIntArray());
+        final int[] rows = funds.sentAfter(target.shardId, afterSeq, ROWS_MAX + 1);
+        final boolean hasMore = rows.length > ROWS_MAX;
+        funds(asker, beginFunds(hasMore ? funds.sendSeq(rows[ROWS_MAX - 1]) : target.sentSeq, hasMore),
+            hasMore ? Arrays.copyOf(rows, ROWS_MAX) : rows);
     }
 
     /** A page of all rows with a shard, which may be empty although more follow. */
@@ -146,8 +142,7 @@ final class ShardReplies
     {
         final int from = (int)Math.max(0, Math.min(fromRow, funds.rowCount()));
         final int end = Math.min(funds.rowCount(), from + ROWS_MAX * ROWS_MAX);
-        final int[] page =
-            IntStream.range(from, end).filter((row) -> funds.shardId(row) == shardId).limit(ROWS_MAX).toArray();
+        final int[] page = Ints.first(ROWS_MAX, from, end, (row) -> funds.shardId(row) == shardId);
         final int next = ROWS_MAX == page.length ? page[ROWS_MAX - 1] + 1 : end;
         funds(asker, beginFunds(next, next < funds.rowCount()), page);
     }

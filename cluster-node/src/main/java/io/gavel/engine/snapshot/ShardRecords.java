@@ -1,5 +1,6 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.Ints;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Runs;
 import io.gavel.engine.Shards;
@@ -20,7 +21,6 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.FundsTotal;
 
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Writes and loads what a shard knows of the others. */
 final class ShardRecords
@@ -53,7 +53,7 @@ final class ShardRecords
         {
             write(writer, shards.get(id));
         }
-        final int[] placed = IntStream.rangeClosed(1, venue.assets().count()).filter(shards::isPlaced).toArray();
+        final int[] placed = Ints.all(1, venue.assets().count() + 1, shards::isPlaced);
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
             .formerShards(shards.formerHomesOf(placed[i])));
