@@ -326,10 +326,14 @@ class ShardedMarketDataTest
     @Test
     void shouldAlertOnEveryShard()
     {
+        // A gateway opens its store of alerts in the background, which is slow the first time.
+        await().atMost(Duration.ofMinutes(1)).until(() ->
+            Stream.of(0, 1).allMatch(id -> 200 == send(request("/v1/alerts?shard=" + id)).statusCode()));
         final List<String> ids = Stream.of("AAA", "BBB", "BBB").map(symbol -> parse(send(request("/v1/alerts").POST(
             HttpRequest.BodyPublishers.ofString(
-                json("{'symbol':'" + symbol + "','condition':'AT_OR_ABOVE','price':'10.00'}")))).body())
-            .get("alertId").asText()).toList();
+                json("{'symbol':'" + symbol + "','condition':'AT_OR_ABOVE','price':'10.00'}")))).body()))
+            .peek(answer -> assertTrue(answer.has("alertId"), answer::toString))
+            .map(answer -> answer.get("alertId").asText()).toList();
         assertEquals(List.of("1", "1000000000001", "1000000000002"), ids);
         assertEquals(ids, values(get("/v1/alerts"), "alerts", "alertId"));
         assertEquals(204, send(request("/v1/alerts/" + ids.get(2)).DELETE()).statusCode());

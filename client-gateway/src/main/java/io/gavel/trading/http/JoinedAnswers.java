@@ -66,11 +66,11 @@ final class JoinedAnswers
     private static CompletableFuture<byte[]> body(final Request request)
     {
         final CompletableFuture<byte[]> body = new CompletableFuture<>();
-        Content.Source.asByteArrayAsync(
-            request, BODY_BYTES_MAX, Promise.Invocable.from(Invocable.InvocationType.BLOCKING,
-            body::complete, failure -> body.completeExceptionally(
-                new ApiException(
-                413, "BODY_TOO_LARGE", "expected a whole body of " + BODY_BYTES_MAX + " bytes at most"))));
+        Content.Source.asByteArrayAsync(request, BODY_BYTES_MAX, Promise.Invocable.from(
+            Invocable.InvocationType.BLOCKING, body::complete, failure -> body.completeExceptionally(
+                failure instanceof IllegalStateException ?
+                new ApiException(413, "BODY_TOO_LARGE", "expected a body of " + BODY_BYTES_MAX + " bytes at most") :
+                Requests.brokenBody())));
         return body;
     }
 
