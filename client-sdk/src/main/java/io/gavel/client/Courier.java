@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.session.Deliveries;
 import io.gavel.client.session.Futures;
@@ -49,11 +50,47 @@ public final class Courier implements AutoCloseable
      */
     public Courier(final ShardLinks links, final BiConsumer<String, Throwable> listener)
     {
-        this.links = links;
+        this.links = new UntilClosed(links);
         this.listener = listener;
-        deliveries = new Deliveries(links);
-        merged = new MergedSequence(links);
+        deliveries = new Deliveries(this.links);
+        merged = new MergedSequence(this.links);
         run("watching shard 0", 0, this::watchFirst);
+    }
+
+    // A shard keeps a question until there is news, so its answer may come long after the courier was closed.
+    private final class UntilClosed implements ShardLinks
+    {
+        private final ShardLinks open;
+
+        UntilClosed(final ShardLinks open)
+        {
+            this.open = open;
+        }
+
+        @Override
+        public int count()
+        {
+            return open.count();
+        }
+
+        @Override
+        public boolean isConnected(final int shardId)
+        {
+            return open.isConnected(shardId);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> ask(final int shardId, final Query<?, ?, T> query)
+        {
+            return isClosed ? CompletableFuture.failedFuture(new GavelException("the courier is closed")) :
+                open.ask(shardId, query);
+        }
+
+        @Override
+        public CompletableFuture<Void> after(final Duration time)
+        {
+            return open.after(time);
+        }
     }
 
     /** What fails now, by the name of the task. */
@@ -252,7 +289,7 @@ public final class Courier implements AutoCloseable
             .thenApply((ended) -> null);
     }
 
-    /** Takes no further step. */
+    /** Sends nothing more. */
     @Override
     public void close()
     {

@@ -28,7 +28,8 @@ public final class Deliveries
     }
 
     /** Delivers all sendings behind one. Gives how far the target is, and why the first has to wait that does. */
-    public CompletableFuture<Progress> funds(final int sourceId, final int targetId, final long afterSeq, final boolean waits)
+    public CompletableFuture<Progress> funds(
+        final int sourceId, final int targetId, final long afterSeq, final boolean waits)
     {
         final long[] cursor = {afterSeq};
         final Progress[] reached = {new Progress(0, RejectReason.NONE)};

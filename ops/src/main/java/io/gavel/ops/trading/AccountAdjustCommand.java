@@ -74,7 +74,7 @@ abstract class AccountAdjustCommand extends SetupCommand
     {
         final Asset asset = VenueOptions.await(client.assets()).stream()
             .filter((each) -> symbol.equals(each.symbol())).findFirst().orElseThrow();
-        if (!client.shards().placement().map().isSharded())
+        if (!client.isSharded())
         {
             return asset.toDecimal(minor).toPlainString();
         }
