@@ -84,7 +84,8 @@ class BuildDirectoryTest
     @Test
     void shouldRefuseABuildForAnotherDrill()
     {
-        assertRefused("leader-kill", directory, "--from is only for the drills rolling-upgrade and small-packets");
+        assertRefused("leader-kill", directory,
+            "--from is only for the drills rolling-upgrade, shard-split and small-packets");
     }
 
     private static void assertRefused(final Path from, final String words)
