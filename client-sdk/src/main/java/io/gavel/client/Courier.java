@@ -48,7 +48,7 @@ public final class Courier implements AutoCloseable
      * @param listener is told the name of a task, and its failure once however often that repeats; null when it goes
      * on.
      */
-    public Courier(final ShardLinks links, final BiConsumer<String, Throwable> listener)
+    Courier(final ShardLinks links, final BiConsumer<String, Throwable> listener)
     {
         this.links = new UntilClosed(links);
         this.listener = listener;

@@ -1,6 +1,7 @@
 package io.gavel.client.query;
 
 import io.gavel.client.Courier;
+import io.gavel.client.Couriers;
 import io.gavel.client.session.Reconciler;
 import io.gavel.client.session.ShardLinks;
 import io.gavel.client.transport.Message;
@@ -109,7 +110,7 @@ public final class ReportedShards implements ShardLinks
     /** Runs a courier until it has done all that there is. */
     public void carry()
     {
-        final Courier courier = new Courier(this, (task, failure) -> {});
+        final Courier courier = Couriers.start(this);
         try (courier)
         {
             run();
