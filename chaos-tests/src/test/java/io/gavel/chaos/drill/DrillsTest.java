@@ -34,6 +34,7 @@ class DrillsTest
     }
 
     @Test
+    @Tag("long")
     void shouldTradeOnTwoShardsAfterASplit() throws InterruptedException
     {
         Drills.assertPassWithPatientNodes("shard-split");
