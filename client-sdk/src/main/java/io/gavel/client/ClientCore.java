@@ -257,6 +257,26 @@ final class ClientCore implements AutoCloseable
         return future;
     }
 
+    /**
+     * Has the journal, if there is one, tell a later process that a command which waits here was not executed.
+     *
+     * @return what takes that back, before the command is sent.
+     */
+    Runnable note(final byte[] command)
+    {
+        if (journal == null)
+        {
+            return () -> {};
+        }
+        final long position = journal.note(new UnsafeBuffer(command), System.currentTimeMillis());
+        if (position == SessionJournal.NO_POSITION)
+        {
+            throw backPressure("at once", Duration.ZERO);
+        }
+
+        return () -> journal.dropNote(position);
+    }
+
     boolean hasRawListener()
     {
         return listeners.hasRaw();

@@ -5,11 +5,12 @@ import io.gavel.client.session.ShardLinks;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -28,14 +29,17 @@ final class Lanes
     private final ShardLinks links;
     private final Duration waitMax;
 
-    /**
-     * One command.
-     *
-     * @param names  the id of the order that it changes, or {@link #ALL_ORDERS}; else null.
-     * @param start  sends it. Those behind it wait until the future completes. It must not fail.
-     */
-    record Step(Object names, Supplier<CompletableFuture<?>> start)
+    /** One command. */
+    interface Step
     {
+        /** The id of the order that it changes, or {@link #ALL_ORDERS}; else null. */
+        Object names();
+
+        /** It has to wait. This may refuse it by an exception. */
+        void onQueued();
+
+        /** Sends it. Those behind it wait until the future completes. It must not fail. */
+        CompletableFuture<?> start();
     }
 
     /** No command waits longer than this for the answer to another, whose shard may be down. */
@@ -57,25 +61,62 @@ final class Lanes
         private final Map<Object, CompletableFuture<?>> unanswered = new ConcurrentHashMap<>();
         private CompletableFuture<?> funded = completedFuture(null);
         private boolean isRunning;
+        private volatile boolean hasWaitedInVain;
 
         void add(final Step step)
         {
+            if (!takesTurnAtOnce(step))
+            {
+                return;
+            }
+            final CompletableFuture<?> started = step.start();
+            if (!started.isDone() || !endsTurns())
+            {
+                started.whenComplete((done, failure) -> Futures.repeat(this::next));
+            }
+        }
+
+        // Else it has been queued, and whoever runs the lane starts it.
+        private boolean takesTurnAtOnce(final Step step)
+        {
             synchronized (this)
             {
+                final Object names = step.names();
+                if (!isRunning && funded.isDone() && names != ALL_ORDERS && isAnswered(names))
+                {
+                    isRunning = true;
+                    return true;
+                }
                 if (waiting.size() >= WAITING_MAX)
                 {
                     throw new BackPressureException(WAITING_MAX + " commands wait for funds or for earlier ones: " +
-                        "nothing " +
-                        "was sent, try again", Duration.ZERO);
+                        "nothing was sent, try again", Duration.ZERO);
                 }
+                step.onQueued();
                 waiting.add(step);
                 if (isRunning)
                 {
-                    return;
+                    return false;
                 }
                 isRunning = true;
             }
             Futures.repeat(this::next);
+
+            return false;
+        }
+
+        private synchronized boolean endsTurns()
+        {
+            isRunning = !waiting.isEmpty();
+
+            return !isRunning;
+        }
+
+        private boolean isAnswered(final Object names)
+        {
+            final CompletableFuture<?> answer = names == null ? null : unanswered.get(names);
+
+            return answer == null || answer.isDone();
         }
 
         private CompletableFuture<Boolean> next()
@@ -91,7 +132,7 @@ final class Lanes
                 return completedFuture(false);
             }
 
-            return earlier(step.names).thenCompose((answered) -> funded()).thenCompose((done) -> step.start.get())
+            return earlier(step.names()).thenCompose((answered) -> funded()).thenCompose((done) -> step.start())
                 .handle((started, failure) -> true);
         }
 
@@ -120,15 +161,29 @@ final class Lanes
             return funded;
         }
 
-        /** Has commands that name this id wait for an answer. */
+        /** Has commands that name this id wait for an answer; null is no id. */
         void awaits(final Object id, final CompletableFuture<?> answer)
         {
-            unanswered.put(id, answer);
-            answer.whenComplete((report, failure) -> unanswered.remove(id, answer));
+            if (id != null)
+            {
+                unanswered.put(id, answer);
+            }
         }
 
-        /** Funds one command at a time, in the order of their first answers. */
-        <T> CompletableFuture<T> fund(final Supplier<CompletableFuture<T>> funding)
+        /** Forgets the id. */
+        void onAnswer(final Object id, final CompletableFuture<?> answer)
+        {
+            if (id != null)
+            {
+                unanswered.remove(id, answer);
+            }
+        }
+
+        /**
+         * Funds one command at a time, in the order of their first answers. Each is given a future that says when its
+         * time is up. That time begins with its turn, unless the funds of the one before it did not come.
+         */
+        <T> CompletableFuture<T> fund(final Function<CompletableFuture<Void>, CompletableFuture<T>> funding)
         {
             final CompletableFuture<Void> mine = new CompletableFuture<>();
             final CompletableFuture<?> before;
@@ -137,12 +192,20 @@ final class Lanes
                 before = funded;
                 funded = mine;
             }
+            final boolean waits = !before.isDone();
+            final CompletableFuture<Void> sinceNow = links.after(waitMax);
 
             return before.thenCompose((turn) ->
             {
-                final CompletableFuture<T> answer = Futures.attempt(funding);
-                CompletableFuture.anyOf(answer, links.after(waitMax))
-                    .whenComplete((done, failure) -> mine.complete(null));
+                final CompletableFuture<Void> timeUp = waits && !hasWaitedInVain ? links.after(waitMax) : sinceNow;
+                final CompletableFuture<T> answer = Futures.attempt(() -> funding.apply(timeUp));
+                final CompletableFuture<Void> turnOver = links.after(waitMax);
+                CompletableFuture.anyOf(answer, turnOver).whenComplete((done, failure) ->
+                {
+                    hasWaitedInVain = timeUp.isDone();
+                    // Completing a timer cancels it.
+                    List.of(sinceNow, timeUp, turnOver, mine).forEach((each) -> each.complete(null));
+                });
 
                 return answer;
             });

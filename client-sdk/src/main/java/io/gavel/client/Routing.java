@@ -184,6 +184,18 @@ final class Routing
         clOrdId = clientId;
     }
 
+    /** The client order id that it gives an order; else null. */
+    String newId()
+    {
+        return newClOrdId.isEmpty() ? null : newClOrdId;
+    }
+
+    /** The id by which it names the order that it replaces; else null. */
+    Object replacedId()
+    {
+        return templateId() == OrderCancelReplaceRequestDecoder.TEMPLATE_ID && way == Way.BY_ORDER ? names() : null;
+    }
+
     /** What {@link Lanes.Step#names} wants. */
     Object names()
     {

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -38,8 +37,9 @@ final class ShardRouter
     static final int ANY = -1;
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
-    private static final int FUNDINGS_MAX = 8;
+    private static final int FUNDINGS_MAX = 16;
     private static final int FEE_MARGIN = 100;
+    private static final CompletableFuture<Void> SENT = completedFuture(null);
 
     final ShardCores cores;
     final ShardReads reads;
@@ -67,7 +67,7 @@ final class ShardRouter
     }
 
     /** One command on its way. */
-    private final class Trip<T extends Report>
+    private final class Trip<T extends Report> implements Lanes.Step
     {
         private final byte[] bytes;
         private final Routing routing;
@@ -75,11 +75,16 @@ final class ShardRouter
         private final int onBehalfOf;
         private final CommandFuture<T> answer;
         private final Lanes.Lane lane;
+        private final int givenShardId;
+        // Null unless the journal has a note that the command waits here.
+        private volatile Runnable noteDropper;
 
-        Trip(final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final CommandFuture<T> answer)
+        Trip(final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final int givenShardId,
+            final CommandFuture<T> answer)
         {
             this.instrument = instrument;
             this.onBehalfOf = onBehalfOf;
+            this.givenShardId = givenShardId;
             this.answer = answer;
             bytes = new byte[message.capacity()];
             message.getBytes(0, bytes);
@@ -87,30 +92,110 @@ final class ShardRouter
             lane = lanes.of(onBehalfOf);
         }
 
-        // Completes when the command has been handed to its shards.
-        CompletableFuture<?> start(final int givenShardId)
+        @Override
+        public Object names()
         {
-            Stream.of(routing.newClOrdId, routing.newClOrdId.isEmpty() && routing.lots == 0 ? "" : routing.names())
-                .filter((id) -> id != null && !"".equals(id)).distinct().forEach((id) -> lane.awaits(id, answer));
+            return routing.names();
+        }
+
+        @Override
+        public void onQueued()
+        {
+            if (noteDropper == null)
+            {
+                noteDropper = cores.core(0).note(bytes);
+            }
+        }
+
+        private void dropNote()
+        {
+            final Runnable dropper = noteDropper;
+            if (dropper != null)
+            {
+                noteDropper = null;
+                dropper.run();
+            }
+        }
+
+        @Override
+        public CompletableFuture<?> start()
+        {
+            lane.awaits(routing.newId(), answer);
+            lane.awaits(routing.replacedId(), answer);
+            try
+            {
+                final int shardId = shardOfOrderAtOnce();
+                if (shardId == ANY)
+                {
+                    return startSlowly();
+                }
+                send(shardId, false).whenComplete((report, failure) ->
+                {
+                    if (failure != null || merged == null && report.rejectReason() != RejectReason.NEEDS_FUNDS)
+                    {
+                        end(report, failure);
+                    }
+                    else
+                    {
+                        Futures.attempt(() -> afterFirstTry(shardId, report)).whenComplete(this::end);
+                    }
+                });
+            }
+            catch (final RuntimeException e)
+            {
+                end(null, e);
+            }
+
+            return SENT;
+        }
+
+        // Nearly all commands are orders whose shard is known. They are spared the futures that the others need.
+        private int shardOfOrderAtOnce()
+        {
+            final boolean isKnown = cores.fresh().isDone() && !cores.fresh().isCompletedExceptionally();
+            final int shardId = !isKnown ? ANY :
+                routing.way == Routing.Way.BY_ORDER && routing.orderId != 0 ?
+                cores.placement().map().shardOfOrder(routing.orderId) :
+                routing.way == Routing.Way.BY_INSTRUMENT && instrument != null ?
+                cores.placement().shardOf(instrument) : ANY;
+
+            return givenShardId == ANY && shardId != ANY && cores.isConnected(shardId) ? shardId : ANY;
+        }
+
+        private CompletableFuture<?> startSlowly()
+        {
+            final boolean isUrgent = routing.way == Routing.Way.URGENT;
+            if (!isUrgent)
+            {
+                onQueued();
+            }
             final CompletableFuture<Void> sent = new CompletableFuture<>();
             // To stop trading must not wait for shard 0, which has the map.
-            (routing.way == Routing.Way.URGENT ? completedFuture(cores.placement()) : cores.fresh())
+            (isUrgent ? completedFuture(cores.placement()) : cores.fresh())
                 .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) : shardOf(placement))
                 .thenCompose((shardId) -> shardId == ANY ? toAll(sent) : toOne(shardId, sent))
                 .whenComplete((report, failure) ->
                 {
                     sent.complete(null);
-                    if (failure == null)
-                    {
-                        answer.answer(report, report.isRejected());
-                    }
-                    else
-                    {
-                        answer.fail(Futures.cause(failure));
-                    }
+                    end(report, failure);
                 });
 
             return sent;
+        }
+
+        private void end(final T report, final Throwable failure)
+        {
+            dropNote();
+            if (failure == null)
+            {
+                answer.answer(report, report.isRejected());
+            }
+            else
+            {
+                answer.fail(Futures.cause(failure));
+            }
+            lane.onAnswer(routing.newId(), answer);
+            lane.onAnswer(routing.replacedId(), answer);
         }
 
         private CompletableFuture<Integer> shardOf(final Placement placement)
@@ -172,12 +257,16 @@ final class ShardRouter
                     final CompletableFuture<T> first = send(shardId, false);
                     sent.complete(null);
 
-                    return first.thenCompose((report) -> report.rejectReason() != RejectReason.NEEDS_FUNDS ?
-                        completedFuture(report) : fund(shardId, report))
-                        .thenCompose((report) -> routing.way == Routing.Way.COPIED && !report.isRejected() ?
-                        copied.ask().handle((done, failure) -> report) : completedFuture(report))
-                        .thenCompose((report) -> placed(shardId, report));
+                    return first.thenCompose((report) -> afterFirstTry(shardId, report));
                 });
+        }
+
+        private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
+        {
+            return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
+                .thenCompose((report) -> routing.way == Routing.Way.COPIED && !report.isRejected() ?
+                copied.ask().handle((done, failure) -> report) : completedFuture(report))
+                .thenCompose((report) -> placed(shardId, report));
         }
 
         @SuppressWarnings("unchecked")
@@ -201,29 +290,31 @@ final class ShardRouter
             {
                 protect(core);
             }
+            dropNote();
 
             return core.submit(new UnsafeBuffer(message), instrument, attempt);
         }
 
         private CompletableFuture<T> fund(final int shardId, final T first)
         {
-            final CompletableFuture<Void> timeUp = cores.after(WAIT_MAX);
+            onQueued();
 
-            return lane.fund(() -> fund(shardId, first, 1, timeUp))
-                .whenComplete((last, failure) -> timeUp.complete(null));
+            return lane.fund((timeUp) -> fund(shardId, first, 1, funding.new Search(timeUp)));
         }
 
         private CompletableFuture<T> fund(
-            final int shardId, final T report, final int round, final CompletableFuture<Void> timeUp)
+            final int shardId, final T report, final int round, final Funding.Search search)
         {
+            onQueued();
             final Funding.Need need = need(shardId, report);
+            final long wantedMinor =
+                need != null && round == 1 && report instanceof ExecutionReport order ? wantedMinor(order) :
+                Funding.ALL;
 
-            return (need == null ? completedFuture(false) :
-                funding.gather(
-                need, round == 1 && report instanceof ExecutionReport order ? wantedMinor(order) : Funding.ALL, timeUp))
-                .thenCompose((hasMoved) -> send(shardId, !hasMoved || round == FUNDINGS_MAX))
+            return (need == null ? completedFuture(false) : search.gather(need, wantedMinor))
+                .thenCompose((goesOn) -> send(shardId, !goesOn || round == FUNDINGS_MAX))
                 .thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
-                fund(shardId, next, round + 1, timeUp) : completedFuture(next));
+                fund(shardId, next, round + 1, search) : completedFuture(next));
         }
 
         // Null where the report was lost, and only the outcome is known.
@@ -341,14 +432,14 @@ final class ShardRouter
         final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final int shardId,
         final CommandFuture<T> answer)
     {
-        final Trip<T> trip = new Trip<>(message, instrument, onBehalfOf, answer);
+        final Trip<T> trip = new Trip<>(message, instrument, onBehalfOf, shardId, answer);
         if (trip.routing.way == Routing.Way.URGENT)
         {
-            trip.start(shardId);
+            trip.start();
         }
         else
         {
-            trip.lane.add(new Lanes.Step(trip.routing.names(), () -> trip.start(shardId)));
+            trip.lane.add(trip);
         }
 
         return answer;

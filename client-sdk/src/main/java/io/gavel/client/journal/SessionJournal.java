@@ -57,6 +57,7 @@ public final class SessionJournal implements AutoCloseable
     // Up to here the ring may be written again: the head, or where that is forced, the head that is on the disk.
     private volatile long room;
     private boolean isDirty;
+    private volatile boolean hasDroppedNote;
 
     private SessionJournal(
         final JournalFile file,
@@ -240,6 +241,36 @@ public final class SessionJournal implements AutoCloseable
      */
     public long append(final UnsafeBuffer command, final long nowMs)
     {
+        return append(command, nowMs, 0);
+    }
+
+    /**
+     * Notes a command that is not being sent for now, so that a later process is told that it was not executed. For
+     * any thread.
+     *
+     * @return its position, for {@link #dropNote}; {@link #NO_POSITION} as with {@link #append}.
+     */
+    public synchronized long note(final UnsafeBuffer command, final long nowMs)
+    {
+        return append(command, nowMs, JournalWord.WITHDRAWN);
+    }
+
+    /** To be called before the noted command is sent. For any thread. */
+    public synchronized void dropNote(final long position)
+    {
+        if (!isClosed)
+        {
+            ring.state(position, JournalWord.ANSWERED);
+            hasDroppedNote = true;
+            if (isForced)
+            {
+                file.map().force();
+            }
+        }
+    }
+
+    private long append(final UnsafeBuffer command, final long nowMs, final long state)
+    {
         if (isClosed)
         {
             return NO_POSITION;
@@ -256,6 +287,10 @@ public final class SessionJournal implements AutoCloseable
         }
         final long position = tail + gap;
         ring.write(position, command, command.capacity(), nowMs);
+        if (state != 0)
+        {
+            ring.state(position, state);
+        }
         tail = position + size;
         header.word(JournalHeader.TAIL_OFFSET, tail);
         return position;
@@ -283,6 +318,11 @@ public final class SessionJournal implements AutoCloseable
     public void answered(final long position)
     {
         ring.state(position, JournalWord.ANSWERED);
+        moveHead();
+    }
+
+    private void moveHead()
+    {
         final long end = header.word(JournalHeader.TAIL_OFFSET, "tail");
         long oldest = head;
         while (oldest < end && ring.isAnswered(oldest))
@@ -311,6 +351,11 @@ public final class SessionJournal implements AutoCloseable
     /** Writes to the disk, where that was asked for, what was written since the last time. */
     public void forceWhereDirty()
     {
+        if (hasDroppedNote)
+        {
+            hasDroppedNote = false;
+            moveHead();
+        }
         if (isDirty)
         {
             force();

@@ -47,6 +47,12 @@ final class JournalledCommand extends Command
     @Override
     protected void onAnswer(final Report report)
     {
+        if (report.rejectReason() == RejectReason.NEEDS_FUNDS)
+        {
+            // The process that would have fetched the funds is gone.
+            resolved(orderId(), Outcome.NOT_EXECUTED, RejectReason.NEEDS_FUNDS, null);
+            return;
+        }
         final long reported = report instanceof ExecutionReport execution ? execution.orderId() : 0;
         resolved(reported != 0 ? reported : orderId(), report.isRejected() ? Outcome.REJECTED : Outcome.EXECUTED,
             report.rejectReason(), report);

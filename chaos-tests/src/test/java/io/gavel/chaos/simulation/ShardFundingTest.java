@@ -1,0 +1,85 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.NewOrder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** An order that the account can pay is not refused, wherever its cash is. */
+class ShardFundingTest extends TwoShards
+{
+    private static final BigDecimal ALL_CASH = new BigDecimal(1_000_000);
+
+    private CompletableFuture<ExecutionReport> buy(final long quantity)
+    {
+        return trader().placeOrder(NewOrder.limit("BBB", Side.BUY, quantity, "0.01").account(1));
+    }
+
+    private void moveAllCash(final int fromShardId)
+    {
+        shards().moveFunds(1, "USD", ALL_CASH, fromShardId, 1 - fromShardId);
+    }
+
+    @Test
+    void shouldFundAnOrderWhoseCashComesAndLeavesAgain()
+    {
+        await(load.operator.api().assets());
+        for (int i = 0; i < 1_500; i++)
+        {
+            scene.time.after(scene.upToMs(6), () -> moveAllCash(0));
+            scene.time.after(scene.upToMs(14), () -> moveAllCash(1));
+            final ExecutionReport order = await(buy(1));
+            assertEquals(RejectReason.NONE, order.rejectReason(), "order " + i);
+            await(trader().cancelOrder(order.orderId()));
+            scene.pass(30 * VirtualTime.MILLISECOND);
+            await(shards().moveFunds(1, "USD", ALL_CASH, 1, 0));
+        }
+    }
+
+    @Test
+    void shouldWaitForTheShardWithTheCashWhileItHasNoLeader()
+    {
+        first.goDown(2 * VirtualTime.SECOND);
+        scene.pass(100 * VirtualTime.MILLISECOND);
+
+        assertEquals(RejectReason.NONE, await(buy(1)).rejectReason());
+    }
+
+    @Test
+    void shouldWaitOnlyOnceForAShardThatStaysDown()
+    {
+        first.goDown(60 * VirtualTime.SECOND);
+        scene.pass(100 * VirtualTime.MILLISECOND);
+        final long startNs = scene.time.nowNs();
+        for (int i = 0; i < 10; i++)
+        {
+            assertEquals(RejectReason.INSUFFICIENT_BALANCE, await(buy(1)).rejectReason());
+        }
+
+        assertTrue(scene.time.nowNs() - startNs < 6 * VirtualTime.SECOND);
+    }
+
+    @Test
+    void shouldLetManyOrdersWaitTogetherForACourierThatIsDead()
+    {
+        faults.killCourier(0);
+        final long startNs = scene.time.nowNs();
+        final List<CompletableFuture<ExecutionReport>> answers = new ArrayList<>();
+        for (int i = 0; i < 10; i++)
+        {
+            answers.add(buy(1));
+        }
+
+        answers.forEach((each) -> assertEquals(RejectReason.INSUFFICIENT_BALANCE, await(each).rejectReason()));
+        assertTrue(scene.time.nowNs() - startNs < 6 * VirtualTime.SECOND);
+    }
+}
