@@ -45,11 +45,6 @@ public abstract class GatewayTrader implements AutoCloseable
         usesShards = true;
     }
 
-    boolean usesShards()
-    {
-        return usesShards;
-    }
-
     /** Whether the venue may refuse a faultless order for this reason. */
     boolean isExpected(final String reason)
     {

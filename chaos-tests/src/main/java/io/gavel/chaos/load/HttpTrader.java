@@ -34,7 +34,7 @@ public final class HttpTrader extends GatewayTrader
     private final Deque<Placed> kept = new ArrayDeque<>();
     private long orders;
 
-    private record Placed(String clOrdId, String symbol, String body, long orderId)
+    private record Placed(String clOrdId, String body, long orderId)
     {
     }
 
@@ -68,8 +68,7 @@ public final class HttpTrader extends GatewayTrader
         if (kept.size() > KEPT_ORDERS)
         {
             final Placed oldest = kept.removeFirst();
-            // Each shard knows only the ids that it has seen, so an id does not outlive a move.
-            if (random.nextInt(4) == 0 && !(usesShards() && TradingLoad.MOVED.equals(oldest.symbol())))
+            if (random.nextInt(4) == 0)
             {
                 // Whatever became of the order and of the gateway since, its id still means it.
                 accept(oldest.clOrdId(), insist("POST", ORDER, "", oldest.body()));
@@ -116,7 +115,7 @@ public final class HttpTrader extends GatewayTrader
             answers.add(new Entry(Claim.ABSENT, clOrdId, 0));
             return;
         }
-        kept.addLast(new Placed(clOrdId, symbol, body, accept(clOrdId, reply)));
+        kept.addLast(new Placed(clOrdId, body, accept(clOrdId, reply)));
     }
 
     private long accept(final String clOrdId, final Reply reply)

@@ -49,6 +49,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -144,9 +145,9 @@ final class OrderEntry
         }
         final CompletableFuture<? extends Report> sent = switch (request.type())
         {
-            case MsgType.ORDER_SINGLE -> trading.send(participantId, newOrder(request), deadline);
+            case MsgType.ORDER_SINGLE -> place(request, deadline);
             case MsgType.ORDER_CANCEL_REQUEST -> cancel(request, deadline);
-            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> trading.send(participantId, replace(request), deadline);
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(request, deadline);
             default -> trading.send(participantId,
                 MassCancel.all().symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()), deadline);
         };
@@ -154,17 +155,33 @@ final class OrderEntry
             .thenCompose(outcome -> outcome);
     }
 
-    private NewOrder newOrder(final Request request)
+    private CompletableFuture<? extends Report> place(final Request request, final Instant deadline)
     {
         final NewOrder order = terms(request).newOrder(lookups.knowsConditions());
-        final OrderRecord namesake = lookups.hasShards() ? open.get(request.text(ClOrdID.FIELD)) : null;
-        // A shard knows only the ids of its own orders.
-        if (namesake != null && !namesake.last().instrument().equals(instrument(request.text(Symbol.FIELD))))
-        {
-            throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
-        }
         final long accountId = request.accountId();
-        return order.account(accountId != 0 ? accountId : OrderFlow.await(lookups.mainAccountId(participantId)));
+        order.account(accountId != 0 ? accountId : OrderFlow.await(lookups.mainAccountId(participantId)));
+        return unlessIdIsTaken(request, () -> trading.send(participantId, order, deadline));
+    }
+
+    private CompletableFuture<? extends Report> replace(final Request request, final Instant deadline)
+    {
+        final ReplaceOrder replace = replace(request);
+        return unlessIdIsTaken(request, () -> trading.send(participantId, replace, deadline));
+    }
+
+    /** It waits where the ClOrdID has to be looked up, so that no later command passes this one. */
+    private CompletableFuture<? extends Report> unlessIdIsTaken(
+        final Request request, final Supplier<CompletableFuture<? extends Report>> command)
+    {
+        return !lookups.hasShards() ? command.get() : trading.withClOrdId(
+            participantId, request.text(ClOrdID.FIELD), instrument(request.text(Symbol.FIELD)), isTaken ->
+        {
+            if (OrderFlow.await(isTaken))
+            {
+                throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
+            }
+            return command.get().thenApply(Report.class::cast);
+        });
     }
 
     /** A venue with older rules takes one id alone. */

@@ -85,6 +85,15 @@ public final class VenueLink
         }
     }
 
+    /** Sends a participant's command to the shard that took an order. It fails at once where that is out of reach. */
+    public <T> CompletableFuture<T> atShardOf(
+        final int participantId, final long orderId, final Function<GavelClient, CompletableFuture<T>> command)
+    {
+        final int id = shards.placement().map().shardOfOrder(orderId);
+        return shards.isConnected(id) ? command.apply(client.onBehalfOf(participantId).shard(id)) :
+            CompletableFuture.failedFuture(new GavelException("shard " + id + " is out of reach"));
+    }
+
     public boolean isEmbedded()
     {
         return embedded != null;

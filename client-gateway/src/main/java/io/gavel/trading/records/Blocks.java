@@ -169,6 +169,12 @@ final class Blocks
             isOldestFirst);
     }
 
+    /** Everybody's newest blocks that begin between two ids, the end exclusive. */
+    List<Block> newest(final long fromId, final long toId, final int limit)
+    {
+        return list(SELECT + "id >= ? AND id < ? ORDER BY id DESC LIMIT ?", fromId, toId, limit);
+    }
+
     long lastId()
     {
         return batchEndBefore(Long.MAX_VALUE);

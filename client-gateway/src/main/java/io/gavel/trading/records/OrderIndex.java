@@ -91,7 +91,7 @@ final class OrderIndex
     }
 
     /** By FNV-1a. */
-    private static long ofClient(final byte[] text, final int offset, final int length)
+    static long ofClient(final byte[] text, final int offset, final int length)
     {
         long hash = 0xCBF29CE484222325L;
         for (int i = offset; i < offset + length; i++)

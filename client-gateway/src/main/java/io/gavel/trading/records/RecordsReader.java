@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 public final class RecordsReader
 {
     final Statements sql;
-    private final RowStore store;
-    private final Catalog catalog;
+    final RowStore store;
+    final Catalog catalog;
 
     /**
      * Some of many.
@@ -241,6 +241,12 @@ public final class RecordsReader
                     "ask from a later time, or name none to get what is kept");
             });
         }
+    }
+
+    /** When the day last began anew, on a venue with shards. */
+    public DayStarts dayStarts()
+    {
+        return DayStarts.read(sql);
     }
 
     Extent extent()

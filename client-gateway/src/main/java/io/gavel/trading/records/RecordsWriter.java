@@ -17,7 +17,9 @@ import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
+import io.gavel.schema.CloseDayDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
+import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
@@ -278,7 +280,8 @@ final class RecordsWriter implements ProjectionWriter
     private TypedEvents otherEvents()
     {
         return new TypedEvents()
-            .on(new AdminReportDecoder(), report -> epoch = Math.max(0, report.epoch()))
+            .on(new AdminReportDecoder(), this::onAdminReport)
+            .on(new DayRolledDecoder(), this::onRolled)
             .on(new AccountAddedDecoder(), added -> holdings.onOwner(added.accountId(), added.participantId(), true))
             .on(new FeeAccountSetDecoder(), set -> holdings.onFeeAccount(set.accountId()))
             .on(new BalanceAdjustedDecoder(), this::onAdjusted)
@@ -302,6 +305,24 @@ final class RecordsWriter implements ProjectionWriter
             .on(new FeeAccountSetDecoder(), set -> settle())
             .on(new TradeReversedDecoder(), reversed -> settle())
             .on(new InstrumentAddedDecoder(), added -> settle());
+    }
+
+    private void onAdminReport(final AdminReportDecoder report)
+    {
+        epoch = Math.max(0, report.epoch());
+        if (hasShards && CloseDayDecoder.TEMPLATE_ID == report.commandTemplateId() &&
+            RejectReason.NONE.value() == report.rejectReasonRaw())
+        {
+            DayStarts.onClosed(tables.now(), report.timeNs());
+        }
+    }
+
+    private void onRolled(final DayRolledDecoder event)
+    {
+        if (hasShards)
+        {
+            DayStarts.onRolled(tables.now(), event.timeNs(), event.nextRollNs());
+        }
     }
 
     private void onActivated(final BehaviourActivatedDecoder event)

@@ -54,6 +54,7 @@ final class Rewind
             store.blocks.joinBatches(lastId, lastId);
         }
         holdings.forgetFeesOfOthers();
+        sql.update(DayStarts.FORGET);
         sql.update("DELETE FROM record_aged WHERE first_id > ?", keptId);
         changed.forEach((participantId, orders) ->
         {

@@ -109,7 +109,7 @@ final class RowStore
         }
     }
 
-    private long youngId()
+    long youngId()
     {
         return sql.number("SELECT first_id FROM record_young");
     }

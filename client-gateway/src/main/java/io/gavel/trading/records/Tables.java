@@ -59,6 +59,7 @@ final class Tables
         }));
         steps.add(new Migration(false, connection -> leaveOutYoungOrders(database, connection)));
         steps.add(new Migration(false, Tables::shardTables));
+        steps.add(new Migration(false, DayStarts::create));
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
     }
 
@@ -160,6 +161,7 @@ final class Tables
         database.clear(connection, REACHED.table(), "record_blocks", "record_batches", "record_index", "record_aged",
             "record_accounts", "record_balances", "record_positions", REACHED.table() + "_shards", Lateness.TABLE);
         Sql.update(connection, "UPDATE record_young SET first_id = 0");
+        Sql.update(connection, DayStarts.FORGET);
         Sql.update(connection, "UPDATE record_state SET rewrites = rewrites + 1, forgotten_seq = 0, " +
             "fee_account_id = 0, next_terms = NULL, settled_seq = 0, complete_ns = 0, stored_bytes = 0");
     }

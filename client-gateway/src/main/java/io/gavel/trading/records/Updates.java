@@ -58,6 +58,7 @@ public final class Updates implements AutoCloseable
     private final LiveRows live;
     private final IntConsumer onKeysChanged;
     private final AgentRunner runner;
+    private final SeenIds seenIds = new SeenIds();
     private final Sleeper sleeper = new Sleeper();
     private final Queue<Held> heldNear = new ConcurrentLinkedQueue<>();
     private final Queue<Held> heldForRows = new ConcurrentLinkedQueue<>();
@@ -212,6 +213,18 @@ public final class Updates implements AutoCloseable
                 .filter(execution -> execution.eventId() == answer.execId()));
     }
 
+    /** Gets the client order id of each row that the thread reads. */
+    public SeenIds seenIds()
+    {
+        return seenIds;
+    }
+
+    /** Any thread: the event up to which the rows were read. */
+    public long tailSeq()
+    {
+        return tailSeq;
+    }
+
     private CompletableFuture<Void> hold(final Queue<Held> held, final long untilSeq)
     {
         if (untilSeq <= tailSeq)
@@ -285,6 +298,7 @@ public final class Updates implements AutoCloseable
             final boolean isOtherEpoch = null != extent && now.epoch() != extent.epoch();
             reader.keyChanges(isOtherEpoch ? 0 : Math.min(tailSeq, now.reachedSeq())).forEach(onKeysChanged::accept);
             forAll(Subscriber::fallBehind);
+            seenIds.onGap();
             tailSeq = now.reachedSeq();
         }
         extent = now;
@@ -302,6 +316,7 @@ public final class Updates implements AutoCloseable
         final Map<Integer, List<Update>> news = new LinkedHashMap<>();
         for (final Row row : rows)
         {
+            seenIds.onRow(row);
             if (row.isKeyChange())
             {
                 onKeysChanged.accept(row.participantId());

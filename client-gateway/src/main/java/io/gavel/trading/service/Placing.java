@@ -7,45 +7,74 @@ import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
+import io.gavel.venue.Listing;
 
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import static io.gavel.trading.link.VenueLink.accepted;
 import static io.gavel.trading.link.VenueLink.rejected;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** One order on its way to the venue. Where its id is taken, the records say whether by the same order. */
-record Placing(VenueLink link, Lookups lookups, int participantId, long accountId, OrderRequest request,
-    NewOrder order, Instant deadline)
+record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId, OrderRequest request, Target target)
 {
+    /** The request in the venue's terms. */
+    record Target(Listing instrument, long accountId, NewOrder order, Instant deadline)
+    {
+    }
+
     /** The newest order that had the client's id: as it was accepted, and as it stands. */
     private record Holder(OrderRecord first, OrderRecord now)
     {
     }
 
-    CompletableFuture<ExecutionReport> send()
+    /** Gives no answer where the order was not sent, as another shard has its id. */
+    CompletableFuture<Optional<ExecutionReport>> send()
     {
-        return link.send(participantId, deadline, trader -> trader.placeOrder(order.account(accountId)));
+        return send(0);
     }
 
-    CompletableFuture<Placed> onAnswer(final ExecutionReport answer)
+    private CompletableFuture<Optional<ExecutionReport>> send(final long reusedOrderId)
+    {
+        return ids.use(participantId, request.clOrdId, target.instrument, reusedOrderId, verdict ->
+        {
+            final CompletableFuture<Optional<ExecutionReport>> sent = verdict.thenCompose(isTaken -> isTaken ?
+                completedFuture(Optional.empty()) :
+                link.send(participantId, target.deadline, trader -> trader.placeOrder(target.order))
+                .thenApply(Optional::of));
+            return verdict == ClOrdIds.FREE ? sent : link.underWay(participantId, sent);
+        });
+    }
+
+    CompletableFuture<Placed> onAnswer(final Optional<ExecutionReport> answer)
     {
         return onAnswer(answer, request.follows(Convention.ID_FREE_WHEN_CLOSED));
     }
 
-    private CompletableFuture<Placed> onAnswer(final ExecutionReport answer, final boolean mayReuseId)
+    private CompletableFuture<Placed> onAnswer(final Optional<ExecutionReport> sent, final boolean mayReuseId)
     {
-        final boolean isTaken = answer.rejectReason() == RejectReason.DUPLICATE_CL_ORD_ID;
-        if (!isTaken && !accepted(answer).isReconstructed())
+        // The order's own shard may never have had the id, so the first try there names no order.
+        return sent.isEmpty() ? fromRecords(true, mayReuseId, closed -> send(closed.orderId())
+            .thenCompose(answer -> onAnswer(answer, answer.isPresent()))) :
+            link.delivered(sent.get()).thenCompose(answer ->
         {
-            return completedFuture(new Placed(answer, false));
-        }
+            final boolean isTaken = answer.rejectReason() == RejectReason.DUPLICATE_CL_ORD_ID;
+            return isTaken || accepted(answer).isReconstructed() ? fromRecords(isTaken, mayReuseId, this::reuseIdOf) :
+                completedFuture(new Placed(answer, false));
+        });
+    }
+
+    private CompletableFuture<Placed> fromRecords(
+        final boolean isTaken, final boolean mayReuseId, final Function<OrderRecord, CompletableFuture<Placed>> reuse)
+    {
         return holder().thenCompose(found ->
         {
             final Holder holder = found.orElseThrow(Placing::notKept);
-            final boolean isSame = holder.first.last().accountId() == accountId && request.isAnsweredBy(holder.first);
+            final boolean isSame =
+                holder.first.last().accountId() == target.accountId && request.isAnsweredBy(holder.first);
             // A snapshot has an order's terms as they were by then, and not as they were sent.
             if (!isSame && holder.first.last().isReconstructed() && !(mayReuseId && holder.now.isWithdrawn()))
             {
@@ -54,7 +83,7 @@ record Placing(VenueLink link, Lookups lookups, int participantId, long accountI
             // Who has cancelled an order knows that it was placed, so the same terms are no retry then.
             if (isTaken && mayReuseId && !holder.now.isOpen() && (!isSame || holder.now.isWithdrawn()))
             {
-                return reuseIdOf(holder.now);
+                return reuse.apply(holder.now);
             }
             if (!isSame)
             {
@@ -75,8 +104,8 @@ record Placing(VenueLink link, Lookups lookups, int participantId, long accountI
         {
             throw rejected(RejectReason.DUPLICATE_CL_ORD_ID);
         }
-        order.reuseClOrdIdOf(closed.orderId());
-        return send().thenCompose(link::delivered).thenCompose(answer -> onAnswer(answer, false));
+        target.order.reuseClOrdIdOf(closed.orderId());
+        return send(closed.orderId()).thenCompose(answer -> onAnswer(answer, false));
     }
 
     private CompletableFuture<Optional<Holder>> holder()

@@ -29,7 +29,7 @@ public final class Subscriptions implements AutoCloseable
 
     private final Map<Integer, Long> accessChanges = new ConcurrentHashMap<>();
     private final VenueLink link;
-    private final Records records;
+    final Records records;
     private final long patienceNs;
 
     /** Begins to follow the records. It has a participant's keys read anew whenever his access changes. */

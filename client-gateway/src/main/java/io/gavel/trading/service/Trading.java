@@ -2,6 +2,7 @@ package io.gavel.trading.service;
 
 import io.gavel.client.CancelOrder;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
@@ -21,7 +22,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import static io.gavel.trading.link.VenueLink.accepted;
 import static io.gavel.trading.link.VenueLink.rejected;
@@ -47,6 +50,7 @@ public final class Trading
     private final Lookups lookups;
     private final Updates updates;
     private final Turns turns;
+    private final ClOrdIds ids;
 
     public Trading(
         final VenueLink link, final Listings listings, final Lookups lookups, final Subscriptions subscriptions)
@@ -55,6 +59,7 @@ public final class Trading
         this.listings = listings;
         this.lookups = lookups;
         updates = subscriptions.updates;
+        ids = new ClOrdIds(link, listings, subscriptions.records, updates);
         turns = new Turns(link.isEmbedded() ? EMBEDDED_TURN_MAX : null);
     }
 
@@ -111,10 +116,11 @@ public final class Trading
         request.toNewOrder();
         final Instant deadline = deadline(request.deadline);
         final CompletableFuture<Placing> placing = listings.find(request.symbol).thenCompose(instrument ->
-            lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups,
-                participantId, id, request, request.toNewOrder(instrument, link.knowsConditions()), deadline)));
-        final CompletableFuture<ExecutionReport> sent = placing.thenCompose(Placing::send);
-        return (placing.isDone() ? sent : link.underWay(participantId, sent)).thenCompose(link::delivered)
+            lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups, ids,
+            participantId, request, new Placing.Target(instrument, id,
+            request.toNewOrder(instrument, link.knowsConditions()).account(id), deadline))));
+        final CompletableFuture<Optional<ExecutionReport>> sent = placing.thenCompose(Placing::send);
+        return (placing.isDone() ? sent : link.underWay(participantId, sent))
             .thenCompose(answer -> placing.join().onAnswer(answer))
             .thenCompose(placed ->
                 updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));
@@ -182,9 +188,30 @@ public final class Trading
             link.knowsConditions() && List.of(conventions).contains(Convention.STOP_MUST_WAIT);
         return link.send(participantId, deadline, trader ->
             (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
-            .thenApply(order -> change.of(id, order))
-            .thenCompose(replace -> trader.replaceOrder(mustStopWait ? replace.requireStopToWait() : replace)))
+            .thenCompose(order -> replace(participantId, trader, order.instrument(), change.clOrdId(),
+            mustStopWait ? change.of(id, order).requireStopToWait() : change.of(id, order))))
             .thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    private CompletableFuture<ExecutionReport> replace(final int participantId, final GavelClient trader,
+        final Listing instrument, final String newClOrdId, final ReplaceOrder replace)
+    {
+        return newClOrdId == null ? trader.replaceOrder(replace) :
+            withClOrdId(participantId, newClOrdId, instrument, verdict -> verdict.thenCompose(isTaken -> isTaken ?
+            CompletableFuture.failedFuture(rejected(RejectReason.DUPLICATE_CL_ORD_ID)) : trader.replaceOrder(replace)));
+    }
+
+    /**
+     * Runs a command that gives an order of an instrument a client's id. A shard knows only the ids of its own orders,
+     * so this looks for the id on the others.
+     *
+     * @param command is called at once, and gives the venue's answer. It must send nothing before it has been told
+     *                that the id is not taken. For a new id that is known at once, and without shards always.
+     */
+    public <T> CompletableFuture<T> withClOrdId(final int participantId, final String clOrdId,
+        final Listing instrument, final Function<CompletableFuture<Boolean>, CompletableFuture<T>> command)
+    {
+        return ids.use(participantId, clOrdId, instrument, 0, command);
     }
 
     private CompletableFuture<Execution> recorded(

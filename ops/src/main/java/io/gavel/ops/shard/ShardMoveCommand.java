@@ -32,8 +32,7 @@ import java.util.Set;
 final class ShardMoveCommand extends VenueCommand
     {
     private static final int NAMES_MAX = 1_000;
-    private static final Set<TradingPhase> AT_REST =
-        EnumSet.of(TradingPhase.CLOSED, TradingPhase.POST_CLOSE, TradingPhase.HALTED);
+    private static final Set<TradingPhase> DAY_OVER = EnumSet.of(TradingPhase.CLOSED, TradingPhase.POST_CLOSE);
 
     @Parameters(index = "0", paramLabel = "ASSET", description = "The base asset's symbol, such as AAPL or BTC.")
     private String symbol;
@@ -116,13 +115,19 @@ final class ShardMoveCommand extends VenueCommand
             throw new CommandFailure("another move has not ended: repeat ./gavel shard move " +
                 ShardCommand.assets(client).get(other.assetId()).symbol() + " " + other.targetId());
         }
-        final Optional<TradingState> trading = VenueOptions.await(client.tradingStates()).instruments().stream()
-            .filter((each) -> each.instrument().base().assetId() == assetId && !AT_REST.contains(each.phase()))
-            .findFirst();
+        final List<TradingState> states = VenueOptions.await(client.tradingStates()).instruments().stream()
+            .filter((each) -> each.instrument().base().assetId() == assetId).toList();
+        final Optional<TradingState> trading = states.stream()
+            .filter((each) -> !DAY_OVER.contains(each.phase()) && each.phase() != TradingPhase.HALTED).findFirst();
         if (trading.isPresent() && !isNow)
         {
             throw new CommandFailure(trading.get().instrument().symbol() + " is in the phase " + trading.get().phase() +
                 ", and a move cancels its orders: wait for the close, halt it, or give --now");
+        }
+        if (states.stream().anyMatch((each) -> !DAY_OVER.contains(each.phase())))
+        {
+            output.progress("the day of " + symbol + " has not ended: give ./gavel close-day before it trades again, " +
+                "since the new shard would take an order that a program on the SDK repeats for a new one");
         }
     }
 }
