@@ -1,13 +1,5 @@
 package io.gavel.client;
 
-import static io.gavel.client.TradingVenue.done;
-import static io.gavel.client.TradingVenue.get;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertIterableEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.FrozenNode;
 import io.gavel.cluster.TestCluster;
@@ -19,6 +11,15 @@ import io.gavel.released.FrozenArchive;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Members;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -31,15 +32,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.gavel.client.TradingVenue.done;
+import static io.gavel.client.TradingVenue.get;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 /**
  * This build goes on from the nodes, the backup and the journal of releases. The instruments with a calendar have no
@@ -52,6 +55,7 @@ class FrozenVenueTest
 {
     private static final String SYMBOL = "LIVE";
     private static final long ALICE_ACCOUNT = 1;
+    private static final long BOB_ACCOUNT = 2;
     private static final int CAROL_ID = 3;
     private static final long CAROL_ACCOUNT = 3;
     private static final int CAROL_CONNECTION = 2;
@@ -77,7 +81,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047", "17d9014d"})
+    @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047", "17d9014d", "bef1be7e"})
     void shouldStartOnTheReleasedNodeAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);
@@ -172,6 +176,41 @@ class FrozenVenueTest
             assertFalse(cluster.status(0).matches("(?s).*\"(hash|businessHash)\":\"\\w.*"), cluster.status(0));
             final long hash = done(operator.operator().hashState());
             assertEquals(String.format("%016x", hash), cluster.statusText(0, "stateHash"));
+        }
+    }
+
+    @Test
+    void shouldFundAnOrderAcrossTheReleasedShards() throws IOException
+    {
+        frozen = new FrozenNode(directory, "bef1be7e");
+        startReleasedNode();
+        try (TestCluster second = TestCluster.stopped(1))
+        {
+            Files.move(new FrozenNode(Files.createDirectory(directory.resolve("second")), "bef1be7e/shard-1").dir(),
+                second.dataDir(0));
+            second.startAll();
+            second.awaitLeader();
+            // The map has the release's port, which may be somebody else's today.
+            final ObjIntConsumer<GavelClient.Context> readdress =
+                (context, id) -> context.members(second.membersText());
+            try (GavelClient operator = GavelClient.connect(context("operator").allShards(readdress));
+                GavelClient alice = GavelClient.connect(context("alice").allShards(readdress));
+                GavelClient bob = GavelClient.connect(context("bob").allShards(readdress));
+                Courier courier = operator.shards().courier((task, failure) -> {}))
+                {
+                Stream.of(operator, alice, bob).forEach((client) -> get(client.shards().connected()));
+                get(alice.shards().moveFunds(ALICE_ACCOUNT, "USD", new BigDecimal("9999999"), 1, 0));
+                final BigDecimal before = get(alice.account(ALICE_ACCOUNT)).balance("MOVED").balance();
+
+                get(bob.placeOrder(NewOrder.limit("MOVED", Side.SELL, 7, "20").account(BOB_ACCOUNT)));
+                get(alice.placeOrder(NewOrder.limit("MOVED", Side.BUY, 7, "20").account(ALICE_ACCOUNT)));
+
+                assertEquals(
+                    before.add(BigDecimal.valueOf(7)), get(alice.account(ALICE_ACCOUNT)).balance("MOVED").balance());
+                assertEquals(Map.of(), courier.problems());
+            }
+            second.stopAll();
+            assertEquals(List.of(), LogAudit.runOn(List.of(second.dataDir(0)), ReadingProgress.NONE).faults());
         }
     }
 
