@@ -155,6 +155,13 @@ services:
     command: backup --dir data --password-file /secrets/operator/password
     depends_on: *nodes
     volumes: ["backup:/var/lib/gavel", "secret-operator:/secrets/operator:ro"]
+  # Only for a venue with shards: docker compose --profile shards up --wait
+  courier:
+    <<: *gavel
+    profiles: [shards]
+    command: courier --password-file /secrets/operator/password
+    depends_on: *nodes
+    volumes: ["secret-operator:/secrets/operator:ro"]
   # The operator's command line: docker compose run --rm cli status
   cli:
     <<: *operator

@@ -36,7 +36,7 @@ class DeploymentFilesTest
     private Path dir;
 
     @ParameterizedTest
-    @ValueSource(strings = { "node", "gateway", "client-gateway", "console", "backup", "reporter" })
+    @ValueSource(strings = { "node", "gateway", "client-gateway", "console", "backup", "reporter", "courier" })
     void shouldTakeTheCommandOfAUnit(final String unit) throws IOException
     {
         String command = find("systemd/gavel-" + unit + ".service", "^ExecStart=/usr/bin/gavel (.*)").get(0);
