@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ScriptedConnection;
 import io.gavel.client.ScriptedVenue;
+import io.gavel.cluster.TestCluster;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
@@ -74,7 +75,7 @@ public record Run(int status, String out, String err)
             all.addAll(List.of("--password-file", password.toString()));
             if (!all.contains("--members"))
             {
-                all.addAll(List.of("--members", "127.0.0.1:9000"));
+                all.addAll(List.of("--members", TestCluster.freeMembers(1).toString()));
             }
             if (!all.contains("--participant"))
             {

@@ -37,7 +37,7 @@ class CallerTest
     {
         final Run run = Run.against(venue, answering("x".repeat(65), "news pending"), "halt", "LOTS");
 
-        assertTrue(run.err().startsWith("At 127.0.0.1:9000:\n  LOTS will be halted "), run.err());
+        assertTrue(run.err().matches("(?s)At 127.0.0.1:\\d+:\n  LOTS will be halted .*"), run.err());
         assertTrue(venue.lastCommand(new HaltDecoder()).contains("why=news pending"));
         assertEquals("LOTS is halted", run.out().strip());
     }
