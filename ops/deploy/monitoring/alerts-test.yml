@@ -124,6 +124,8 @@ tests:
       - {series: 'gavel_network_stalled_hosts{instance="b"}', values: 0+0x5}
       - {series: 'gavel_backup_stalled_seconds{instance="a"}', values: 0+60x5}
       - {series: 'gavel_backup_stalled_seconds{instance="b"}', values: 1+0x5}
+      - {series: 'gavel_backup_failed_copies{instance="a"}', values: 0 0 1 1 1}
+      - {series: 'gavel_backup_failed_copies{instance="b"}', values: 1 0 0 0 0}
       - {series: 'gavel_standby_lag_seconds{venue="a"}', values: 0+60x5}
       - {series: 'gavel_standby_lag_seconds{venue="b"}', values: 1+0x5}
     promql_expr_test:
@@ -132,6 +134,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="GavelNetworkStalled", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBackupStalled", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelBackupFailed", instance="a"}', value: 1}
           - {labels: '{alertname="GavelStandbyLagging", venue="a"}', value: 1}
   - name: the courier of venue v dies after five minutes, and shard 1 is restored after ten
     interval: 1m

@@ -234,6 +234,13 @@ groups:
           summary: Backup {{ $labels.instance }} is behind, and makes no progress.
           action: Run gavel doctor on its machine, and read its last line.
 
+      - alert: GavelBackupFailed
+        expr: max_over_time(gavel_backup_failed_copies[1m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Backup {{ $labels.instance }} no longer copies every shard.
+          action: Read its log, which names the shard and the reason.
+
       - alert: GavelNetworkStalled
         expr: gavel_network_stalled_hosts > 0
         for: 30s

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Makes the directories of nodes from those of a backup or of a stopped node. Everything is made beside its place,
@@ -76,18 +77,27 @@ public final class Restore
         final long snapshotPositionMax,
         final ReadingProgress progress) throws IOException
     {
-        return run(from, to, positionMax, snapshotPositionMax, progress, true);
+        return run(from, to, positionMax, snapshotPositionMax, progress, (result) -> {});
+    }
+
+    /** The same with a last check, which refuses the result by throwing. Nothing is changed then. */
+    public static RestoreResult run(final Path from, final List<Path> to, final long positionMax,
+        final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check)
+        throws IOException
+    {
+        return run(from, to, positionMax, snapshotPositionMax, progress, check, true);
     }
 
     /** Makes the directory of one node that is to join a venue that goes on. That begins no epoch. */
     public static RestoreResult rebuild(final Path from, final Path to, final ReadingProgress progress)
         throws IOException
     {
-        return run(from, List.of(to), END, END, progress, false);
+        return run(from, List.of(to), END, END, progress, (result) -> {}, false);
     }
 
     private static RestoreResult run(final Path from, final List<Path> to, final long positionMax,
-        final long snapshotPositionMax, final ReadingProgress progress, final boolean beginsEpoch) throws IOException
+        final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check,
+        final boolean beginsEpoch) throws IOException
     {
         final RestoreDirectories directories = new RestoreDirectories(to);
         try (NodeFiles source = NodeFiles.open(from))
@@ -96,6 +106,7 @@ public final class Restore
             final Restore restore =
                 new Restore(source.dir(), positionMax, snapshotPositionMax, progress);
             final RestoreResult result = restore.make(directories, beginsEpoch);
+            check.accept(result);
             directories.publish("# Restored files that no node has started on yet.\nfrom=" + from.toAbsolutePath() +
                 "\nlogPosition=" + result.logPosition() + "\nbusinessHash=" + result.businessHash() + "\n");
             return result;

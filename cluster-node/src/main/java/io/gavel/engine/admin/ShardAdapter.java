@@ -45,6 +45,8 @@ import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
  */
 public final class ShardAdapter
 {
+    private static final long COURIER_WAIT_NS_MAX = 4_000_000_000L;
+
     private final Venue venue;
     private final Shards shards;
     private final ShardCommands commands;
@@ -58,6 +60,9 @@ public final class ShardAdapter
     // Of the message that is being executed.
     private Asker asker;
     private Participant sender;
+    // For monitoring, and no part of the state.
+    private long courierSessionId;
+    private long courierUntilNs;
 
     public ShardAdapter(
         final Venue venue, final EngineOutput output, final EventEncoder events, final SessionReplies rejections,
@@ -144,7 +149,11 @@ public final class ShardAdapter
         {
             case ShardMapQueryDecoder.TEMPLATE_ID ->
                 replies.map(asker, frame.decode(new ShardMapQueryDecoder()).afterAssetId());
-            case ShardStatusQueryDecoder.TEMPLATE_ID -> replies.status(asker, moves);
+            case ShardStatusQueryDecoder.TEMPLATE_ID ->
+            {
+                noteCourier(false);
+                replies.status(asker, moves);
+            }
             case TotalsQueryDecoder.TEMPLATE_ID ->
                 replies.totals(asker, frame.decode(new TotalsQueryDecoder()).afterAssetId());
             case AwaitCopiesDecoder.TEMPLATE_ID ->
@@ -182,6 +191,20 @@ public final class ShardAdapter
         };
     }
 
+    // Only a courier's questions wait, each for three seconds. Between them it asks for the status far more often.
+    private void noteCourier(final boolean waits)
+    {
+        if (waits)
+        {
+            courierSessionId = asker.sessionId();
+            courierUntilNs = venue.timeNs() + COURIER_WAIT_NS_MAX;
+        }
+        if (courierSessionId == asker.sessionId() && venue.timeNs() < courierUntilNs)
+        {
+            shards.courierCalls++;
+        }
+    }
+
     private void await(final BooleanSupplier hasNews, final Consumer<Asker> answer)
     {
         final Asker to = asker;
@@ -192,7 +215,7 @@ public final class ShardAdapter
     {
         final long cursor = query.cursor();
         final boolean waits = 0 != query.waits();
-        shards.courierCalls += query.waits();
+        noteCourier(0 != query.waits());
         if (query.targetShardId() < 0 || query.targetShardId() >= shards.count())
         {
             return INVALID_SHARD;
@@ -363,7 +386,7 @@ public final class ShardAdapter
         {
             return INVALID_SHARD;
         }
-        shards.courierCalls += query.waits();
+        noteCourier(0 != query.waits());
         final Peer other = shards.get(query.shardId());
         final long cursor = query.cursor();
         final boolean waits = 0 != query.waits();

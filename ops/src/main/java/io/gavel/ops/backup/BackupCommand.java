@@ -3,13 +3,17 @@ package io.gavel.ops.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.ServerCommand;
+import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
+import io.gavel.venue.ShardPage;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -41,6 +46,7 @@ public final class BackupCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;
     private static final int PORT_MIN = 1_024;
+    private static final Duration RETRY = Duration.ofSeconds(30);
 
     @Mixin
     private ConsumerOption consumer;
@@ -108,12 +114,21 @@ public final class BackupCommand extends ServerCommand
             {
                 begin(known.getKey(), Members.parse(known.getValue().members()));
             }
+            if (copies.get(0).failure() != null)
+            {
+                followMap(ShardPage.ask(copies.get(0).members));
+            }
+            requireAnyCopy();
             metrics.addStatus(() -> document().toString());
             metrics.serveDuring(
                 "backup", new BackupMonitor(dir, () -> copies.values().stream().map(copy -> copy.report).toList(),
-                () -> copies.values().stream().mapToLong(copy -> copy.backup.refusedFrames()).sum()), output,
+                () -> copies.values().stream().mapToLong(copy -> copy.refusedFrames()).sum()), output,
                 this::follow);
             Runtime.getRuntime().removeShutdownHook(hook);
+            if (!failed().isEmpty())
+            {
+                throw new CommandFailure("the copy of " + ShardCalls.named(failed()) + " has failed");
+            }
             return 0;
         }
         finally
@@ -122,10 +137,16 @@ public final class BackupCommand extends ServerCommand
         }
     }
 
+    /** Where a backup in a directory has its copy of a shard. */
+    static Path dirOf(final Path dir, final int shardId)
+    {
+        return shardId == 0 ? dir : dir.resolve("shard" + shardId);
+    }
+
     private void begin(final int shardId, final Members members) throws IOException
     {
-        final Path own = shardId == 0 ? dir : dir.resolve("shard" + shardId);
-        copies.put(shardId, new ClusterCopy((node != null ? new BackupContext().nodeKey(node.operatorVerifier()) :
+        final Path own = dirOf(dir, shardId);
+        final BackupContext context = (node != null ? new BackupContext().nodeKey(node.operatorVerifier()) :
             new BackupContext().operator(venue.operatorName(output))
             .operatorPassword(venue.password(output, venue.operatorName(output))))
             .host(host)
@@ -133,20 +154,46 @@ public final class BackupCommand extends ServerCommand
             .followsAnyNode(followsAnyNode)
             .retention(keep.limits(output))
             .consumer(ConsumerPlace.nameOf(consumer.name(), "backup", own))
-            .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)), members, own,
-            output));
+            .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
+        CloseHelper.close(copies.get(shardId));
+        copies.put(shardId, new ClusterCopy(context, members, own, output));
+    }
+
+    private List<Integer> failed()
+    {
+        return copies.keySet().stream().filter(id -> copies.get(id).failure() != null).toList();
+    }
+
+    // While one copy runs, the process stays for it, and tells of each new failure of the others.
+    private void requireAnyCopy()
+    {
+        final List<Integer> failed = failed();
+        final boolean isOver = failed.size() == copies.size();
+        for (final int id : isOver ? failed.subList(1, failed.size()) : failed)
+        {
+            if (copies.get(id).isFailureNew())
+            {
+                output.progress("gavel backup: the copy of shard " + id + " has FAILED: " +
+                    Errors.describe(copies.get(id).failure()) + (isOver ? "" :
+                    ". The other shards are still copied, and this one is tried again in " + RETRY.toSeconds() + " s"));
+            }
+        }
+        if (isOver)
+        {
+            throw copies.get(0).failure();
+        }
     }
 
     // A shard that is being filled has nothing of its own yet, and may be taken back.
-    private void followMap(final ShardMap map) throws IOException
+    private void followMap(final Optional<ShardMap> told) throws IOException
     {
-        for (final ShardMap.Shard each : map.shards().subList(1, map.count()))
+        for (final ShardMap.Shard each : told.filter(map -> map.ownId() == 0 && !shard.isGiven()).stream()
+            .flatMap(map -> map.shards().stream().skip(1)).toList())
         {
             final Members members = Members.parse(each.members());
             final ClusterCopy known = copies.get(each.shardId());
             if (!each.isJoining() && (known == null || !known.members.equals(members)))
             {
-                CloseHelper.close(copies.remove(each.shardId()));
                 begin(each.shardId(), members);
             }
         }
@@ -169,16 +216,19 @@ public final class BackupCommand extends ServerCommand
         {
             final long waitMs = Math.min(every.toMillis(), TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime()));
             isOver = waitMs <= 0 || never.await(waitMs, TimeUnit.MILLISECONDS) || System.nanoTime() - endNs >= 0;
-            final Optional<ShardMap> map = copies.get(0).look(keep.areGiven()).shardMap()
-                .filter(told -> told.ownId() == 0 && !shard.isGiven());
-            if (map.isPresent())
+            for (final int id : failed())
             {
-                followMap(map.get());
+                if (copies.get(id).hasFailedFor(RETRY))
+                {
+                    begin(id, copies.get(id).members);
+                }
             }
+            followMap(copies.get(0).look(keep.areGiven()).shardMap());
             for (final ClusterCopy copy : copies.tailMap(1).values())
             {
                 copy.look(keep.areGiven());
             }
+            requireAnyCopy();
             output.print(document(), copies.entrySet().stream()
                 .map(each -> (copies.size() == 1 ? "" : "shard " + each.getKey() + ": ") + each.getValue()
                 .report.line())

@@ -28,6 +28,8 @@ record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier
         meters.gauge("gavel_backup_lag_bytes", help, () -> lag(BackupReport::eventLagBytes), "stream", "events");
         meters.gauge("gavel_backup_stalled_seconds", "For how long the backup has been behind without progress.",
             () -> over(BackupReport::stalledSeconds).getMax());
+        meters.gauge("gavel_backup_failed_copies", "Shards whose copy can't go on; the log says why.",
+            () -> over(report -> report.isFailed() ? 1 : 0).getSum());
         meters.gauge("gavel_backup_snapshots", "Snapshots held.",
             () -> over(report -> report.backup().snapshotPositions().size()).getMin());
         meters.gauge("gavel_backup_copies_set_aside", "Copies of histories that the venue has given up.",
@@ -44,7 +46,8 @@ record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier
 
     private double lag(final ToLongFunction<BackupReport> bytes)
     {
-        final LongSummaryStatistics lags = over(bytes);
-        return lags.getMin() < 0 ? Double.NaN : lags.getMax();
+        final LongSummaryStatistics lags = newest.get().stream().filter(report -> !report.isFailed()).mapToLong(bytes)
+            .summaryStatistics();
+        return lags.getCount() == 0 || lags.getMin() < 0 ? Double.NaN : lags.getMax();
     }
 }

@@ -30,6 +30,7 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
     static final String FILE = "backup.json";
 
     private static final long STALLED_SECONDS = 15;
+    private static final String FAILED = "FAILED";
     private static final String UNKNOWN = "unknown";
 
     /** Of a backup that has just started. */
@@ -47,6 +48,18 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
             copied.logPosition() != backup.logPosition() || copied.logPosition() >= committed ? now : logMoved,
             copied.eventPosition() != backup.eventPosition() || copied.eventPosition() >= recorded ? now : eventsMoved,
             stallsOnPath);
+    }
+
+    /** The last report of a copy that can't go on. It keeps the positions that were reached. */
+    BackupReport failed(final String reason, final Instant now)
+    {
+        return new BackupReport(new BackupStatus(FAILED, -1, backup.logPosition(), backup.eventPosition(), -1,
+            backup.snapshotPositions(), reason, backup.setAside()), -1, -1, now, now, now, false);
+    }
+
+    boolean isFailed()
+    {
+        return FAILED.equals(backup.state());
     }
 
     /** For how long the log or the events have been behind without moving, in seconds. */
@@ -109,6 +122,10 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
 
     String line()
     {
+        if (isFailed())
+        {
+            return FAILED + ": " + backup.lastFailure();
+        }
         final int held = backup.snapshotPositions().size();
         return (isStalled() ? "STALLED for " + stalledSeconds() + " s, see ./gavel doctor; " : "") +
             (backup.followedNode() < 0 ? "looking for a node" : "following node " + backup.followedNode()) +

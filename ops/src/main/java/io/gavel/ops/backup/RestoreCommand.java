@@ -18,6 +18,9 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.VenueFolder;
 import io.gavel.ops.venue.VenueHosts;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -28,10 +31,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Makes the data directories of a venue's nodes from a backup, or from one node's files. */
 @Command(name = "restore", description = "Make the nodes' data directories from a backup, or from one node's files.",
@@ -42,6 +44,8 @@ import picocli.CommandLine.Option;
     })
 public final class RestoreCommand extends GavelCommand
 {
+    private static final String SET_ASIDE = "set-aside";
+
     @Option(names = "--from", required = true, paramLabel = "DIR",
         description = "The directory of a backup, or the data directory of a node; neither may be running.")
     private Path from;
@@ -73,15 +77,21 @@ public final class RestoreCommand extends GavelCommand
         description = "Log position of the newest snapshot to use (default: the newest there is).")
     private long snapshot;
 
+    @Option(names = "--forget-shards",
+        description = "Restore shard 0 although it had no shards yet. All that the other shards hold is given up.")
+    private boolean forgetsShards;
+
     @Override
     public Integer call() throws IOException
     {
         final List<Path> targets = targets();
+        final Optional<Path> sign = forgetsShards ? Optional.empty() : signOfShards(targets);
         final String choice = takeNewest();
         final Witnesses witnesses = new Witnesses();
         witnesses.ask(gateways.isEmpty() ? gatewaysAround(targets.get(0)) : gateways);
         final RestoreResult result =
-            restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress));
+            restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress,
+                made -> sign.ifPresent(path -> requireShards(made, path))));
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
         output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
             .setAll(witnesses.document(result.eventSeq())),
@@ -93,6 +103,28 @@ public final class RestoreCommand extends GavelCommand
             "\nthis is shard " + result.shardId().getAsInt() + ": it refuses orders and payments until you run " +
             "./gavel shard reconcile, with all shards running"));
         return 0;
+    }
+
+    /** What shard 1 has left beside a copy or a target, which only a venue with shards has. */
+    private Optional<Path> signOfShards(final List<Path> targets)
+    {
+        final Stream<Path> ofCopies = Stream.concat(Stream.of(from), others.stream())
+            .map(copy -> copy.toAbsolutePath().normalize())
+            .map(copy -> copy.resolveSibling("").endsWith(SET_ASIDE) ? copy.getParent().getParent() : copy)
+            .map(copy -> BackupCommand.dirOf(copy, 1));
+        final Stream<Path> ofFolders = Stream.concat(Stream.of(from), targets.stream())
+            .flatMap(dir -> folderAround(dir).stream()).map(folder -> new VenueFolder(folder).dataOfShard(1));
+        return Stream.concat(ofCopies, ofFolders).filter(Files::isDirectory).findFirst();
+    }
+
+    private static void requireShards(final RestoreResult result, final Path sign)
+    {
+        if (result.shardId().isEmpty())
+        {
+            throw new CommandFailure("at log position " + result.logPosition() + " the venue had no shards yet, but " +
+                sign + " shows that it got some. It would forget them, and the funds on them: restore from a later " +
+                "copy or position. If they never traded, or you give them up, add --forget-shards");
+        }
     }
 
     /** Makes the newest copy the source, and returns lines about each. A later term counts before length. */
@@ -120,12 +152,18 @@ public final class RestoreCommand extends GavelCommand
             .collect(Collectors.joining());
     }
 
-    // A node's directory is in the folder "data" of a machine's folder, and that may be in the operator's.
+    // A node's directory is in the folder "data" of a machine's folder.
+    private static Optional<Path> folderAround(final Path dir)
+    {
+        return Optional.ofNullable(dir.toAbsolutePath().normalize().getParent()).map(Path::getParent)
+            .filter(folder -> new VenueFolder(folder).exists());
+    }
+
+    // A machine's folder may be in the operator's.
     private static List<URI> gatewaysAround(final Path target) throws IOException
     {
-        final Path data = target.toAbsolutePath().normalize().getParent();
-        final Path folder = data == null ? null : data.getParent();
-        if (folder == null || !new VenueFolder(folder).exists())
+        final Path folder = folderAround(target).orElse(null);
+        if (folder == null)
         {
             return List.of();
         }

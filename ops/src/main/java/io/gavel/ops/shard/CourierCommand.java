@@ -14,10 +14,13 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ShardCalls;
+import io.gavel.ops.watch.ForgottenShards;
+import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
 import picocli.CommandLine.Command;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -34,6 +37,7 @@ public final class CourierCommand extends ServerCommand implements Monitored
     {
     static final int CONNECTION_ID = 11;
 
+    private static final long LOOK_MS = 2_000;
     private static final System.Logger LOGGER = System.getLogger(CourierCommand.class.getName());
 
     private final BlockingQueue<String> stops = new ArrayBlockingQueue<>(1);
@@ -41,6 +45,7 @@ public final class CourierCommand extends ServerCommand implements Monitored
     // Both are null until shard 0 has let it in.
     private volatile GavelClient client;
     private volatile Courier courier;
+    private volatile List<Verdict> forgotten = List.of();
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -63,12 +68,26 @@ public final class CourierCommand extends ServerCommand implements Monitored
             final int count = connected.shards().placement().map().count();
             output.print(
                 Output.object().put("shards", count), "courier serving " + count + " shard" + (count == 1 ? "" : "s"));
-            final String stop = stops.poll(lifeMs() - (System.currentTimeMillis() - startMs), TimeUnit.MILLISECONDS);
-            if (stop != null)
+            final ForgottenShards known = new ForgottenShards(venue.venue(output));
+            connected.shards().watch(known::remember);
+            for (long leftMs = 0; leftMs >= 0; leftMs = lifeMs() - (System.currentTimeMillis() - startMs))
             {
-                throw new CommandFailure(stop);
+                final String stop = stops.poll(Math.min(leftMs, LOOK_MS), TimeUnit.MILLISECONDS);
+                if (stop != null)
+                {
+                    throw new CommandFailure(stop);
+                }
+                tellOf(connected.isSharded() ? List.of() : known.find());
             }
         }
+    }
+
+    private void tellOf(final List<Verdict> findings)
+    {
+        final List<Verdict> now = findings.stream().filter((each) -> each.level() == Verdict.Level.CRITICAL).toList();
+        now.stream().filter((each) -> !forgotten.contains(each))
+            .forEach((each) -> LOGGER.log(System.Logger.Level.ERROR, each.sentence() + " " + each.nextStep()));
+        forgotten = now;
     }
 
     // It may be started before the nodes.
@@ -115,7 +134,8 @@ public final class CourierCommand extends ServerCommand implements Monitored
     @Override
     public boolean isReady()
     {
-        return courier != null && ShardCalls.outOfReach(client).isEmpty() && courier.problems().isEmpty();
+        return courier != null && ShardCalls.outOfReach(client).isEmpty() && courier.problems().isEmpty() &&
+            forgotten.isEmpty();
     }
 
     @Override
@@ -126,7 +146,7 @@ public final class CourierCommand extends ServerCommand implements Monitored
             IntStream.range(0, client.shards().placement().map().count()).boxed()
                 .collect(Collectors.toMap(String::valueOf, (id) -> client.shards().isConnected(id) ? 1L : 0L)));
         meters.gauge("gavel_courier_failing_tasks", "Tasks that fail now; the log names them.",
-            () -> courier == null ? 0 : courier.problems().size());
+            () -> courier == null ? 0 : courier.problems().size() + forgotten.size());
         meters.counter("gavel_courier_failures_total", "Times that a task began to fail.", failures::get);
     }
 }

@@ -14,6 +14,8 @@ import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.watch.ForgottenShards;
+import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -49,6 +51,7 @@ final class ShardAddCommand extends SetupCommand
 
     private long venueId;
     private boolean isEmpty;
+    private ForgottenShards forgotten;
 
     @Override
     protected void check() throws IOException
@@ -62,6 +65,7 @@ final class ShardAddCommand extends SetupCommand
         {
             members = output.checked("MEMBERS", () -> Members.parse(members)).toString();
             askCluster();
+            forgotten = new ForgottenShards(venue.venue(output));
         }
     }
 
@@ -114,6 +118,10 @@ final class ShardAddCommand extends SetupCommand
         {
             throw output.wrongArgument(members + " is the venue's own first cluster: name an empty one");
         }
+        if (known.isEmpty())
+        {
+            refuseBesideForgotten(client);
+        }
         if (known.isEmpty() && !isEmpty)
         {
             throw new CommandFailure("the cluster at " + members + " has participants, accounts or assets of its " +
@@ -127,6 +135,27 @@ final class ShardAddCommand extends SetupCommand
                 joining.get().members() + ", or take it back by --cancel");
         }
         add(client, operator, known);
+    }
+
+    // A new shard would take the id of a forgotten one, and its line in the venue's file.
+    private void refuseBesideForgotten(final GavelClient client) throws InterruptedException
+    {
+        final long firstId = VenueOptions.await(client.shard(0).epochs()).venueId();
+        final Optional<ShardMap> own = isEmpty ? Optional.empty() :
+            ForgottenShards.mapOfFurtherShard(members).filter((map) -> map.shards().get(0).venueId() == firstId);
+        if (own.isPresent())
+        {
+            throw new CommandFailure("the cluster at " + members + " is shard " + own.get().ownId() + " of this " +
+                "venue, but shard 0 does not know it. If it was taken back, empty its nodes' directories. If it has " +
+                "traded, keep them, and restore shard 0 from a later backup");
+        }
+        for (final Verdict found : client.isSharded() ? List.<Verdict>of() : forgotten.find())
+        {
+            if (found.level() == Verdict.Level.CRITICAL)
+            {
+                throw new CommandFailure(found.sentence() + " " + found.reasons().get(0) + " " + found.nextStep());
+            }
+        }
     }
 
     // So that kill, halt and status find the shard while shard 0 is down.

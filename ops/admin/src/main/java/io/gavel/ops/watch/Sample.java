@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * @param nodes    by node id.
  * @param gateways those that the venue's file names.
  * @param shards   the looks at the shards from 1 on. All else is about the first cluster.
- * @param overdue  a sentence on each kind of change or transfer that does not reach its shard.
+ * @param between  what further questions have found wrong between the shards, in the order of its urgency.
  */
 public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gateway> gateways, Rates rates,
-    List<Sample> shards, List<String> overdue)
+    List<Sample> shards, List<Verdict> between)
 {
     private static final long LAG_MS_MAX = 3_000;
 

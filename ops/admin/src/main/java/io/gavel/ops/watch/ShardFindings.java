@@ -1,22 +1,33 @@
 package io.gavel.ops.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.cluster.backup.NodeCopy;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.ShardMap;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** What is wrong between the shards of a venue, by the field {@code shard} of their leaders' status. */
 final class ShardFindings
 {
-    // A courier asks each shard every three seconds.
-    private static final long COURIER_SILENCE_MS_MAX = 10_000;
+    // A courier is seen five times a second. If one of several dies, the next is seen within three seconds.
+    private static final Duration COURIER_SILENCE_MAX = Duration.ofSeconds(5);
+    // A node notes a courier's question up to so much later.
+    private static final long NOTE_DELAY_MS = 50;
+    // A backup tells the nodes its place every two seconds.
+    private static final long BACKUP_RUNS_MS = 10_000;
+    private static final long BACKUP_SILENCE_MS_MAX = 15_000;
     private static final Duration DELIVERY_MAX = Duration.ofSeconds(2);
     private static final long POLL_MS = 100;
 
@@ -29,27 +40,68 @@ final class ShardFindings
         return shard.leader().map(NodeStatus::document).orElseGet(Output::object).path("shard");
     }
 
-    /**
-     * Says what was on its way between shards and does not arrive. One look can't tell that from what a courier is
-     * carrying just then, so it asks the leaders again, for two seconds at most.
-     */
-    static List<String> overdue(final List<Sample> shards) throws InterruptedException
+    /** What one look can't tell: whether a courier runs now, and whether what is on its way arrives. */
+    static List<Verdict> askAgain(final List<Sample> shards) throws InterruptedException
     {
         final List<JsonNode> before = shards.stream().map(ShardFindings::figures).toList();
-        return missing(before, before).isEmpty() ? List.of() : new Patience(DELIVERY_MAX, POLL_MS).poll(() ->
+        final List<Verdict> found = new ArrayList<>();
+        // A courier that waits for one shard may have nothing to ask of the others.
+        if (before.stream().allMatch(JsonNode::isObject) && !isCourierSeen(shards, before))
         {
-            final List<JsonNode> now = new ArrayList<>(before);
-            for (int id = 0; id < shards.size(); id++)
+            found.add(warning("No courier runs, so funds and reference data stay on their shards.",
+                "No courier has asked a shard in the last " + COURIER_SILENCE_MAX.toSeconds() + " s.",
+                "Start ./gavel courier."));
+        }
+        final List<String> overdue = missing(before, before).isEmpty() ? List.of() :
+            new Patience(DELIVERY_MAX, POLL_MS).poll(() -> missing(before, askLeaders(shards, before)), List::isEmpty);
+        if (!overdue.isEmpty())
+        {
+            found.add(new Verdict(Verdict.Level.WARNING, "Changes or funds do not reach a shard.", overdue,
+                "Read the courier's log: it names what waits."));
+        }
+        return found;
+    }
+
+    // Only a sign from after this call counts, because the courier of an earlier one may be dead.
+    private static boolean isCourierSeen(final List<Sample> shards, final List<JsonNode> before)
+        throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        final Patience patience = new Patience(COURIER_SILENCE_MAX, POLL_MS);
+        long silenceMs = courierSilenceMs(before);
+        while (silenceMs <= COURIER_SILENCE_MAX.toMillis() && !patience.isOver())
+        {
+            patience.pause();
+            final long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            silenceMs = courierSilenceMs(askLeaders(shards, Collections.nCopies(shards.size(), Output.object())));
+            if (silenceMs < waitedMs - NOTE_DELAY_MS)
             {
-                final VenueStatus status = shards.get(id).status();
-                if (status.leader().isPresent())
-                {
-                    now.set(id, NodeStatus.of(status.members().nodes().get(status.leader().get()))
-                        .map((node) -> node.document().path("shard")).orElse(before.get(id)));
-                }
+                return true;
             }
-            return missing(before, now);
-        }, List::isEmpty);
+        }
+        return false;
+    }
+
+    private static long courierSilenceMs(final List<JsonNode> figures)
+    {
+        return figures.stream().mapToLong((each) -> each.path("courierSilenceMs").asLong(-1))
+            .filter((ms) -> ms >= 0).min().orElse(Long.MAX_VALUE);
+    }
+
+    private static List<JsonNode> askLeaders(final List<Sample> shards, final List<JsonNode> otherwise)
+        throws InterruptedException
+    {
+        final List<JsonNode> now = new ArrayList<>(otherwise);
+        for (int id = 0; id < shards.size(); id++)
+        {
+            final VenueStatus status = shards.get(id).status();
+            if (status.leader().isPresent())
+            {
+                now.set(id, NodeStatus.of(status.members().nodes().get(status.leader().get()))
+                    .map((node) -> node.document().path("shard")).orElse(otherwise.get(id)));
+            }
+        }
+        return now;
     }
 
     private static List<String> missing(final List<JsonNode> sources, final List<JsonNode> targets)
@@ -88,11 +140,9 @@ final class ShardFindings
         final List<Sample> shards = venue.clusters();
         final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
         return Stream.of(
-            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), couriers(led, shards.size()),
-            venue.overdue().isEmpty() ? Stream.<Verdict>empty() : Stream.of(new Verdict(Verdict.Level.WARNING,
-                "Changes or funds do not reach a shard.", venue.overdue(),
-                "Read the courier's log: it names what waits.")),
-            map.stream().flatMap(ShardFindings::joining), moves(led), debts(led)).flatMap((found) -> found);
+            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), venue.between().stream(),
+            map.stream().flatMap(ShardFindings::joining), moves(led), debts(led), backups(shards))
+            .flatMap((found) -> found);
     }
 
     private static Stream<Verdict> strangers(final ShardMap map, final List<Sample> shards)
@@ -116,15 +166,26 @@ final class ShardFindings
             "Start all shards, then run ./gavel shard reconcile."));
     }
 
-    // A courier that waits for one shard may have nothing to ask of the others.
-    private static Stream<Verdict> couriers(final List<JsonNode> led, final int count)
+    // A backup whose copy of one shard has failed goes on with the others.
+    private static Stream<Verdict> backups(final List<Sample> shards)
     {
-        final boolean isSeen = led.stream().map((each) -> each.path("courierSilenceMs").asLong(-1))
-            .anyMatch((ms) -> ms >= 0 && ms <= COURIER_SILENCE_MS_MAX);
-        return isSeen || led.size() < count ? Stream.empty() : Stream.of(warning(
-            "No courier runs, so funds and reference data stay on their shards.",
-            "No courier has asked a shard in the last " + COURIER_SILENCE_MS_MAX / 1000 + " s.",
-            "Start ./gavel courier."));
+        final List<Long> silenceMs = shards.stream().map((shard) -> shard.status().answers().stream()
+            .flatMap((node) -> StreamSupport.stream(node.retention().path("consumers").spliterator(), false))
+            .filter(ShardFindings::isBackup).mapToLong((row) -> row.path("silentMs").asLong()).min()
+            .orElse(Long.MAX_VALUE)).toList();
+        return IntStream.range(0, shards.size())
+            .filter((id) -> silenceMs.get(id) > BACKUP_SILENCE_MS_MAX && Collections.min(silenceMs) < BACKUP_RUNS_MS &&
+                figures(shards.get(id)).path("copies").asLong(-1) >= 0)
+            .mapToObj((id) -> warning("Shard " + id + " is not being backed up.",
+                "A backup follows another shard, but none follows shard " + id + ".",
+                "Read the backup's log, which says why its copy of that shard has failed."));
+    }
+
+    // The other readers of the log are standby nodes, and those that are to become members.
+    private static boolean isBackup(final JsonNode consumer)
+    {
+        return consumer.path("storedLog").asLong(ConsumerPlace.NO_LOG) != ConsumerPlace.NO_LOG &&
+            !consumer.path("name").asText().startsWith(NodeCopy.consumerName(""));
     }
 
     private static Stream<Verdict> joining(final ShardMap map)

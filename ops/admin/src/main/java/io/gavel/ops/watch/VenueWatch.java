@@ -31,6 +31,7 @@ public final class VenueWatch
     private static final long DISK_TREND_MS_MIN = TimeUnit.MINUTES.toMillis(2);
 
     private final VenueFile venue;
+    private final ForgottenShards forgotten;
     private Members members;
     // From shard 1 on.
     private List<VenueWatch> shards = List.of();
@@ -42,19 +43,21 @@ public final class VenueWatch
     public VenueWatch(final VenueFile venue)
     {
         this.venue = venue;
+        forgotten = new ForgottenShards(venue);
         members = Members.parse(venue.members());
         watchShards(IntStream.iterate(1, venue.shards()::containsKey, id -> id + 1)
             .mapToObj(id -> venue.shards().get(id).members()).toList());
     }
 
-    /** Asks all parts at once, so it takes about two seconds however many are silent; with shards, up to six. */
+    /** Asks all parts at once, so it takes about two seconds however many are silent; with shards, up to 11. */
     public Sample poll() throws InterruptedException
     {
         final Sample first = pollCluster();
         followMap(first.status());
         if (shards.isEmpty())
         {
-            return first;
+            return first.leader().isEmpty() || first.status().shardMap().isPresent() ? first :
+                with(first, List.of(), forgotten.find());
         }
         final List<FutureTask<Sample>> asked =
             shards.stream().map(shard -> Question.begin(shard::pollCluster)).toList();
@@ -63,14 +66,20 @@ public final class VenueWatch
         {
             all.add(Question.await(each));
         }
-        return new Sample(first.timeMs(), first.status(), first.nodes(), first.gateways(), first.rates(),
-            all.subList(1, all.size()), ShardFindings.overdue(all));
+        return with(first, all.subList(1, all.size()), ShardFindings.askAgain(all));
+    }
+
+    private static Sample with(final Sample first, final List<Sample> further, final List<Verdict> between)
+    {
+        return new Sample(
+            first.timeMs(), first.status(), first.nodes(), first.gateways(), first.rates(), further, between);
     }
 
     // While no node of shard 0 tells the map, the last one holds. The first is that of the file.
     private void followMap(final VenueStatus status)
     {
         final Optional<ShardMap> told = status.shardMap();
+        told.ifPresent(forgotten::remember);
         if (told.isPresent() || status.leader().isPresent())
         {
             watchShards(told.filter(map -> map.ownId() == 0).orElse(ShardMap.NONE).shards().stream().skip(1)

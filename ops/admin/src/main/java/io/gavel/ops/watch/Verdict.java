@@ -56,7 +56,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
 
     static Verdict of(final Sample sample)
     {
-        if (sample.shards().isEmpty())
+        if (sample.shards().isEmpty() && sample.between().isEmpty())
         {
             return ofCluster(sample);
         }

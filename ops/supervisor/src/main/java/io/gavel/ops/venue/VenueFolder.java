@@ -49,6 +49,12 @@ public record VenueFolder(Path path)
         return new VenueFolder(path.resolve(SHARDS).resolve(Integer.toString(shardId)));
     }
 
+    /** Where this machine keeps the data of a further shard. It is there once {@code up} has run that shard. */
+    public Path dataOfShard(final int shardId)
+    {
+        return shard(shardId).data();
+    }
+
     /** Those that exist, by id. */
     Map<Integer, VenueFolder> shards()
     {
