@@ -129,7 +129,7 @@ public abstract class UrgentCommand extends ChangeCommand
         // The status ports are closed to this machine.
         try (GavelClient client = venue.connectOperator(output))
         {
-            return Stream.concat(own.stream(),
+            return !client.isSharded() ? own : Stream.concat(own.stream(),
                 client.shards().placement().map().shards().stream().skip(1).map(ShardMap.Shard::members)).toList();
         }
     }
