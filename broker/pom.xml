@@ -71,6 +71,13 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>sandbox</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>reporter</artifactId>
       <scope>test</scope>
     </dependency>

@@ -4,7 +4,6 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.client.transport.InProcessVenue;
 import io.gavel.sandbox.Access;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Sandbox;
@@ -51,6 +50,7 @@ final class Firm implements AutoCloseable
     final List<BrokerSettings.Venue> otherVenues = new ArrayList<>();
     Router router = Router.DIRECT;
     BrokerSettings.Gateway gateway;
+    Supplier<GavelClient.Context> logon;
     Broker broker;
 
     private final String database;
@@ -82,6 +82,7 @@ final class Firm implements AutoCloseable
         this.sandbox = sandbox;
         sandbox.list(Market.of("AAPL"));
         omnibus = sandbox.trader("firm", Map.of("USD", number("1000000"), "AAPL", number("1000")));
+        logon = omnibus::context;
         street = sandbox.trader("street", Map.of("USD", number("100000000"), "AAPL", number("1000000")));
         accepted(sandbox.operator().ledger().setFeeAccount(sandbox.trader("fees").accountId()));
         accepted(sandbox.operator().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 333, 1000, 0)));
@@ -144,24 +145,7 @@ final class Firm implements AutoCloseable
 
     BrokerSettings.Venue venue(final String name)
     {
-        return new BrokerSettings.Venue(name, this::logon, omnibus.accountId(), gateway);
-    }
-
-    // As a broker's settings give it: a sandbox's own context would use all shards.
-    private GavelClient.Context logon()
-    {
-        final class OneShard extends GavelClient.Context implements InProcessVenue.Source
-        {
-            @Override
-            public InProcessVenue venue()
-            {
-                return ((InProcessVenue.Source)omnibus.context()).venue();
-            }
-        }
-
-        return sandbox.shardCount() == 1 ? omnibus.context() :
-            new OneShard().members("127.0.0.1:20000").participant(omnibus.name())
-            .password(Sandbox.PASSWORD.toCharArray());
+        return new BrokerSettings.Venue(name, logon, omnibus.accountId(), gateway);
     }
 
     BrokerSettings settings()
@@ -217,6 +201,26 @@ final class Firm implements AutoCloseable
         final Order order = place(customerId, request);
         until(() -> broker.children(customerId, order.orderId()).stream()
             .anyMatch(child -> child.state() == Child.State.OPEN));
+        return order;
+    }
+
+    /** Lets a broker die in the commit that stores an order's child, which is done. */
+    Order storeWithoutSending(final long customerId, final OrderRequest request)
+    {
+        broker.close();
+        final Faults faults = new Faults();
+        router = (order, children, now, venues) ->
+        {
+            faults.strikeAt(1, true, true);
+            return Router.DIRECT.plan(order, children, now, venues);
+        };
+        launch(faults);
+        awaitTrading();
+        final Order order = place(customerId, request);
+        until(faults::isDead);
+        assertEquals(Child.State.UNKNOWN, broker.children(customerId, order.orderId()).get(0).state());
+        broker.close();
+        router = Router.DIRECT;
         return order;
     }
 

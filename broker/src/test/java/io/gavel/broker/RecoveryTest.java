@@ -5,7 +5,6 @@ import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Requests;
 import io.gavel.broker.store.Database;
 import io.gavel.client.GavelClient;
-import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -225,37 +223,8 @@ class RecoveryTest
         }
     }
 
-    /** Lets a broker die in the commit that stores an order's child, which is done. */
     private Order storeWithoutSending()
     {
-        firm.broker.close();
-        final Faults faults = new Faults();
-        firm.router = (order, children, now, venues) ->
-        {
-            faults.strikeAt(1, true, true);
-            return Router.DIRECT.plan(order, children, now, venues);
-        };
-        firm.launch(faults);
-        firm.awaitTrading();
-        final Order order = firm.place(alice, Firm.limit(Side.BUY, 10, "100"));
-        Firm.until(faults::isDead);
-        assertEquals(Child.State.UNKNOWN, firm.broker.children(alice, order.orderId()).get(0).state());
-        firm.broker.close();
-        firm.router = Router.DIRECT;
-        return order;
-    }
-
-    @Test
-    void shouldBookNothingByTheGatewayOfAVenueWithShards(@TempDir final Path other)
-    {
-        try (Firm sharded = new Firm(Firm.sqlite(other), Sandbox.startWithShards(Sandbox.START, 1, 2)).withGateway())
-        {
-            sharded.start();
-
-            Firm.accepted(
-                sharded.sandbox.operator().ledger().deposit(sharded.omnibus.accountId(), "USD", BigDecimal.TEN, 1));
-
-            Firm.until(() -> sharded.incidents().contains("the venue has shards"));
-        }
+        return firm.storeWithoutSending(alice, Firm.limit(Side.BUY, 10, "100"));
     }
 }

@@ -18,7 +18,6 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -37,11 +36,7 @@ class RestoreTest
         try (TestCluster cluster = TestCluster.launch(1))
         {
             final long accountId = setUp(cluster);
-            final Supplier<GavelClient.Context> firm =
-                () -> new GavelClient.Context().members(cluster.membersText()).participant("firm").password(PASSWORD);
-            final BrokerSettings settings = new BrokerSettings(Firm.sqlite(directory),
-                List.of(new BrokerSettings.Venue(Firm.HOME, firm, accountId, null)), Router.DIRECT, Clock.systemUTC());
-            try (Broker started = Broker.start(settings))
+            try (Broker started = Broker.start(settings(cluster, accountId, directory)))
             {
                 broker = started;
                 Firm.until(broker::isReady);
@@ -77,7 +72,7 @@ class RestoreTest
                 // The venue gives this split the id of the lost one.
                 split(cluster, "KEPT", 3);
                 Firm.until(() -> balances(carol).equals(List.of("30 0")));
-                try (GavelClient observer = GavelClient.connect(firm.get().connectionId(1)))
+                try (GavelClient observer = GavelClient.connect(firmOf(cluster).connectionId(1)))
                 {
                     Firm.eventually(() -> assertEquals(List.of("70"), observer.openOrders(0).join().stream()
                         .map(order -> Firm.text(order.price())).toList()));
@@ -89,6 +84,74 @@ class RestoreTest
                     .filter(incident -> incident.text().contains("restored from a backup")).count());
             }
         }
+    }
+
+    @Test
+    void shouldTakeBackOnlyWhatOneShardLost(@TempDir final Path directory) throws IOException
+    {
+        try (TestCluster first = TestCluster.launch(1); TestCluster second = TestCluster.launch(1))
+        {
+            final long accountId = setUp(first);
+            try (GavelClient client = GavelClient.connect(operatorOf(first).allShards().restoreListener(restore -> {}));
+                
+                Broker started = Broker.start(settings(first, accountId, directory)))
+                {
+                broker = started;
+                Firm.until(broker::isReady);
+                client.shards().courier((task, failure) -> System.out.println(task + ": " + failure));
+                try (GavelClient empty = connectOperator(second))
+                {
+                    Firm.accepted(client.shards().add(empty.epochs().join().venueId(), second.membersText(), 1));
+                }
+                client.shards().settled().join();
+                Firm.accepted(client.shards().move("AAPL", 1));
+                client.shards().settled().join();
+                alice = broker.openCustomer("c", "alice", "-").join().customerId();
+                final long bob = broker.openCustomer("d", "bob", "-").join().customerId();
+                broker.deposit(alice, "d", "USD", Firm.number("10000")).join();
+                broker.deposit(bob, "d", "AAPL", BigDecimal.TEN).join();
+                broker.deposit(bob, "e", "KEPT", BigDecimal.TEN).join();
+                final long partlyFilled = rest("90");
+                broker.place(bob, "kept", Firm.limit(Side.SELL, 1, "90")).join();
+                Firm.until(() -> balances(bob).equals(List.of("9 0", "10 0", "90 0")));
+
+                second.stopAll();
+                Restore.rebuild(second.dataDir(0), directory.resolve("backup"), ReadingProgress.NONE);
+                second.startAll();
+                broker.place(bob, "lost", Firm.limit(Side.SELL, 2, "90")).join();
+                Firm.accepted(client.operator().corporateActions().split("KEPT", 2, 1, Payment.NONE, 0));
+                Firm.until(() -> balances(bob).equals(List.of("7 0", "20 0", "270 0")));
+                second.stopAll();
+                IoUtil.delete(second.dataDir(0).toFile(), false);
+                Restore.run(directory.resolve("backup"), List.of(second.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE,
+                    ReadingProgress.NONE);
+                second.startAll();
+
+                Firm.until(() -> status(partlyFilled).isFinal());
+                assertEquals(List.of("1 0", "9910 0"), balances(alice));
+                assertEquals(List.of("9 0", "20 0", "90 0"), balances(bob));
+                assertEquals(List.of(1), client.shards().reconcile().join());
+                final long again = rest("70");
+                broker.place(bob, "again", Firm.limit(Side.SELL, 5, "70")).join();
+                Firm.until(() -> status(again) == Order.Status.FILLED && balances(bob).get(0).equals("4 0"));
+                assertEquals(List.of("6 0", "9560 0"), balances(alice));
+                assertEquals(List.of(), broker.balances(Balance.SUSPENSE));
+                assertEquals(1, broker.incidents(Long.MAX_VALUE, 100).stream()
+                    .filter(incident -> incident.text().startsWith("shard 1 of HOME was restored")).count());
+                
+            }
+        }
+    }
+
+    private static BrokerSettings settings(final TestCluster cluster, final long accountId, final Path directory)
+    {
+        return new BrokerSettings(Firm.sqlite(directory), List.of(new BrokerSettings.Venue(Firm.HOME,
+            () -> firmOf(cluster), accountId, null)), Router.DIRECT, Clock.systemUTC());
+    }
+
+    private static GavelClient.Context firmOf(final TestCluster cluster)
+    {
+        return new GavelClient.Context().members(cluster.membersText()).participant("firm").password(PASSWORD);
     }
 
     private static long setUp(final TestCluster cluster)
@@ -119,8 +182,13 @@ class RestoreTest
 
     private static GavelClient connectOperator(final TestCluster cluster)
     {
-        return GavelClient.connect(new GavelClient.Context().members(cluster.membersText())
-            .participant("operator").password(cluster.operatorPassword()));
+        return GavelClient.connect(operatorOf(cluster));
+    }
+
+    private static GavelClient.Context operatorOf(final TestCluster cluster)
+    {
+        return new GavelClient.Context().members(cluster.membersText()).participant("operator")
+            .password(cluster.operatorPassword());
     }
 
     private long rest(final String price)

@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.session.CopiedHash;
 import io.gavel.client.session.Funding;
@@ -82,6 +83,15 @@ public final class ShardDesk
     public void watch(final Consumer<ShardMap> listener)
     {
         cores.watch(listener);
+    }
+
+    /**
+     * What a shard adds to an account's balances: what it has, plus what it has sent, less what it has received. That
+     * may be below zero. It comes on that shard's thread, behind just those of its reports that it includes.
+     */
+    public CompletableFuture<Account> partOf(final long accountId, final int shardId)
+    {
+        return router.reads.ask(shardId, onBehalfOf, Queries.account(accountId, true));
     }
 
     /** Whether this client has a session with a shard now. */

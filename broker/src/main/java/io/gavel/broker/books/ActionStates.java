@@ -58,19 +58,25 @@ final class ActionStates
         return sql.list(Step.class, "SELECT * FROM action_states WHERE action_id = ?", actionId);
     }
 
-    /** The actions that a venue has made after an event, newest first. */
-    List<Step> madeAfter(final String venue, final long eventId)
-    {
+    /** The actions that a venue has made after an event on its shard, newest first. */
+    List<Step> madeAfter(final String venue, final long eventId) {
         return books.sql.list(Step.class,
-            "SELECT * FROM action_states WHERE venue = ? AND begin_id > ? ORDER BY begin_id DESC", venue, eventId);
+            "SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id < ? ORDER BY begin_id DESC",
+            venue, eventId, ShardIds.end(eventId));
     }
 
-    /** The last action that a venue has made up to an event. */
+    /** All that it has made, in the order of booking. */
+    List<Step> made(final String venue) {
+        return books.sql.list(
+            Step.class, "SELECT * FROM action_states WHERE venue = ? AND begin_id > 0 ORDER BY action_id", venue);
+    }
+
+    /** The last action that a venue has made up to an event on its shard. */
     Optional<Step> madeUpTo(final String venue, final long eventId)
     {
         return books.sql.first(Step.class, """
-            SELECT * FROM action_states WHERE venue = ? AND begin_id > 0 AND begin_id <= ?
-            ORDER BY begin_id DESC LIMIT 1""", venue, eventId);
+            SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id <= ?
+            ORDER BY begin_id DESC LIMIT 1""", venue, ShardIds.of(ShardIds.shardOf(eventId), 0), eventId);
     }
 
     Action action(final long actionId)

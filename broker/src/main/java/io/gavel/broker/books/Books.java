@@ -14,6 +14,9 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -32,6 +35,8 @@ public final class Books
         new Table<>("children", Child.class, "child_id", row -> List.of(row.childId()));
     static final Table<Omnibus> VENUES = new Table<>("venues", Omnibus.class, "name", row -> List.of(row.venue()));
 
+    private static final Table<OnShard> SHARDS =
+        new Table<>("shards", OnShard.class, "name, shard_id", row -> List.of(row.omnibus.venue(), row.shardId));
     private static final Table<Notification> NOTIFICATIONS =
         new Table<>("notifications", Notification.class, "notification_id", row -> List.of(row.notificationId()));
     private static final Table<Incident> INCIDENTS =
@@ -49,6 +54,10 @@ public final class Books
     final Sql sql;
     final BrokerSettings settings;
     final Instant now;
+
+    private record OnShard(int shardId, Omnibus omnibus)
+    {
+    }
 
     public Books(final Sql sql, final BrokerSettings settings)
     {
@@ -68,6 +77,40 @@ public final class Books
     {
         final Rows<Notification> rows = sql.rows(NOTIFICATIONS);
         rows.append(new Notification(rows.nextId(), customerId, now, kind, orderId, text));
+    }
+
+    /** A venue's places by shard. None before its books are opened. */
+    public static NavigableMap<Integer, Omnibus> places(final Sql sql, final String venue)
+    {
+        final NavigableMap<Integer, Omnibus> places = new TreeMap<>();
+        sql.first(Omnibus.class, "SELECT * FROM venues WHERE name = ?", venue).ifPresent(first -> places.put(0, first));
+        sql.list(OnShard.class, "SELECT * FROM shards WHERE name = ?", venue)
+            .forEach(each -> places.put(each.shardId, each.omnibus));
+        return places;
+    }
+
+    Optional<Omnibus> place(final String venue, final int shardId)
+    {
+        return shardId == 0 ? sql.rows(VENUES).find(venue) :
+            sql.rows(SHARDS).find(venue, shardId).map(OnShard::omnibus);
+    }
+
+    /** The place on the shard of an event. */
+    Omnibus placeOf(final String venue, final long eventId)
+    {
+        return place(venue, ShardIds.shardOf(eventId)).orElseThrow();
+    }
+
+    void store(final Omnibus place)
+    {
+        if (place.shardId() == 0)
+        {
+            sql.rows(VENUES).put(place);
+        }
+        else
+        {
+            sql.rows(SHARDS).put(new OnShard(place.shardId(), place));
+        }
     }
 
     String home()

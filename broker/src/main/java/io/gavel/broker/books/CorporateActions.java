@@ -153,14 +153,13 @@ public final class CorporateActions
     /** A venue's asset joins another one, for which its actions then count. Its holders must not have moved yet. */
     void carryOver(final Omnibus omnibus, final long fromId, final long toId)
     {
-        final List<ActionStates.Step> newestFirst = states.madeAfter(omnibus.venue(), 0);
-        for (int i = newestFirst.size() - 1; i >= 0; i--)
+        for (final ActionStates.Step step : states.made(omnibus.venue()))
         {
-            final Action action = states.action(newestFirst.get(i).actionId());
+            final Action action = states.action(step.actionId());
             final Terms old = action.terms();
             if (old.assetId() == fromId)
             {
-                bookPast(omnibus, newestFirst.get(i).beginId(), action.madeAt(),
+                bookPast(omnibus, step.beginId(), action.madeAt(),
                     new Terms(toId, old.newShares(), old.oldShares(), old.cash(), old.cashAssetId()));
             }
         }
@@ -255,8 +254,8 @@ public final class CorporateActions
     {
         final Map<Long, BigDecimal> later = new HashMap<>(Map.of(omnibus.account(), ZERO));
         for (final Move move : books.sql.list(Move.class,
-            "SELECT account, amount FROM entries WHERE contra = ? AND exec_id > ? AND asset_id = ?", omnibus.account(),
-            eventId, assetId))
+            "SELECT account, amount FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ? AND asset_id = ?",
+            omnibus.account(), eventId, ShardIds.end(eventId), assetId))
         {
             later.merge(omnibus.account(), move.amount, BigDecimal::add);
             if (move.account > 0)

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -76,6 +77,25 @@ public final class Custody
         return books.sql.rows(Books.VENUES).get(venue);
     }
 
+    /** By shard. None before the books are opened. */
+    public NavigableMap<Integer, Omnibus> places()
+    {
+        return Books.places(books.sql, venue);
+    }
+
+    /** Stores the place on a shard. */
+    public void store(final Omnibus place)
+    {
+        books.store(place);
+    }
+
+    /** Whether a gateway tells what an action moves in the account. */
+    boolean isToldOfTransfers()
+    {
+        return books.settings.venues().get(books.rank(venue)).gateway() != null &&
+            books.place(venue, ShardIds.MERGED).map(Omnibus::followsLog).orElse(true);
+    }
+
     /** Stores up to which action of its log the venue is booked, or {@link Omnibus#NO_LOG}. */
     public void setActionId(final long actionId)
     {
@@ -99,7 +119,7 @@ public final class Custody
     /** Books a difference that nothing explains, and tells the staff. */
     public void suspend(final Map<Long, BigDecimal> difference, final long execId)
     {
-        if (execId > omnibus().transferId())
+        if (execId > books.placeOf(venue, execId).transferId())
         {
             move(Balance.SUSPENSE, execId, Entry.Kind.DEPOSIT, difference);
             books.incident("the account at " + venue + " differed from the ledger by " + text(difference) +
@@ -111,7 +131,7 @@ public final class Custody
     /** Books a transfer beyond the stored position. An action with known terms must be booked or held first. */
     void book(final Transfer transfer)
     {
-        if (transfer.execId > omnibus().transferId())
+        if (transfer.execId > books.placeOf(venue, transfer.execId).transferId())
         {
             // An asset that no name finds is left out. The next comparison of the balances shows it.
             final Map<Long, BigDecimal> amounts = new HashMap<>();
@@ -124,7 +144,7 @@ public final class Custody
     /** Books what an action does to the account by its terms, as no gateway will tell it. */
     void bookByTerms(final long beginId, final Terms terms)
     {
-        if (beginId > omnibus().transferId())
+        if (beginId > books.placeOf(venue, beginId).transferId())
         {
             book(beginId, terms.isSplit() ? Entry.Kind.SPLIT : Entry.Kind.DIVIDEND, movesByTerms(beginId, terms));
         }
@@ -135,8 +155,9 @@ public final class Custody
     {
         final BigDecimal kept = books.ledger.balance(omnibus().account(), terms.assetId()).balance()
             .subtract(books.sql.list(BigDecimal.class,
-            "SELECT amount FROM entries WHERE contra = ? AND exec_id > ? AND asset_id = ?", omnibus().account(),
-            eventId, terms.assetId()).stream().reduce(BigDecimal.ZERO, BigDecimal::add));
+            "SELECT amount FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ? AND asset_id = ?",
+            omnibus().account(), eventId, ShardIds.end(eventId), terms.assetId()).stream()
+            .reduce(BigDecimal.ZERO, BigDecimal::add));
         final Map<Long, BigDecimal> moves = new TreeMap<>();
         moves.put(terms.assetId(), terms.sharesFor(kept, this::decimals).subtract(kept));
         if (terms.cashAssetId() != 0)
@@ -157,14 +178,16 @@ public final class Custody
     // A venue makes one action at a time, so a transfer belongs to the last one that began before it.
     private void book(final long execId, final Entry.Kind kind, final Map<Long, BigDecimal> amounts)
     {
-        if (kind == Entry.Kind.DEPOSIT)
+        // With shards, a gateway's number does not tell the action. Each is passed on or held by its shard's log.
+        if (kind == Entry.Kind.DEPOSIT || ShardIds.shardOf(execId) == ShardIds.MERGED)
         {
             move(Balance.HOUSE, execId, kind, amounts);
             return;
         }
-        final long afterId = omnibus().followsLog() ? omnibus().transferId() : execId - 1;
+        final Omnibus place = books.placeOf(venue, execId);
+        final long afterId = place.followsLog() ? place.transferId() : execId - 1;
         final Optional<ActionStates.Step> made =
-            books.actions.madeUpTo(venue, execId).filter(step -> omnibus().followsLog() || step.beginId() > afterId);
+            books.actions.madeUpTo(venue, execId).filter(step -> place.followsLog() || step.beginId() > afterId);
         final Optional<Suspense.Held> held = books.suspense.heldUpTo(venue, execId)
             .filter(each -> each.beginId() > made.map(ActionStates.Step::beginId).orElse(afterId));
         final boolean isPassedOn = made.isPresent() && held.isEmpty();
@@ -191,14 +214,14 @@ public final class Custody
 
     private void move(final long account, final long execId, final Entry.Kind kind, final Map<Long, BigDecimal> amounts)
     {
-        final Omnibus omnibus = omnibus();
+        final Omnibus omnibus = books.placeOf(venue, execId);
         amounts.entrySet().stream().sorted(Comparator.comparing(Map.Entry::getKey)).forEach(each ->
         {
             final boolean isOut = kind == Entry.Kind.DEPOSIT && each.getValue().signum() < 0;
             books.ledger.settle(new Ledger.Cause(isOut ? Entry.Kind.WITHDRAWAL : kind, omnibus.account(), 0, execId),
                 account, each.getKey(), each.getValue());
         });
-        books.sql.rows(Books.VENUES).put(omnibus.at(omnibus.execId(), execId));
+        books.store(omnibus.at(omnibus.execId(), execId));
     }
 
     private String text(final Map<Long, BigDecimal> amounts)

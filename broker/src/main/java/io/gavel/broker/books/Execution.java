@@ -15,4 +15,9 @@ public record Execution(
     long execId, ExecType type, long childId, long matchId, BigDecimal quantity, BigDecimal price, BigDecimal fee,
     String reason)
 {
+    /** The same with another id. */
+    public Execution at(final long newExecId)
+    {
+        return new Execution(newExecId, type, childId, matchId, quantity, price, fee, reason);
+    }
 }

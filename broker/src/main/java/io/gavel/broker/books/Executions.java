@@ -5,6 +5,7 @@ import io.gavel.broker.Entry;
 import io.gavel.broker.Notification;
 import io.gavel.broker.Order;
 import io.gavel.broker.store.Rows;
+import io.gavel.broker.store.Sql;
 import io.gavel.broker.store.Table;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
@@ -61,20 +62,27 @@ public final class Executions
         this.venue = venue;
     }
 
-    /** Books reports in their order, and stores the position with them. */
-    public void book(final List<Execution> reports)
-    {
-        final Omnibus omnibus = books.sql.rows(Books.VENUES).get(venue);
-        long position = omnibus.execId();
-        for (final Execution report : reports)
-        {
-            book(omnibus, report, report.execId() > position);
-            position = Math.max(position, report.execId());
+    /** Books reports, those of each shard in their order, and stores the positions with them. */
+    public void book(final List<Execution> reports) {
+        for (final Execution report : reports) {
+            final Omnibus place = books.placeOf(venue, report.execId());
+            final boolean isNew = report.execId() > place.execId();
+            book(place, report, isNew);
+            if (isNew) {
+                books.store(place.at(report.execId(), place.transferId()));
+            }
         }
-        if (position != omnibus.execId())
-        {
-            books.sql.rows(Books.VENUES).put(omnibus.at(position, omnibus.transferId()));
-        }
+    }
+
+    /** Whether the books have a trade, or have it as a bust or a correction has left it. */
+    public static boolean isBooked(final Sql sql, final Omnibus omnibus, final Execution report) {
+        return sql.first(Fill.class, """
+            SELECT fills.* FROM fills JOIN children USING (order_id)
+            WHERE omnibus = ? AND match_id = ? AND child_id =
+            ?""", omnibus.account(), report.matchId(), report.childId())
+            .filter(fill -> report.type() == ExecType.TRADE ||
+            (report.type() == ExecType.TRADE_CANCEL ? fill.quantity.signum() == 0 :
+            fill.quantity.compareTo(report.quantity()) == 0 && fill.price.compareTo(report.price()) == 0)).isPresent();
     }
 
     /** The children that the venue has, or may have, beyond an id. */

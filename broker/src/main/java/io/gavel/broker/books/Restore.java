@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Takes back what a venue has lost by a restore from a backup. */
+/** Takes back what a venue, or one of its shards, has lost by a restore from a backup. */
 public final class Restore
 {
     private final Books books;
@@ -32,14 +32,15 @@ public final class Restore
     /** Goes on in the venue's epoch. Where that is a new one, all that came after an event is taken back. */
     public void resume(final long keptId)
     {
-        if (books.sql.rows(Books.VENUES).get(venue).epoch() == resumed.epoch())
-        {
+        if (books.place(venue, resumed.shardId()).filter(old -> old.epoch() != resumed.epoch()).isEmpty()) {
+            books.store(resumed);
             return;
         }
         // The venue has more open of these children than the books allow.
         books.sql.list(Long.class, """
             SELECT child_id FROM children WHERE venue = ? AND state IN ('UNKNOWN', 'OPEN') AND order_id IN
-            (SELECT order_id FROM entries WHERE contra = ? AND exec_id > ?)""", venue, resumed.account(), keptId)
+            (SELECT order_id FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?)""", venue,
+            resumed.account(), keptId, ShardIds.end(keptId))
             .forEach(childId -> books.orders.setState(childId, Child.State.EXPIRED, "VENUE_RESTORED"));
         for (final ActionStates.Step lost : books.actions.madeAfter(venue, keptId))
         {
@@ -51,9 +52,14 @@ public final class Restore
         // The venue may give these ids to other assets.
         books.sql.list(AssetLink.class, "SELECT * FROM asset_links WHERE venue = ? AND seen_id > ?", venue, keptId)
             .forEach(link -> books.sql.rows(Assets.LINKS).put(link.to(0)));
-        books.sql.rows(Books.VENUES).put(resumed);
-        books.incident(venue + " was restored from a backup, and has lost what came after event " + keptId + ". " +
-            balances + " balances were set back");
+        books.store(resumed);
+        // The restored shard has an incident of its own. The gateway tells again of the transfers that were kept.
+        final int shardId = resumed.shardId();
+        if (shardId != ShardIds.MERGED) {
+            books.incident((shardId == 0 ? "" : "shard " + shardId + " of ") + venue +
+                " was restored from a backup, and has lost what came after event " + keptId + ". " + balances +
+                " balances were set back");
+        }
     }
 
     // A reversal has the id of a lost event too, so a second restore finds that they add up to nothing.
@@ -61,8 +67,8 @@ public final class Restore
     {
         final Map<List<?>, Move> lost = new LinkedHashMap<>();
         for (final Move move : books.sql.list(Move.class, """
-            SELECT account, asset_id, amount, exec_id FROM entries WHERE contra = ? AND exec_id > ?
-            ORDER BY exec_id""", resumed.account(), afterId))
+            SELECT account, asset_id, amount, exec_id FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?
+            ORDER BY exec_id""", resumed.account(), afterId, ShardIds.end(afterId)))
         {
             lost.merge(List.of(move.account, move.assetId), move,
                 (sum, next) -> new Move(sum.account, sum.assetId, sum.amount.add(next.amount), next.execId));

@@ -100,7 +100,7 @@ public final class Suspense
     {
         return books.sql.first(Held.class,
             "SELECT * FROM held_actions WHERE venue = ? AND begin_id <= ? ORDER BY begin_id DESC LIMIT 1", venue,
-            eventId);
+            eventId).filter(held -> ShardIds.shardOf(held.beginId) == ShardIds.shardOf(eventId));
     }
 
     int heldSplits(final String venue, final long assetId)
@@ -111,8 +111,9 @@ public final class Suspense
     /** Drops the actions that a venue has lost by a restore. */
     void dropAfter(final String venue, final long keptId)
     {
-        books.sql.list(Held.class, "SELECT * FROM held_actions WHERE venue = ? AND begin_id > ?", venue, keptId)
-            .forEach(this::drop);
+        books.sql.list(
+            Held.class, "SELECT * FROM held_actions WHERE venue = ? AND begin_id > ? AND begin_id < ?", venue,
+            keptId, ShardIds.end(keptId)).forEach(this::drop);
     }
 
     private void passOn(final Omnibus omnibus, final long eventId, final Terms terms, final boolean isForced)

@@ -5,10 +5,15 @@ import io.gavel.broker.store.Sql;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Books a venue's reports, corporate actions and transfers in the order in which they happened there. */
 public final class VenueEvents
@@ -16,17 +21,17 @@ public final class VenueEvents
     private final Books books;
     private final String venue;
     private final Custody custody;
-    private final Deque<Execution> reports;
-    private final Deque<Custody.Transfer> transfers;
+    private final List<Execution> reports;
+    private final List<Custody.Transfer> transfers;
 
-    /** Each list is in the venue's order. What is booked already may come again. */
+    /** Each list has each shard's events in their order. What is booked already may come again. */
     public VenueEvents(
         final Books books, final String venue, final List<Execution> reports, final List<Custody.Transfer> transfers)
     {
         this.books = books;
         this.venue = venue;
-        this.reports = new ArrayDeque<>(reports);
-        this.transfers = new ArrayDeque<>(transfers);
+        this.reports = new ArrayList<>(reports);
+        this.transfers = new ArrayList<>(transfers);
         custody = new Custody(books, venue);
     }
 
@@ -38,10 +43,14 @@ public final class VenueEvents
      */
     public void book(final List<VenueAction> actions, final Map<Long, String> unbookable)
     {
-        for (final VenueAction action : actions)
+        // An asset's actions on two shards have a move between them, so their times tell their order.
+        final Deque<VenueAction> left =
+            new ArrayDeque<>(actions.stream().sorted(Comparator.comparing(VenueAction::time)).toList());
+        while (!left.isEmpty())
         {
-            bookBefore(action.beginId());
-            final Omnibus omnibus = custody.omnibus();
+            bookBefore(left);
+            final VenueAction action = left.remove();
+            final Omnibus omnibus = books.placeOf(venue, action.beginId());
             final boolean isLogged = action.actionId() != 0;
             if (isLogged ? action.actionId() > omnibus.actionId() : action.beginId() > omnibus.transferId())
             {
@@ -51,25 +60,29 @@ public final class VenueEvents
                 }
                 if (isLogged)
                 {
-                    custody.setActionId(action.actionId());
+                    books.store(books.placeOf(venue, action.beginId()).afterAction(action.actionId()));
                 }
             }
         }
-        bookBefore(Long.MAX_VALUE);
+        bookBefore(left);
     }
 
-    private void bookBefore(final long eventId)
+    // Each shard goes on to its own next action. What a former home did with an asset so precedes the new home's.
+    private void bookBefore(final Collection<VenueAction> actions)
     {
-        final List<Execution> before = new ArrayList<>();
-        while (!reports.isEmpty() && reports.peek().execId() < eventId)
-        {
-            before.add(reports.poll());
-        }
-        new Executions(books, venue).book(before);
-        while (!transfers.isEmpty() && transfers.peek().execId() < eventId)
-        {
-            custody.book(transfers.poll());
-        }
+        final Map<Integer, Long> ends = new HashMap<>();
+        actions.forEach(action -> ends.putIfAbsent(ShardIds.shardOf(action.beginId()), action.beginId()));
+        new Executions(books, venue).book(take(reports, Execution::execId, ends));
+        take(transfers, Custody.Transfer::execId, ends).forEach(custody::book);
+    }
+
+    private static <T> List<T> take(final List<T> events, final ToLongFunction<T> id, final Map<Integer, Long> ends)
+    {
+        final Predicate<T> isDue =
+            each -> id.applyAsLong(each) < ends.getOrDefault(ShardIds.shardOf(id.applyAsLong(each)), Long.MAX_VALUE);
+        final List<T> due = events.stream().filter(isDue).toList();
+        events.removeIf(isDue);
+        return due;
     }
 
     private void bookOrHold(final VenueAction action, final String failure)
@@ -81,10 +94,12 @@ public final class VenueEvents
             earlier.actionId() + ". If so, waive that one, release the amount, and book no notice"));
         if (obstacle.isPresent())
         {
+            final boolean goesToHouse = books.place(venue, ShardIds.MERGED).isPresent() && custody.isToldOfTransfers();
             books.suspense.hold(new Suspense.Held(venue, action.beginId(), 0, assetId, action.isSplit()));
             books.incident("the " + (action.isSplit() ? "split" : "dividend") + " of " + action.asset() + " at event " +
-                action.beginId() + " of " + venue + " can't be booked: " + obstacle.get() + ". The suspense account " +
-                "has what it brings until you book its notice, oldest first");
+                action.beginId() + " of " + venue + " can't be booked: " + obstacle.get() + ". The " +
+                (goesToHouse ? "house" : "suspense account") +
+                " has what it brings until you book its notice, oldest first");
             return;
         }
         try
@@ -112,14 +127,14 @@ public final class VenueEvents
     {
         final Terms terms = new Terms(assetId(action.asset()), action.newShares(), action.oldShares(), action.cash(),
             action.cash().signum() == 0 ? 0 : assetId(action.cashAsset()));
-        final Omnibus omnibus = custody.omnibus();
+        final Omnibus omnibus = books.placeOf(venue, action.beginId());
         if (action.beginId() <= omnibus.openedId())
         {
             new CorporateActions(books).bookPast(omnibus, action.beginId(), action.time(), terms);
             return;
         }
         new CorporateActions(books).book(omnibus, action.beginId(), action.time(), terms);
-        if (books.settings.venues().get(books.rank(venue)).gateway() == null)
+        if (!custody.isToldOfTransfers())
         {
             custody.bookByTerms(action.beginId(), terms);
         }

@@ -112,9 +112,13 @@ public final class Database implements AutoCloseable
             dialect.createTablesIfNone(writer);
             final Head head = head();
             name = head.name;
-            if (head.format < format())
+            if (head.format < 2)
             {
                 Migration.toFormat2(dialect, writer);
+            }
+            if (head.format < 3)
+            {
+                dialect.run(writer, "format-3.sql");
             }
             writer.connection().commit();
         }
@@ -135,7 +139,7 @@ public final class Database implements AutoCloseable
     /** The version of the tables. A database of an earlier one is migrated, and one of a later one is refused. */
     public static int format()
     {
-        return 2;
+        return 3;
     }
 
     /** Eight random characters that tell this database from others. */

@@ -8,6 +8,7 @@ import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Listings;
 import io.gavel.broker.books.Omnibus;
+import io.gavel.broker.books.ShardIds;
 import io.gavel.broker.books.VenueAction;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.broker.books.VenueEvents;
@@ -24,6 +25,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -52,12 +55,14 @@ final class CatchUp implements AutoCloseable
     private final GatewayClient gateway;
     private final ExecutorService reader =
         Executors.newSingleThreadExecutor(task -> new Thread(task, "broker-gateway"));
-    private Omnibus omnibus;
+    // By shard. The last one is the place among the gateway's transfers.
+    private NavigableMap<Integer, Omnibus> places;
     private List<VenueAsset> assets = List.of();
     private Map<Long, BigDecimal> difference = Map.of();
     // The transfers that are being read, and the difference that they are to explain.
     private CompletableFuture<GatewayClient.Movements> reading;
     private Map<Long, BigDecimal> toExplain;
+    private List<Long> movedBeforeRead;
     private boolean isGatewayFailing;
     private boolean hasAgreed;
     private long dueNs = System.nanoTime();
@@ -65,14 +70,15 @@ final class CatchUp implements AutoCloseable
     /**
      * The venue at one moment.
      *
-     * @param log      the actions from the last one that is booked on. Every report before one of them is in the list.
+     * @param log      each shard's actions from the last one that is booked on. The list has every report before them.
      * @param isSteady whether the account shows all of those actions in full, and no other.
      */
-    private record Look(Account account, List<Execution> reports, List<CorporateActionNotice> log, boolean isSteady)
+    private record Look(
+        Account account, List<Execution> reports, Map<Integer, List<CorporateActionNotice>> log, boolean isSteady)
     {
     }
 
-    private record Booked(Omnibus omnibus, Map<Long, BigDecimal> difference)
+    private record Booked(NavigableMap<Integer, Omnibus> places, Map<Long, BigDecimal> difference)
     {
     }
 
@@ -94,20 +100,34 @@ final class CatchUp implements AutoCloseable
             RejectReason.CORPORATE_ACTION_MISSED.name().equals(report.reason());
     }
 
-    /** Opens the venue's books. They take up its recent actions, as other venues may have yet to make those. */
-    Omnibus open(final Epochs epochs, final long eventSeq, final Account account)
+    /**
+     * The books' places by shard. Books that are opened now take up the venue's recent actions, as other venues may
+     * have yet to make those.
+     */
+    Map<Integer, Omnibus> open(
+        final NavigableMap<Integer, Epochs> epochs, final Map<Integer, Long> eventSeqs, final Account account)
     {
+        final Map<Integer, Omnibus> stored = write(books -> new Custody(books, venue).places());
+        if (!stored.isEmpty())
+        {
+            return stored;
+        }
         // Another venue's recent action may be one that this venue made as long again before.
         final Instant since = dealer.settings.clock().instant().minus(CorporateActions.WINDOW.multipliedBy(2));
-        final long actionId = lastActionId(each -> each.beginSeq() <= eventSeq && time(each).isBefore(since));
+        final Map<Integer, Long> actionIds = new HashMap<>();
+        eventSeqs.forEach((shardId, eventSeq) -> actionIds.put(shardId,
+            lastActionId(shardId, each -> each.beginSeq() <= eventSeq && time(each).isBefore(since))));
         final List<Listings.Described> instruments = link.instruments();
         final List<VenueAsset> all = link.assets();
         return write(books ->
         {
-            final Omnibus opened = new Custody(books, venue).open(epochs, eventSeq, account, all, actionId);
+            final Custody custody = new Custody(books, venue);
+            final Omnibus first = custody.open(epochs.get(0), eventSeqs.get(0), account, all, actionIds.get(0));
+            epochs.tailMap(1).forEach((shardId, own) -> custody.store(first.onShard(shardId, own,
+                own.id(eventSeqs.getOrDefault(shardId, 0L)), actionIds.getOrDefault(shardId, Omnibus.NO_LOG))));
             // The broker is ready from this commit on, so it must know the instruments too.
             books.listings.list(venue, instruments);
-            return opened;
+            return custody.places();
         });
     }
 
@@ -115,20 +135,33 @@ final class CatchUp implements AutoCloseable
     Omnibus setBack(final Omnibus resumed, final Epochs epochs, final long keptId)
     {
         return resumed.afterAction(
-            Math.min(resumed.actionId(), lastActionId(each -> epochs.id(each.beginSeq()) <= keptId)));
+            Math.min(resumed.actionId(), lastActionId(resumed.shardId(),
+            each -> ShardIds.of(resumed.shardId(), epochs.id(each.beginSeq())) <= keptId)));
     }
 
     /** The first run of a session, with other work before and after it in the same transaction. */
     void recover(
-        final Omnibus from, final List<Execution> missed, final Consumer<Books> before, final Consumer<Books> after)
+        final NavigableMap<Integer, Omnibus> from, final List<Execution> missed, final Consumer<Books> before,
+        final Consumer<Books> after)
     {
-        omnibus = from;
+        places = from;
         run(missed, before, after);
+    }
+
+    Map<Integer, Omnibus> places()
+    {
+        return places;
+    }
+
+    boolean followsLog()
+    {
+        return places.get(0).followsLog();
     }
 
     boolean isDue()
     {
-        return dealer.takeRefresh(venue) || System.nanoTime() - dueNs >= 0 || reading != null && reading.isDone();
+        return dealer.takeRefresh(venue) || link.hasNewPlacement() || System.nanoTime() - dueNs >= 0 ||
+            reading != null && reading.isDone();
     }
 
     /** Books all that the venue has done up to now. The reports are those that were taken from the link already. */
@@ -159,7 +192,11 @@ final class CatchUp implements AutoCloseable
      */
     String obstacle()
     {
-        if (difference.isEmpty() || omnibus.followsLog() && (hasAgreed || isGatewayFailing))
+        if (seeksPlace() && !hasAgreed && !isGatewayFailing)
+        {
+            return "it reads its gateway's transfers";
+        }
+        if (difference.isEmpty() || followsLog() && (hasAgreed || isGatewayFailing))
         {
             return null;
         }
@@ -175,23 +212,27 @@ final class CatchUp implements AutoCloseable
     // Each thing is asked for after all that may refer to it: transfers, reports, actions, instruments, assets.
     private void run(final List<Execution> taken, final Consumer<Books> before, final Consumer<Books> after)
     {
-        final List<CorporateActionNotice> log = link.actionsAfter(omnibus.actionId() - 1);
-        if (omnibus.followsLog() && gateway != null && !isGatewayFailing &&
-            log.stream().anyMatch(each -> each.actionId() > omnibus.actionId()))
+        link.notePlacement();
+        final Map<Integer, List<CorporateActionNotice>> log = readLog();
+        if (followsLog() && gateway != null && !isGatewayFailing && log.keySet().stream().anyMatch(
+            shardId -> log.get(shardId).stream().anyMatch(each -> each.actionId() > places.get(shardId).actionId())))
         {
             readBriefly();
         }
         final GatewayClient.Movements read = takeRead();
-        final long eventSeq = link.eventSeq();
+        final Map<Integer, Long> eventSeqs = link.eventSeqs();
         final Look look = look(taken, log);
         final List<Listings.Described> instruments = link.instruments();
         final List<VenueAsset> newAssets = link.assets();
-        final long seenSeq = newAssets.equals(assets) ? eventSeq : link.eventSeq();
-        final Epochs epochs = link.epochs();
-        final GatewayClient.Movements moved = read == null ? GatewayClient.Movements.NONE : read;
-        final List<VenueAction> actions =
-            omnibus.followsLog() ? look.log.stream().map(each -> action(each, epochs)).toList() : moved.actions();
+        final long seenSeq = (newAssets.equals(assets) ? eventSeqs : link.eventSeqs()).get(0);
+        final Map<Integer, Epochs> epochs = link.epochs();
 
+        final GatewayClient.Movements moved = read == null ? GatewayClient.Movements.NONE : read;
+        final List<VenueAction> actions = new ArrayList<>(followsLog() ? List.of() : moved.actions());
+        look.log.forEach((shardId, own) -> own.stream().filter(each -> places.get(shardId).followsLog())
+            .forEach(each -> actions.add(action(each, shardId, epochs.get(shardId)))));
+        final List<Long> eventIds =
+            eventSeqs.keySet().stream().map(id -> ShardIds.of(id, epochs.get(id).id(eventSeqs.get(id)))).toList();
         final Map<Long, String> unbookable = new HashMap<>();
         final Booked booked = writeAround(unbookable, books ->
         {
@@ -201,7 +242,7 @@ final class CatchUp implements AutoCloseable
             }
             if (!newAssets.equals(assets))
             {
-                new AssetChanges(books).follow(venue, newAssets, epochs.id(seenSeq));
+                new AssetChanges(books).follow(venue, newAssets, epochs.get(0).id(seenSeq));
             }
             books.listings.list(venue, instruments);
             new VenueEvents(books, venue, look.reports, moved.transfers()).book(actions, unbookable);
@@ -209,56 +250,86 @@ final class CatchUp implements AutoCloseable
             {
                 after.accept(books);
             }
-            return settle(books, look, read != null && read.transfers().isEmpty(), epochs.id(eventSeq));
+            return settle(books, look, read, eventIds, epochs.get(ShardIds.MERGED));
         });
-        omnibus = booked.omnibus;
+        places = booked.places;
         assets = newAssets;
         difference = booked.difference;
-        hasAgreed |= difference.isEmpty();
+        hasAgreed |= difference.isEmpty() && !seeksPlace();
         dueNs = System.nanoTime() + INTERVAL_NS;
         // After a read that explained nothing, the next one waits for its turn.
         final boolean wasInVain = toExplain != null && reading == null && moved.transfers().isEmpty();
         toExplain = reading == null ? null : toExplain;
-        if (!difference.isEmpty() && reading == null && !wasInVain)
+        if ((!difference.isEmpty() || seeksPlace()) && reading == null && !wasInVain)
         {
             startReading(epochs, difference);
         }
     }
 
-    private Booked settle(final Books books, final Look look, final boolean hasNoTransfers, final long eventId)
+    private Booked settle(final Books books, final Look look, final GatewayClient.Movements read,
+        final List<Long> eventIds, final Epochs merged)
     {
         final Custody custody = new Custody(books, venue);
-        if (look.isSteady && hasNoTransfers && custody.difference(look.account).equals(toExplain))
+        if (look.isSteady && read != null && read.transfers().isEmpty() &&
+            custody.difference(look.account).equals(toExplain) && !toExplain.isEmpty())
         {
-            custody.suspend(toExplain, eventId);
+            final Map<Integer, Omnibus> now = custody.places();
+            eventIds.stream().filter(id -> id > now.get(ShardIds.shardOf(id)).transferId()).findFirst()
+                .ifPresent(id -> custody.suspend(toExplain, id));
         }
         final Map<Long, BigDecimal> left = custody.difference(look.account);
         if (look.isSteady && left.isEmpty())
         {
             // The books begin to follow a log where all that came before is booked.
-            if (link.hasActionLog() && !omnibus.followsLog() && reading == null)
+            if (link.hasActionLog() && !followsLog() && reading == null)
             {
-                custody.setActionId(look.log.isEmpty() ? 0 : look.log.get(look.log.size() - 1).actionId());
+                custody.setActionId(
+                    look.log.get(0).stream().mapToLong(CorporateActionNotice::actionId).max().orElse(0));
+            }
+            // They agree, and have taken no move since the read. So they have just the transfers up to its newest.
+            if (seeksPlace() && followsLog() && read != null && transferIds(custody.places()).equals(movedBeforeRead))
+            {
+                custody.store(places.get(0).onShard(ShardIds.MERGED, merged, read.newestId(), 0));
             }
             new CorporateActions(books).noteOverdue(venue);
         }
-        return new Booked(custody.omnibus(), left);
+        return new Booked(custody.places(), left);
+    }
+
+    // The shards don't tell a trader where the one sequence stands, so new books learn that from the gateway.
+    private boolean seeksPlace()
+    {
+        return gateway != null && link.isSharded() && !places.get(ShardIds.MERGED).followsLog();
+    }
+
+    private static List<Long> transferIds(final Map<Integer, Omnibus> places)
+    {
+        return places.values().stream().map(Omnibus::transferId).toList();
+    }
+
+    private Map<Integer, List<CorporateActionNotice>> readLog()
+    {
+        final Map<Integer, List<CorporateActionNotice>> log = new TreeMap<>();
+        places.headMap(ShardIds.MERGED)
+            .forEach((shardId, place) -> log.put(shardId, link.actionsAfter(shardId, place.actionId() - 1)));
+        return log;
     }
 
     // The log is read before and after the account. Where it is the same, the account shows just those actions.
-    private Look look(final List<Execution> taken, final List<CorporateActionNotice> first)
+    private Look look(final List<Execution> taken, final Map<Integer, List<CorporateActionNotice>> first)
     {
         final List<Execution> reports = new ArrayList<>(taken);
-        List<CorporateActionNotice> log = first;
+        Map<Integer, List<CorporateActionNotice>> log = first;
         for (int looks = 1; true; looks++)
         {
             final Link.Snapshot snapshot = link.snapshot();
             reports.addAll(snapshot.reports());
-            final List<CorporateActionNotice> again = link.actionsAfter(omnibus.actionId() - 1);
+            final Map<Integer, List<CorporateActionNotice>> again = readLog();
             if (again.equals(log) || looks == LOOKS_MAX)
             {
                 return new Look(snapshot.account(), reports, log,
-                    again.equals(log) && log.stream().allMatch(each -> each.endSeq() != 0));
+                    again.equals(log) &&
+                    log.values().stream().flatMap(List::stream).allMatch(each -> each.endSeq() != 0));
             }
             log = again;
         }
@@ -271,12 +342,13 @@ final class CatchUp implements AutoCloseable
         reading.handle((read, failure) -> null).completeOnTimeout(null, BRIEF_MS, TimeUnit.MILLISECONDS).join();
     }
 
-    private void startReading(final Epochs epochs, final Map<Long, BigDecimal> unexplained)
+    private void startReading(final Map<Integer, Epochs> epochs, final Map<Long, BigDecimal> unexplained)
     {
-        final Omnibus from = omnibus;
+        final Omnibus from = places.lastEntry().getValue();
+        movedBeforeRead = transferIds(places);
         toExplain = unexplained;
         reading = gateway == null ? CompletableFuture.completedFuture(GatewayClient.Movements.NONE) :
-            CompletableFuture.supplyAsync(() -> gateway.transfers(from, epochs), reader);
+            CompletableFuture.supplyAsync(() -> gateway.transfers(from, epochs.get(from.shardId())), reader);
     }
 
     /** Null unless a read of the transfers has just succeeded. */
@@ -289,10 +361,6 @@ final class CatchUp implements AutoCloseable
         try
         {
             final GatewayClient.Movements read = reading.join();
-            if (gateway != null && link.hasShards())
-            {
-                throw new CompletionException(new IllegalStateException(Link.SHARDED));
-            }
             isGatewayFailing = false;
             return read;
         }
@@ -300,7 +368,7 @@ final class CatchUp implements AutoCloseable
         {
             if (!isGatewayFailing)
             {
-                dealer.incident((omnibus.followsLog() ? "at " : "no order goes to ") + venue + ": " + MISMATCH +
+                dealer.incident((followsLog() ? "at " : "no order goes to ") + venue + ": " + MISMATCH +
                     ", and its gateway can't tell why: " + e.getCause().getMessage());
             }
             isGatewayFailing = true;
@@ -337,15 +405,16 @@ final class CatchUp implements AutoCloseable
         return dealer.write(term, work);
     }
 
-    private long lastActionId(final Predicate<CorporateActionNotice> isOld)
+    private long lastActionId(final int shardId, final Predicate<CorporateActionNotice> isOld)
     {
         return !link.hasActionLog() ? Omnibus.NO_LOG :
-            link.actionsAfter(0).stream().filter(isOld).mapToLong(CorporateActionNotice::actionId).max().orElse(0);
+            link.actionsAfter(shardId, 0).stream().filter(isOld).mapToLong(CorporateActionNotice::actionId).max()
+            .orElse(0);
     }
 
-    private static VenueAction action(final CorporateActionNotice notice, final Epochs epochs)
+    private static VenueAction action(final CorporateActionNotice notice, final int shardId, final Epochs epochs)
     {
-        return new VenueAction(notice.actionId(), epochs.id(notice.beginSeq()), time(notice),
+        return new VenueAction(notice.actionId(), ShardIds.of(shardId, epochs.id(notice.beginSeq())), time(notice),
             new VenueAsset.Name(notice.assetId(), notice.symbol()), notice.newShares(), notice.oldShares(),
             notice.cash(), new VenueAsset.Name(notice.cashAssetId(), "number " + notice.cashAssetId()));
     }

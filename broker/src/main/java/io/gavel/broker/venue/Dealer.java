@@ -162,6 +162,10 @@ public final class Dealer implements AutoCloseable
                     session.run();
                 }
             }
+            catch (final Link.Outdated e)
+            {
+                setObstacle(venue.name(), "its shards have changed");
+            }
             catch (final RuntimeException e)
             {
                 final Throwable cause = e instanceof CompletionException ? e.getCause() : e;

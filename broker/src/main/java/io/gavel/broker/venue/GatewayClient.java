@@ -7,6 +7,7 @@ import io.gavel.broker.Entry;
 import io.gavel.broker.books.Custody;
 import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Omnibus;
+import io.gavel.broker.books.ShardIds;
 import io.gavel.broker.books.VenueAction;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.schema.ExecType;
@@ -14,6 +15,7 @@ import io.gavel.text.HttpBodies;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.ScramSha256;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -36,6 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 import static java.lang.System.Logger.Level.WARNING;
 import static java.math.BigDecimal.ZERO;
@@ -55,10 +59,18 @@ public final class GatewayClient
     private final BrokerSettings.Gateway gateway;
     private final Clock wallClock;
 
-    /** Transfers, and the actions that caused them as far as their terms were read. */
-    record Movements(List<Custody.Transfer> transfers, List<VenueAction> actions)
+    /**
+     * Transfers, and the actions that caused them as far as their terms were read. Where the books have no
+     * place among the transfers, there is only the gateway's id of the newest.
+     */
+    record Movements(List<Custody.Transfer> transfers, List<VenueAction> actions, long newestId)
     {
-        static final Movements NONE = new Movements(List.of(), List.of());
+        static final Movements NONE = new Movements(List.of(), List.of(), 0);
+    }
+
+    /** A trade, a bust or a correction that has no id yet. */
+    record Timed(Execution execution, long timeNs)
+    {
     }
 
     /** The clock dates the signatures, so it is the real one also where the venue's is not. */
@@ -77,13 +89,33 @@ public final class GatewayClient
             .header("Gavel-Signature", sign(String.join("\n", "GET", path, query, time, ""))));
     }
 
-    /** The trades, busts and corrections of an account's children after an event, oldest first. */
+    /** The trades, busts and corrections of an account's children after an event, oldest first. Not for shards. */
     List<Execution> executions(final Omnibus omnibus, final Epochs epochs, final ClientOrderIds ids)
     {
-        return after("executions", "accountId=" + omnibus.accountId(), omnibus.execId(), epochs, row -> new Execution(
-            id(row, epochs), ExecType.valueOf(row.get("execType").asText()), ids.childId(row.path("clOrdId").asText()),
-            row.get("matchId").asLong(), decimal(row, "lastQty"), decimal(row, "lastPx"), decimal(row, "fee"), ""))
+        return after("executions", "accountId=" + omnibus.accountId(), row -> id(row, epochs) <= omnibus.execId(),
+            row -> execution(row, 0, ids).at(id(row, epochs)))
             .stream().filter(execution -> execution.childId() != 0).toList();
+    }
+
+    /** The same of one shard, after the newest that is old. */
+    List<Timed> trades(
+        final Omnibus place, final ShardMap map, final ClientOrderIds ids, final Predicate<Execution> isOld)
+    {
+        final Function<JsonNode, Timed> reader = row ->
+            new Timed(execution(row, map.shardOfOrder(row.get("orderId").asLong()), ids), row.get("timeNs").asLong());
+        final Predicate<Execution> isOwn =
+            each -> each.childId() != 0 && ShardIds.shardOf(each.matchId()) == place.shardId();
+        return after("executions", "accountId=" + place.accountId(),
+            row -> isOwn.and(isOld).test(reader.apply(row).execution), reader)
+            .stream().filter(row -> isOwn.test(row.execution)).toList();
+    }
+
+    private static Execution execution(final JsonNode row, final int shardId, final ClientOrderIds ids)
+    {
+        return new Execution(
+            0, ExecType.valueOf(row.get("execType").asText()), ids.childId(row.path("clOrdId").asText()),
+            ShardIds.of(shardId, row.get("matchId").asLong()), decimal(row, "lastQty"), decimal(row, "lastPx"),
+            decimal(row, "fee"), "");
     }
 
     /**
@@ -92,11 +124,19 @@ public final class GatewayClient
      */
     Movements transfers(final Omnibus omnibus, final Epochs epochs)
     {
+        if (omnibus.shardId() == ShardIds.MERGED && !omnibus.followsLog())
+        {
+            final JsonNode rows =
+                get("/v1/transfers", "accountId=" + omnibus.accountId() + "&limit=1").get("transfers");
+            return new Movements(List.of(), List.of(), rows.isEmpty() ? 0 : id(rows.get(0), epochs));
+        }
+        final ToLongFunction<JsonNode> ids = row -> ShardIds.of(omnibus.shardId(), id(row, epochs));
         final Map<Long, Custody.Transfer> byEvent = new TreeMap<>();
         final List<VenueAction> actions = new ArrayList<>();
         // The gateway of a venue without a log may be too old for this parameter. Assets then go by their symbols.
         final String query = "accountId=" + omnibus.accountId() + (omnibus.followsLog() ? "&assetIds=true" : "");
-        for (final JsonNode row : after("transfers", query, omnibus.transferId(), epochs, row -> row))
+        for (final JsonNode row :
+            after("transfers", query, row -> ids.applyAsLong(row) <= omnibus.transferId(), row -> row))
         {
             final Entry.Kind kind = switch (row.path("corporateAction").asText())
             {
@@ -104,7 +144,7 @@ public final class GatewayClient
                 case "CASH_DIVIDEND" -> Entry.Kind.DIVIDEND;
                 default -> Entry.Kind.DEPOSIT;
             };
-            final long id = id(row, epochs);
+            final long id = ids.applyAsLong(row);
             if (byEvent.putIfAbsent(id, new Custody.Transfer(id, kind, new HashMap<>())) == null &&
                 kind != Entry.Kind.DEPOSIT && !omnibus.followsLog())
             {
@@ -113,7 +153,7 @@ public final class GatewayClient
             }
             byEvent.get(id).amounts().merge(name(row, "asset"), decimal(row, "amount"), BigDecimal::add);
         }
-        return new Movements(List.copyOf(byEvent.values()), actions);
+        return new Movements(List.copyOf(byEvent.values()), actions, 0);
     }
 
     private static VenueAction action(final long id, final JsonNode transfer, final JsonNode terms)
@@ -176,8 +216,7 @@ public final class GatewayClient
 
     // A read waits until the gateway has every event that the venue had when it was asked.
     private <T> List<T> after(
-        final String list, final String query, final long afterId, final Epochs epochs,
-        final Function<JsonNode, T> reader)
+        final String list, final String query, final Predicate<JsonNode> isOld, final Function<JsonNode, T> reader)
     {
         final Deque<T> rows = new ArrayDeque<>();
         String cursor = "";
@@ -186,7 +225,7 @@ public final class GatewayClient
             final JsonNode page = get("/v1/" + list, query + "&limit=1000" + cursor);
             for (final JsonNode row : page.get(list))
             {
-                if (id(row, epochs) <= afterId)
+                if (isOld.test(row))
                 {
                     return List.copyOf(rows);
                 }

@@ -10,6 +10,7 @@ import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Listings;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Orders;
+import io.gavel.broker.books.ShardIds;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.client.Account;
 import io.gavel.client.CommandRejectedException;
@@ -21,8 +22,10 @@ import io.gavel.client.Disconnection;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
+import io.gavel.client.Identity;
 import io.gavel.client.InvalidOrderException;
 import io.gavel.client.NewOrder;
+import io.gavel.client.Placement;
 import io.gavel.client.TradingState;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.schema.ExecType;
@@ -31,21 +34,29 @@ import io.gavel.schema.RejectReason;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
+import io.gavel.venue.ShardMap;
 
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static java.math.BigDecimal.ZERO;
 
@@ -53,88 +64,220 @@ import static java.math.BigDecimal.ZERO;
  * One SDK client, and the reports that it has delivered and the books have not taken yet. It has no journal: the
  * database knows what was sent. After any doubt the link is broken, and a new one resolves it as after a crash.
  */
-final class Link implements ConnectionListener, AutoCloseable
+final class Link implements AutoCloseable
 {
-    static final String SHARDED = "the venue has shards, and its gateway numbers events unlike the broker's one shard";
-
     private static final int INBOX_MAX = 200_000;
     private static final Instant PAST = Instant.EPOCH.plusSeconds(1);
     private static final int ACTION_LOG_BEHAVIOUR = 8;
     private static final long PATIENCE_SECONDS = 10;
+    private static final String RESTORED = "the venue was restored";
 
     private final BrokerSettings.Venue venue;
     private final ClientOrderIds ids;
     private final Runnable wake;
-    private final BlockingQueue<Execution> inbox = new LinkedBlockingQueue<>(INBOX_MAX);
+    private final Map<Integer, Shard> shards = new ConcurrentHashMap<>();
     private final AtomicInteger unanswered = new AtomicInteger();
     private final GavelClient client;
-    private volatile boolean isConnected;
+    // Of the shards that were filled when the link began.
+    private volatile int shardCount = 1;
     private volatile boolean isResumed;
-    private volatile boolean hasLostReports;
-    private volatile long oldestExecId = Long.MAX_VALUE;
-    private volatile int epoch = -1;
     private volatile String broken;
+    private Placement placement;
+    private int mergedEpoch;
 
     record Snapshot(Account account, List<Execution> reports)
     {
     }
 
-    /** Takes the connection over, which fences every earlier session, and gets all the reports that the venue keeps. */
+    /** The venue has a new shard, or its gateway new numbers. Nothing is wrong, but it takes a new link. */
+    static final class Outdated extends RuntimeException
+    {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** What has come from one shard. */
+    private final class Shard implements ConnectionListener
+    {
+        private final BlockingQueue<Execution> inbox = new LinkedBlockingQueue<>(INBOX_MAX);
+        private final int shardId;
+        private volatile boolean isConnected;
+        private volatile boolean hasLostReports;
+        private volatile long oldestExecId = Long.MAX_VALUE;
+        private volatile int epoch = -1;
+
+        Shard(final int shardId)
+        {
+            this.shardId = shardId;
+        }
+
+        @Override
+        public void onConnected(final Connected connected)
+        {
+            isConnected = true;
+            wake.run();
+        }
+
+        @Override
+        public void onDisconnected(final Disconnection disconnection)
+        {
+            isConnected = false;
+        }
+
+        @Override
+        public void onFenced()
+        {
+            broken = "another process has taken the connection over";
+        }
+
+        @Override
+        public void onLogonRefused(final ConnectAttempt attempt)
+        {
+            // A shard that is being filled lets no trader in.
+            if (shardId < shardCount)
+            {
+                broken = "the venue refuses the logon";
+            }
+        }
+
+        @Override
+        public void onReportsLost(final long firstReportSeq, final long lastReportSeq)
+        {
+            if (isResumed || oldestExecId != Long.MAX_VALUE)
+            {
+                broken = "the venue no longer has reports " + firstReportSeq + " to " + lastReportSeq;
+            }
+            hasLostReports = true;
+        }
+
+        private void onReport(final ExecutionReport report)
+        {
+            final long execId = ShardIds.of(shardId, report.execId());
+            oldestExecId = Math.min(oldestExecId, execId);
+            if (report.epoch() > epoch && epoch >= 0)
+            {
+                checkEpoch(report.epoch());
+            }
+            final long childId = ids.childId(report.clOrdId());
+            // A cancel that fails changes nothing, and the reports of a child's first try tell what became of it.
+            if (childId != 0 && report.execType() != ExecType.CANCEL_REJECTED &&
+                report.rejectReason() != RejectReason.DUPLICATE_CL_ORD_ID)
+            {
+                deliver(new Execution(execId, type(report), childId,
+                    report.matchId() == 0 ? 0 : ShardIds.of(shardId, report.matchId()), report.lastQty(),
+                    report.lastPx(), report.fee(),
+                    report.isRejected() ? report.rejectReason().name() : report.cancelReason().name()));
+            }
+        }
+
+        private void deliver(final Execution report)
+        {
+            if (broken == null && !inbox.offer(report))
+            {
+                broken = "more than " + INBOX_MAX + " reports wait for the database";
+            }
+            wake.run();
+        }
+
+        private void checkEpoch(final int now)
+        {
+            if (epoch >= 0 && epoch != now)
+            {
+                broken = RESTORED;
+            }
+            epoch = now;
+        }
+
+        // The reply and the reports come in the shard's order, on its thread.
+        private Snapshot snapshot()
+        {
+            return await(account().thenApply(account ->
+            {
+                final List<Execution> reports = new ArrayList<>();
+                inbox.drainTo(reports);
+                return new Snapshot(account, reports);
+            }));
+        }
+
+        private CompletableFuture<Account> account()
+        {
+            return isSharded() ? client.shards().partOf(venue.accountId(), shardId) : client.account(venue.accountId());
+        }
+    }
+
+    /** Begins to take the connection over, which fences every earlier session. {@link #resume} must follow. */
     Link(final BrokerSettings.Venue venue, final ClientOrderIds ids, final Runnable wake)
     {
         this.venue = venue;
         this.ids = ids;
         this.wake = wake;
-        client = GavelClient.connect(venue.context().get().lastReportSeq(0).queueCapacity(4096)
-            .executionListener(this::onReport).connectionListener(this)
-            .restoreListener(restore -> broken = "the venue was restored"));
+        client = GavelClient.connect(listen(venue.context().get(), 0).allShards(this::listen).queueCapacity(4096)
+            .restoreListener(restore -> broken = RESTORED));
+    }
+
+    private GavelClient.Context listen(final GavelClient.Context context, final int shardId)
+    {
+        final Shard shard = new Shard(shardId);
+        shards.put(shardId, shard);
+        return context.lastReportSeq(0).executionListener(shard::onReport).connectionListener(shard);
+    }
+
+    /**
+     * Returns once every shard has fenced the earlier sessions, and has given all the reports that it keeps. No child
+     * may be sent before that: only the shard that took it knows its id, and its asset may have moved since.
+     */
+    void resume()
+    {
+        placement = await(client.shards().freshPlacement());
+        mergedEpoch = map().merged().current();
+        shardCount = filledCount(map());
+        for (int id = 1; id < shardCount; id++)
+        {
+            await(client.shards().partOf(venue.accountId(), id));
+        }
         isResumed = true;
     }
 
-    @Override
-    public void onConnected(final Connected connected)
+    boolean isSharded()
     {
-        isConnected = true;
-        wake.run();
+        return shardCount > 1;
     }
 
-    @Override
-    public void onDisconnected(final Disconnection disconnection)
+    ShardMap map()
     {
-        isConnected = false;
+        return placement.map();
     }
 
-    @Override
-    public void onFenced()
+    /** Whether an asset has moved since {@link #notePlacement}. */
+    boolean hasNewPlacement()
     {
-        broken = "another process has taken the connection over";
+        return !placement.homes().equals(client.shards().placement().homes());
     }
 
-    @Override
-    public void onLogonRefused(final ConnectAttempt attempt)
+    /**
+     * Orders go where their assets are now. Call it before the logs of actions are read, as an asset's new shard can't
+     * reject an order for a split on its former one.
+     */
+    void notePlacement()
     {
-        broken = "the venue refuses the logon";
-    }
-
-    @Override
-    public void onReportsLost(final long firstReportSeq, final long lastReportSeq)
-    {
-        if (isResumed || oldestExecId != Long.MAX_VALUE)
-        {
-            broken = "the venue no longer has reports " + firstReportSeq + " to " + lastReportSeq;
-        }
-        hasLostReports = true;
+        placement = freshPlacement();
     }
 
     boolean isConnected()
     {
-        return isConnected && broken == null;
+        return broken == null && inUse().allMatch(shard -> shard.isConnected);
     }
 
-    /** Whether the reports that were delivered may leave a gap after this one. */
+    /** Whether the reports that a shard has delivered may leave a gap after this one. */
     boolean mayHaveGapAfter(final long execId)
     {
-        return hasLostReports && oldestExecId > execId;
+        final Shard shard = shards.get(ShardIds.shardOf(execId));
+        return shard.hasLostReports && shard.oldestExecId > execId;
+    }
+
+    /** The oldest trade, bust or correction in a shard's inbox. */
+    Optional<Execution> firstTrade(final int shardId)
+    {
+        return shards.get(shardId).inbox.stream().filter(report -> report.matchId() != 0).findFirst();
     }
 
     int unanswered()
@@ -142,37 +285,42 @@ final class Link implements ConnectionListener, AutoCloseable
         return unanswered.get();
     }
 
-    /** The venue's epochs, which must not change while the link lasts. All reports up to now are then in the inbox. */
-    Epochs epochs()
+    /**
+     * The epochs by shard, and with shards those of {@link ShardIds#MERGED} too. They must not change while the link
+     * lasts. All reports up to now are then in the inboxes.
+     */
+    NavigableMap<Integer, Epochs> epochs()
     {
-        final Epochs epochs = await(client.epochs());
-        checkEpoch(epochs.current());
+        final NavigableMap<Integer, Epochs> epochs = byShard(GavelClient::epochs);
+        epochs.forEach((shardId, each) -> shards.get(shardId).checkEpoch(each.current()));
         check();
+        final ShardMap map = freshPlacement().map();
+        if (isSharded())
+        {
+            epochs.put(ShardIds.MERGED, map.merged());
+        }
         return epochs;
     }
 
-    /** Ask after each read of the gateway's records. Booked by the wrong numbers, they would count twice or never. */
-    boolean hasShards()
+    /** The newest event of each shard. */
+    NavigableMap<Integer, Long> eventSeqs()
     {
-        return await(client.hasShards());
+        return byShard(shard -> shard.self().thenApply(Identity::eventSeq));
     }
 
-    long eventSeq()
-    {
-        return await(client.self()).eventSeq();
-    }
-
+    /** An asset may be listed once for each shard. Its balance is the sum. */
     Account account()
     {
-        return await(client.account(venue.accountId()));
+        return sum(inUse().map(shard -> await(shard.account())).toList());
     }
 
-    /** The account, with exactly those reports from the inbox that came before it. */
+    /** The account, with exactly those reports from the inboxes that came before it. */
     Snapshot snapshot()
     {
-        // The reply and the reports come in the venue's order, on the client's thread.
-        return await(client.account(venue.accountId())
-            .thenApply(account -> new Snapshot(account, drain(Integer.MAX_VALUE))));
+        final List<Snapshot> parts = inUse().map(Shard::snapshot).toList();
+        check();
+        return new Snapshot(sum(parts.stream().map(Snapshot::account).toList()),
+            parts.stream().flatMap(part -> part.reports.stream()).toList());
     }
 
     Set<Long> openChildren()
@@ -202,16 +350,16 @@ final class Link implements ConnectionListener, AutoCloseable
         return client.behaviourVersion() >= ACTION_LOG_BEHAVIOUR;
     }
 
-    /** The venue's corporate actions after an id, oldest first. None where it keeps no log of them. */
-    List<CorporateActionNotice> actionsAfter(final long actionId)
+    /** A shard's corporate actions after an id, oldest first. None where it keeps no log of them. */
+    List<CorporateActionNotice> actionsAfter(final int shardId, final long actionId)
     {
-        return hasActionLog() ? await(client.corporateActions(Math.max(0, actionId))) : List.of();
+        return hasActionLog() ? await(client.shard(shardId).corporateActions(Math.max(0, actionId))) : List.of();
     }
 
     List<Execution> drain(final int limit)
     {
         final List<Execution> taken = new ArrayList<>();
-        inbox.drainTo(taken, limit);
+        inUse().forEach(shard -> shard.inbox.drainTo(taken, limit - taken.size()));
         check();
         return taken;
     }
@@ -219,9 +367,9 @@ final class Link implements ConnectionListener, AutoCloseable
     /**
      * Where the order is being cancelled, the child goes out too late to trade. The venue has the last word.
      *
-     * @param books as they stood when the child was read. The venue rejects it after a split that they lack.
+     * @param places of the books when the child was read. The venue rejects it after a split that they lack.
      */
-    void place(final Executions.Outgoing outgoing, final Omnibus books)
+    void place(final Executions.Outgoing outgoing, final Map<Integer, Omnibus> places)
     {
         final Child child = outgoing.child();
         final Order parent = outgoing.parent();
@@ -230,7 +378,10 @@ final class Link implements ConnectionListener, AutoCloseable
         try
         {
             final Listings.Described listing = outgoing.listing();
-            if (listing == null || client.instrument(listing.instrument().symbol()).base().assetId() !=
+            final int shardId = listing == null ? 0 : placement.home((int)listing.venueBaseId()).shardId();
+            final GavelClient shard = client.shard(shardId);
+            final Omnibus books = places.get(shardId);
+            if (listing == null || shard.instrument(listing.instrument().symbol()).base().assetId() !=
                 listing.venueBaseId())
             {
                 reject(child.childId(), RejectReason.UNKNOWN_INSTRUMENT.name());
@@ -239,7 +390,7 @@ final class Link implements ConnectionListener, AutoCloseable
             final NewOrder order =
                 NewOrder.limit(listing.instrument().symbol(), parent.terms().side(), slice.quantity(), slice.price())
                 .timeInForce(slice.timeInForce()).account(venue.accountId()).clOrdId(ids.of(child.childId()));
-            watch(child.childId(), client.withDeadline(deadline)
+            watch(child.childId(), shard.withDeadline(deadline)
                 .placeOrder(books.followsLog() ? order.knownActionId(books.actionId()) : order));
         }
         catch (final InvalidOrderException | UnknownSymbolException e)
@@ -267,13 +418,38 @@ final class Link implements ConnectionListener, AutoCloseable
         }
     }
 
-    private void checkEpoch(final int now)
+    private Placement freshPlacement()
     {
-        if (epoch >= 0 && epoch != now)
+        final Placement fresh = await(client.shards().freshPlacement());
+        if (filledCount(fresh.map()) != shardCount || isSharded() && fresh.map().merged().current() != mergedEpoch)
         {
-            broken = "the venue was restored";
+            throw new Outdated();
         }
-        epoch = now;
+        return fresh;
+    }
+
+    private static int filledCount(final ShardMap map)
+    {
+        return map.count() - (int)map.shards().stream().filter(ShardMap.Shard::isJoining).count();
+    }
+
+    private Stream<Shard> inUse()
+    {
+        return IntStream.range(0, shardCount).mapToObj(shards::get);
+    }
+
+    private <T> NavigableMap<Integer, T> byShard(final Function<GavelClient, CompletableFuture<T>> question)
+    {
+        final NavigableMap<Integer, T> answers = new TreeMap<>();
+        inUse().forEach(shard -> answers.put(shard.shardId, await(question.apply(client.shard(shard.shardId)))));
+        return answers;
+    }
+
+    private static Account sum(final List<Account> parts)
+    {
+        final Account first = parts.get(0);
+        return new Account(first.accountId(), first.participantId(), first.status(), first.isKilled(),
+            parts.stream().flatMap(part -> part.balances().stream()).toList());
     }
 
     private void watch(final long childId, final CompletableFuture<ExecutionReport> answer)
@@ -294,24 +470,6 @@ final class Link implements ConnectionListener, AutoCloseable
         });
     }
 
-    private void onReport(final ExecutionReport report)
-    {
-        oldestExecId = Math.min(oldestExecId, report.execId());
-        if (report.epoch() > epoch && epoch >= 0)
-        {
-            checkEpoch(report.epoch());
-        }
-        final long childId = ids.childId(report.clOrdId());
-        // A cancel that fails changes nothing, and the reports of a child's first try tell what became of it.
-        if (childId != 0 && report.execType() != ExecType.CANCEL_REJECTED &&
-            report.rejectReason() != RejectReason.DUPLICATE_CL_ORD_ID)
-        {
-            deliver(new Execution(report.execId(), type(report), childId, report.matchId(), report.lastQty(),
-                report.lastPx(), report.fee(),
-                report.isRejected() ? report.rejectReason().name() : report.cancelReason().name()));
-        }
-    }
-
     // A cancel by another connection of the firm comes as a status.
     private static ExecType type(final ExecutionReport report)
     {
@@ -321,16 +479,7 @@ final class Link implements ConnectionListener, AutoCloseable
 
     private void reject(final long childId, final String reason)
     {
-        deliver(new Execution(0, ExecType.REJECTED, childId, 0, ZERO, ZERO, ZERO, reason));
-    }
-
-    private void deliver(final Execution report)
-    {
-        if (broken == null && !inbox.offer(report))
-        {
-            broken = "more than " + INBOX_MAX + " reports wait for the database";
-        }
-        wake.run();
+        shards.get(0).deliver(new Execution(0, ExecType.REJECTED, childId, 0, ZERO, ZERO, ZERO, reason));
     }
 
     private Listings.Described instrument(final TradingState state, final FeeRates fees)

@@ -3,12 +3,12 @@ package io.gavel.broker.venue;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.Child;
 import io.gavel.broker.books.Books;
-import io.gavel.broker.books.Custody;
 import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Restore;
 import io.gavel.broker.books.Routing;
+import io.gavel.broker.books.ShardIds;
 import io.gavel.client.Account;
 import io.gavel.venue.Epochs;
 
@@ -16,7 +16,9 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -30,6 +32,7 @@ final class Session implements AutoCloseable
     private static final int REPORTS_MAX = 8192;
     private static final int WINDOW = 1024;
     // Without a gateway, the reports that a crash leaves unbooked must fit the 1,024 that the venue keeps.
+    // With shards, orders and cancels must fit the 1,024 commands that may wait in the SDK for funds.
     private static final int SMALL_WINDOW = 256;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long CANCEL_AGAIN_NS = TimeUnit.SECONDS.toNanos(2);
@@ -41,12 +44,12 @@ final class Session implements AutoCloseable
     private final ClientOrderIds ids;
     private final GatewayClient gateway;
     private final CatchUp catchUp;
-    private final int window;
+    
     private final Map<Long, Long> cancelSentNs = new HashMap<>();
     // Invariant: each child of this venue up to this id has been answered, or sent over this link.
     private long sentChildId;
 
-    private record Work(List<Executions.Outgoing> children, List<Long> cancels, int routed, Omnibus omnibus)
+    private record Work(List<Executions.Outgoing> children, List<Long> cancels, int routed)
     {
     }
 
@@ -61,7 +64,7 @@ final class Session implements AutoCloseable
         this.ids = ids;
         gateway = venue.gateway() == null ? null : new GatewayClient(venue.gateway(), Clock.systemUTC());
         catchUp = new CatchUp(dealer, this.venue, term, link, gateway);
-        window = gateway == null ? SMALL_WINDOW : WINDOW;
+        
     }
 
     void run()
@@ -94,37 +97,63 @@ final class Session implements AutoCloseable
      */
     private void recover()
     {
-        final Epochs epochs = link.epochs();
+        link.resume();
+        final NavigableMap<Integer, Epochs> epochs = link.epochs();
         final Account account = link.account();
-        final long eventSeq = link.eventSeq();
-        final Omnibus before = write(books -> new Custody(books, venue).find())
-            .orElseGet(() -> catchUp.open(epochs, eventSeq, account));
-        final boolean isRestored = before.epoch() != epochs.current();
-        // A foreign venue fails here, before anything of it is stored.
-        final Omnibus resumed = before.resumedIn(epochs, eventSeq, account.accountId());
-        final long keptId = before.keptId(epochs, eventSeq);
-        final Omnibus from = isRestored ? catchUp.setBack(resumed, epochs, keptId) : resumed;
-        final boolean hasGap = link.mayHaveGapAfter(from.execId());
-        if (hasGap && gateway == null)
+        final Map<Integer, Long> eventSeqs = link.eventSeqs();
+        final Map<Integer, Omnibus> stored = catchUp.open(epochs, eventSeqs, account);
+        final NavigableMap<Integer, Omnibus> from = new TreeMap<>();
+        final Map<Integer, Long> keptIds = new HashMap<>();
+        for (final int shardId : epochs.keySet())
+        {
+            final Epochs own = epochs.get(shardId);
+            // No trader is told how long the one sequence is.
+            final long eventSeq = eventSeqs.getOrDefault(shardId, ShardIds.end(0) / 2);
+            final Omnibus before = stored.containsKey(shardId) ? stored.get(shardId) : added(from.get(0), shardId, own);
+            // A foreign venue fails here, before anything of it is stored.
+            final Omnibus resumed = before.resumedIn(own, eventSeq, account.accountId());
+            final long keptId = before.keptId(own, eventSeq);
+            keptIds.put(shardId, keptId);
+            from.put(shardId, shardId == ShardIds.MERGED ? gateway == null ? resumed.afterAction(Omnibus.NO_LOG) :
+                resumed :
+                before.epoch() == own.current() ? resumed : catchUp.setBack(resumed, own, keptId));
+        }
+        if (!from.keySet().containsAll(stored.keySet()))
+        {
+            throw new IllegalStateException("the books have a shard that the venue lacks: it is an older copy");
+        }
+
+        final List<Omnibus> shards = List.copyOf(from.headMap(ShardIds.MERGED).values());
+        final List<Omnibus> gaps = shards.stream().filter(place -> link.mayHaveGapAfter(place.execId())).toList();
+        final boolean isRestored =
+            shards.stream().anyMatch(place -> stored.getOrDefault(place.shardId(), place).epoch() != place.epoch());
+        if (!gaps.isEmpty() && gateway == null)
         {
             throw new IllegalStateException("it no longer keeps all the reports that were missed: name its gateway");
         }
-
         final Set<Long> open = link.openChildren();
-        final List<Execution> missed = hasGap ? gateway.executions(from, epochs, ids) : List.of();
-        if (hasGap && link.hasShards())
-        {
-            throw new IllegalStateException("it no longer keeps all the reports that were missed: " + Link.SHARDED);
-        }
+        final List<Execution> missed = gaps.stream().flatMap(place -> (link.isSharded() ?
+            Gap.fill(place, link, gateway, ids, dealer.database) : gateway.executions(place, epochs.get(0), ids))
+            .stream()).toList();
+
         // All in one transaction: once the position has moved on, no later session would see the gap.
-        catchUp.recover(from, missed, books -> new Restore(books, from).resume(keptId), books ->
-        {
-            if (hasGap || isRestored)
+        catchUp.recover(from, missed,
+            books -> from.forEach((shardId, place) -> new Restore(books, place).resume(keptIds.get(shardId))),
+            books ->
             {
-                new Executions(books, venue).endAllBut(open);
-            }
-        });
+                if (!gaps.isEmpty() || isRestored)
+                {
+                    new Executions(books, venue).endAllBut(open);
+                }
+            });
         write(books -> new Executions(books, venue).endedAmong(open)).forEach(link::cancel);
+    }
+
+    // All events of a new shard are news. The one sequence goes on from the events that shard 0 had before it.
+    private static Omnibus added(final Omnibus first, final int shardId, final Epochs epochs)
+    {
+        return shardId != ShardIds.MERGED ? first.onShard(shardId, epochs, 0, 0) :
+            first.onShard(shardId, epochs, first.transferId(), first.followsLog() ? 0 : Omnibus.NO_LOG);
     }
 
     /** Books reports, routes orders, and sends what is stored. Returns whether more may be waiting. */
@@ -139,7 +168,7 @@ final class Session implements AutoCloseable
         final List<Execution> reports = mayFollowAction ? List.of() : drained;
         final String obstacle = isConnected ? catchUp.obstacle() : "it is out of reach";
         final boolean hasOpened = dealer.setObstacle(venue, obstacle) && obstacle == null;
-        final int room = obstacle == null ? Math.max(0, window - link.unanswered()) : 0;
+        final int room = obstacle == null ? Math.max(0, window() - link.unanswered()) : 0;
         final Work work = write(books ->
         {
             final Executions executions = new Executions(books, venue);
@@ -154,11 +183,11 @@ final class Session implements AutoCloseable
             final int routed = isBehind ? 0 : routing.routeDue();
             final List<Executions.Outgoing> children =
                 executions.working(sentChildId, room).stream().map(executions::outgoing).toList();
-            return new Work(children, executions.canceling(sentChildId), routed, new Custody(books, venue).omnibus());
+            return new Work(children, executions.canceling(sentChildId), routed);
         });
 
         // A venue without a log takes an order that counts old shares, so the last look for a split is right here.
-        if (!work.children.isEmpty() && !work.omnibus.followsLog() && !catchUp.agrees())
+        if (!work.children.isEmpty() && !catchUp.followsLog() && !catchUp.agrees())
         {
             return true;
         }
@@ -166,7 +195,7 @@ final class Session implements AutoCloseable
         {
             if (outgoing.child().state() == Child.State.UNKNOWN)
             {
-                link.place(outgoing, work.omnibus);
+                link.place(outgoing, catchUp.places());
             }
             sentChildId = outgoing.child().childId();
         }
@@ -186,12 +215,17 @@ final class Session implements AutoCloseable
         cancelSentNs.values().removeIf(sentNs -> nowNs - sentNs > CANCEL_AGAIN_NS);
         for (final long childId : childIds)
         {
-            if (link.isConnected() && link.unanswered() < 2 * window &&
+            if (link.isConnected() && link.unanswered() < 2 * window() &&
                 cancelSentNs.putIfAbsent(childId, nowNs) == null)
             {
                 link.cancel(childId);
             }
         }
+    }
+
+    private int window()
+    {
+        return gateway == null || link.isSharded() ? SMALL_WINDOW : WINDOW;
     }
 
     private <T> T write(final Function<Books, T> work)

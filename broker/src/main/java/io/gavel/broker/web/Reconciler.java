@@ -139,7 +139,7 @@ final class Reconciler implements AutoCloseable
         {
             return Optional.of("the books may be behind the venue: " + state);
         }
-        return statement.eventSeq().isPresent() ? Optional.empty() :
+        return !statement.eventSeqs().isEmpty() ? Optional.empty() :
             Optional.of("the venue's reporter may be behind: it has no event after the end of " + statement.day());
     }
 

@@ -2,6 +2,9 @@ package io.gavel.broker.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.BrokerSettings;
+import io.gavel.broker.books.Books;
+import io.gavel.broker.books.Omnibus;
+import io.gavel.broker.books.ShardIds;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.broker.store.Database;
 import io.gavel.broker.venue.GatewayClient;
@@ -12,22 +15,23 @@ import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The closing balances of a venue's statement of the omnibus account, for its current day. They come from the report
  * {@code holders}, as a broker's movements of a day are more than a gateway sends.
  *
- * @param eventSeq the venue's last event that they include. A day that has just been closed does not tell it.
+ * @param eventSeqs the last event of each shard that they include. A day that has just been closed tells none.
  */
-record Statement(String day, OptionalLong eventSeq, Map<VenueAsset.Name, BigDecimal> closing)
+record Statement(String day, Map<Integer, Long> eventSeqs, Map<VenueAsset.Name, BigDecimal> closing)
 {
-    private static final Pattern REACHED = Pattern.compile("The ledger has events up to ([0-9]+),");
+    private static final Pattern REACHED =
+        Pattern.compile("The ledger(?: of shard ([0-9]{1,2}))? has events up to ([0-9]+),");
+    private static final String LATER = " FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?";
     private static final Duration LAG_MAX = Duration.ofMinutes(1);
 
     /** What a venue calls an asset of the ledger now. */
@@ -48,9 +52,10 @@ record Statement(String day, OptionalLong eventSeq, Map<VenueAsset.Name, BigDeci
         report.required("rows").forEach(row ->
             closing.put(new VenueAsset.Name(row.path("assetId").asLong(), row.required("asset").asText()),
                 Asset.decimal(row.required("balance").asText(), "balance")));
-        final Matcher reached = REACHED.matcher(report.required("notes").toString());
-        return new Statement(report.required("period").asText(),
-            reached.find() ? OptionalLong.of(Long.parseLong(reached.group(1))) : OptionalLong.empty(), closing);
+        final Map<Integer, Long> reached = new HashMap<>();
+        REACHED.matcher(report.required("notes").toString()).results().forEach(each ->
+            reached.put(each.group(1) == null ? 0 : Integer.parseInt(each.group(1)), Long.parseLong(each.group(2))));
+        return new Statement(report.required("period").asText(), reached, closing);
     }
 
     /**
@@ -62,21 +67,30 @@ record Statement(String day, OptionalLong eventSeq, Map<VenueAsset.Name, BigDeci
     {
         return database.read(sql ->
         {
-            final int epoch = sql.first(Integer.class, "SELECT epoch FROM venues WHERE name = ?", venue)
-                .orElseThrow(() -> new IllegalStateException("the broker has not reached this venue yet"));
-            final long eventId = eventSeq.isPresent() ? Epochs.id(epoch, eventSeq.getAsLong()) : Long.MAX_VALUE;
-            sql.first(Instant.class, """
-                SELECT booked_at FROM entries WHERE contra = (SELECT omnibus FROM venues WHERE name = ?) AND exec_id > ?
-                ORDER BY exec_id LIMIT 1""", venue, eventId)
-                .filter(now.minus(LAG_MAX)::isAfter).ifPresent(since ->
-                {
-                    throw new IllegalStateException("the venue's reporter is behind: it lacks an event of " + since);
-                });
-            final Map<Long, BigDecimal> booked = Amount.addUp(sql.list(Amount.class, """
-                SELECT 1, asset_id, balance FROM venues JOIN balances ON account = omnibus WHERE name = ?
-                UNION ALL
-                SELECT 0, asset_id, amount FROM venues JOIN entries ON contra = omnibus
-                WHERE name = ? AND entries.exec_id > ?""", venue, venue, eventId), new HashMap<>());
+            final Map<Integer, Omnibus> places = Books.places(sql, venue);
+            if (places.isEmpty())
+            {
+                throw new IllegalStateException("the broker has not reached this venue yet");
+            }
+            final long account = places.get(0).account();
+            final List<Long> arguments = new ArrayList<>(List.of(account));
+            final StringBuilder query =
+                new StringBuilder("SELECT 1, asset_id, balance FROM balances WHERE account = ?");
+            for (final int shardId : eventSeqs.keySet().stream().filter(places::containsKey).toList())
+            {
+                final long eventId =
+                    ShardIds.of(shardId, Epochs.id(places.get(shardId).epoch(), eventSeqs.get(shardId)));
+                sql.first(Instant.class, "SELECT booked_at" + LATER + " ORDER BY exec_id LIMIT 1", account, eventId,
+                    ShardIds.end(eventId)).filter(now.minus(LAG_MAX)::isAfter).ifPresent(since ->
+                    {
+                        throw new IllegalStateException(
+                            "the venue's reporter is behind: it lacks an event of " + since);
+                    });
+                query.append(" UNION ALL SELECT 0, asset_id, amount" + LATER);
+                arguments.addAll(List.of(account, eventId, ShardIds.end(eventId)));
+            }
+            final Map<Long, BigDecimal> booked =
+                Amount.addUp(sql.list(Amount.class, query.toString(), arguments.toArray()), new HashMap<>());
             return compare(booked, sql.list(Link.class, """
                 SELECT asset_id, COALESCE(venue_asset_id, 0), COALESCE(link.symbol, assets.symbol || '@' || asset_id)
                 FROM assets LEFT JOIN (SELECT * FROM asset_links WHERE venue = ?) link USING (asset_id)""", venue));

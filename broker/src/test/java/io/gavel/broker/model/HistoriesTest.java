@@ -41,29 +41,38 @@ class HistoriesTest
     @Test
     void shouldGiveEachCustomerWhatHeIsOwed(@TempDir final Path directory)
     {
-        playAll(directory, FIRST_SEED, SEEDS);
+        playAll(directory, FIRST_SEED, SEEDS, 1);
+    }
+
+    @Test
+    void shouldGiveItOnShardsWhileAssetsMove(@TempDir final Path directory)
+    {
+        playAll(directory, FIRST_SEED, SEEDS, 3);
+        assertTrue(SEEDS < FEW_SEEDS || counts.keySet().containsAll(Set.of("move", "move while stopped")),
+            counts::toString);
     }
 
     @Test
     @Tag("long")
     void shouldGiveItInMoreHistories(@TempDir final Path directory)
     {
-        playAll(directory, 0, LONG_SEEDS);
+        playAll(directory, 0, LONG_SEEDS, 1);
     }
 
-    private void playAll(final Path directory, final int firstSeed, final int seeds)
+    private void playAll(final Path directory, final int firstSeed, final int seeds, final int shards)
     {
         assertAll(IntStream.range(firstSeed, firstSeed + seeds)
-            .mapToObj(seed -> () -> play(seed, Files.createDirectory(directory.resolve("seed-" + seed)))));
+            .mapToObj(seed -> () -> play(seed, shards, Files.createDirectory(directory.resolve("seed-" + seed)))));
         assertTrue(seeds < FEW_SEEDS || counts.get("sale of a tax lot") > 0, counts::toString);
         System.out.println(seeds + " histories: " + counts);
         assertTrue(seeds < FEW_SEEDS || counts.keySet().containsAll(COMMON_STEPS), counts::toString);
         assertTrue(seeds < LONG_SEEDS || counts.keySet().containsAll(RARE_STEPS), counts::toString);
     }
 
-    private void play(final int seed, final Path directory)
+    private void play(final int seed, final int shards, final Path directory)
     {
-        try (ListingVenue home = new ListingVenue("HOME", Sandbox.start());
+        try (ListingVenue home =
+            new ListingVenue("HOME", shards == 1 ? Sandbox.start() : Sandbox.startWithShards(Sandbox.START, 0, shards));
             ListingVenue away = new ListingVenue("AWAY", Sandbox.start());
             ReportsCheck homeReports = ReportsCheck.follow(home.sandbox, directory);
             ReportsCheck awayReports = ReportsCheck.follow(away.sandbox, directory);
@@ -79,7 +88,8 @@ class HistoriesTest
             try
             {
                 history.play(STEPS);
-                counts.merge("sale of a tax lot", homeReports.verify() + awayReports.verify(), Integer::sum);
+                counts.merge(
+                    "sale of a tax lot", (shards == 1 ? homeReports.verify() : 0) + awayReports.verify(), Integer::sum);
             }
             catch (final AssertionError | RuntimeException e)
             {

@@ -9,6 +9,7 @@ import io.gavel.broker.RefusedException;
 import io.gavel.broker.model.NaiveClaims.Action;
 import io.gavel.broker.model.NaiveClaims.Company;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.LedgerDesk;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
@@ -42,6 +43,7 @@ final class History
     private static final List<String> DIVIDENDS = List.of("1", "1", "0.5", "0.333");
     private static final int SPLITS_MAX = 3;
     private static final int COMPANIES_MAX = 4;
+    private static final int MOVE_EVERY = 5;
 
     final List<String> log = new ArrayList<>();
 
@@ -123,6 +125,10 @@ final class History
 
     private void step(final int dice, final Place place)
     {
+        if (place.venue.sandbox.shardCount() > 1 && random.nextInt(MOVE_EVERY) == 0)
+        {
+            move(place, any(companies));
+        }
         if (dice < 1)
         {
             orderIntoSplit(any(companies));
@@ -262,6 +268,19 @@ final class History
         }
     }
 
+    /** The naive books are not told: a move changes nothing that a customer is owed. */
+    private void move(final Place place, final Company company)
+    {
+        final String symbol = place.symbols.get(company);
+        if (place.listed.contains(symbol))
+        {
+            note(firm.broker == null ? "move while stopped" : "move", place.venue.name + " " + symbol);
+            place.venue.move(symbol);
+            // Their ids mean other trades on the new shard.
+            place.trades.removeIf(trade -> trade.company == company);
+        }
+    }
+
     private void level(final Place place)
     {
         while (place.events < events.size())
@@ -379,12 +398,15 @@ final class History
         }
         final Trade old = place.trades.remove(random.nextInt(place.trades.size()));
         final String symbol = place.symbols.get(old.company);
+        final boolean isSharded = place.venue.sandbox.shardCount() > 1;
         final boolean isBust = random.nextBoolean() || !place.listed.contains(symbol);
         final Trade now = new Trade(old.matchId, old.customerId, old.company,
             isBust ? 0 : Long.signum(old.shares) * (1 + random.nextLong(Math.abs(old.shares))),
             old.price.add(BigDecimal.ONE));
-        if ((isBust ? place.venue.operator.ledger().bustTrade(old.matchId) : place.venue.operator.ledger()
-            .correctTrade(old.matchId, symbol, now.price, BigDecimal.valueOf(Math.abs(now.shares))))
+        final LedgerDesk ledger = place.venue.operator.ledger();
+        if (isSharded && !place.listed.contains(symbol) ||
+            (isBust ? isSharded ? ledger.bustTrade(old.matchId, symbol) : ledger.bustTrade(old.matchId) :
+            ledger.correctTrade(old.matchId, symbol, now.price, BigDecimal.valueOf(Math.abs(now.shares))))
             .join().isRejected())
         {
             return;

@@ -3,10 +3,12 @@ package io.gavel.broker.model;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateActionDesk.Payment;
+import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.sandbox.Access;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.SandboxGateways;
+import io.gavel.sandbox.ShardedVenue;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.RejectReason;
 import org.agrona.CloseHelper;
@@ -97,6 +99,16 @@ public final class ListingVenue implements AutoCloseable
         finish(operator.corporateActions().changeSymbol(asset, symbol, 0));
     }
 
+    /** Moves an asset to the next shard. */
+    public void move(final String asset)
+    {
+        final GavelClient client = sandbox.operatorClient();
+        final int assetId = client.assets().join().stream().filter(each -> each.symbol().equals(asset)).findAny()
+            .orElseThrow().assetId();
+        finish(client.shards()
+            .move(asset, (client.shards().placement().home(assetId).shardId() + 1) % sandbox.shardCount()));
+    }
+
     /** What the omnibus account really has. */
     public Map<String, BigDecimal> balances()
     {
@@ -120,6 +132,10 @@ public final class ListingVenue implements AutoCloseable
     private void finish(final CompletableFuture<AdminReport> begun)
     {
         accepted(begun);
+        if (sandbox.shardCount() > 1)
+        {
+            ShardedVenue.await(sandbox.operatorClient().shards().settled());
+        }
         sandbox.clock().advance(Duration.ofMillis(100));
     }
 
