@@ -157,6 +157,12 @@ export class Alerts
                 message.symbol + ' at ' + message.tradePrice, 'Your alert at ' + message.price + ' was met.');
             this.forget(message.alertId);
         }
+        else if ('ended' === message.type)
+        {
+            this.listener.onFired(
+                'An alert on ' + message.symbol + ' has ended', 'The instrument has moved. Set the alert again.');
+            this.forget(message.alertId);
+        }
     }
 
     /** Shows the alerts of a market. */

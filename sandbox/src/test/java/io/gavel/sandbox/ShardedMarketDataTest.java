@@ -68,25 +68,24 @@ class ShardedMarketDataTest
     private final Sandbox sandbox = Sandbox.startWithShards(Sandbox.START, 0, 2);
     private final List<Gateway> marketData = new ArrayList<>();
     private final ClientGateway.Settings settings = new ClientGateway.Settings();
+    @TempDir
+    private Path directory;
     private ClientGateway gateway;
     private Trader buyer;
     private Trader seller;
 
     @BeforeEach
-    void start(@TempDir final Path directory) throws IOException
+    void start() throws IOException
     {
         sandbox.list(Market.of("AAA"));
         sandbox.list(Market.of("BBB").shard(1));
         sandbox.list(Market.of("CCC"));
         buyer = sandbox.trader("buyer");
         seller = sandbox.trader("seller");
-        final Path users = Files.writeString(directory.resolve("users"), Users.line("ann", TOKEN));
+        Files.writeString(directory.resolve("users"), Users.line("ann", TOKEN));
         for (int id = 0; id < 2; id++)
         {
-            marketData.add(Gateway.launch(new GatewayContext().events(new FollowedEvents(sandbox, id, "market data"))
-                .set(GatewayContext.DATA_DIR, directory.resolve("shard-" + id).toString())
-                .set(GatewayContext.USERS, users.toString()).set(GatewayContext.ALERTS_MAX, "1000")
-                .set(GatewayContext.REQUESTS_PER_SECOND, "0").conclude()));
+            marketData.add(launch(id, 0));
         }
         done(sandbox.operator().addParticipant("gateway", Sandbox.PASSWORD.toCharArray(), Role.GATEWAY));
         settings.embedded = new Embedded();
@@ -98,6 +97,15 @@ class ShardedMarketDataTest
         settings.requestsPerSecond = 0;
         gateway = ClientGateway.launch(settings);
         await().until(() -> marketData.stream().allMatch(Gateway::isReady));
+    }
+
+    private Gateway launch(final int id, final int port)
+    {
+        return Gateway.launch(new GatewayContext().events(new FollowedEvents(sandbox, id, "market data"))
+            .set(GatewayContext.DATA_DIR, directory.resolve("shard-" + id).toString())
+            .set(GatewayContext.USERS, directory.resolve("users").toString()).set(GatewayContext.ALERTS_MAX, "1000")
+            .set(GatewayContext.REQUESTS_PER_SECOND, "0")
+            .set(GatewayContext.HTTP_PORT, Integer.toString(port)).conclude());
     }
 
     @AfterEach
@@ -358,6 +366,47 @@ class ShardedMarketDataTest
         assertEquals(0, resumed.count("BBB"));
         assertEquals(List.of("AAA", "BBB"), values(get("/v1/alerts/triggers"), "triggers", "symbol"));
         assertEquals(List.of("AAA"), values(get("/v1/alerts/triggers?after=0,1000000000001"), "triggers", "symbol"));
+    }
+
+    @Test
+    void shouldEndTheAlertsOfASymbolThatMovesAndTellTheirUser()
+    {
+        await().atMost(Duration.ofMinutes(1)).until(() ->
+            Stream.of(0, 1).allMatch(id -> 200 == send(request("/v1/alerts?shard=" + id)).statusCode()));
+        addAlert("AAA", "'price':'10.00'");
+        addAlert("AAA", "'price':'9.00','pauseSeconds':3600");
+        addAlert("CCC", "'price':'10.00'");
+        trade("AAA", 1, "9");
+        final Socket socket = new Socket("/v1/stream?alerts=true");
+        socket.send("{'op':'subscribe','channel':'alerts','token':'" + TOKEN + "'}");
+        await().until(() -> 2 == socket.count("subscribed"));
+
+        move("AAA", 1);
+        socket.await("'type':'ended'", "'alertId':1,", "'price':'10.00'", "'ended':'INSTRUMENT_MOVED'");
+        socket.await("'type':'ended'", "'alertId':2,");
+        assertEquals(List.of("CCC"), values(get("/v1/alerts"), "alerts", "symbol"));
+        assertEquals(List.of("9.00", "0", "0"), values(get("/v1/alerts/triggers"), "triggers", "tradePrice"));
+
+        move("AAA", 0);
+        await().until(() -> 200 == send(request("/v1/instruments/AAA")).statusCode());
+        addAlert("AAA", "'price':'10.00'");
+        trade("AAA", 1, "10");
+        socket.await("'type':'trigger'", "'alertId':4,");
+
+        // A gateway that was down during a move catches up with it, and repeats no earlier notice.
+        final int port = URI.create(marketData.get(0).url()).getPort();
+        marketData.get(0).close();
+        move("CCC", 1);
+        marketData.set(0, launch(0, port));
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> assertEquals(
+            List.of("2", "1", "2", "4", "3"), values(get("/v1/alerts/triggers"), "triggers", "alertId")));
+    }
+
+    private void addAlert(final String symbol, final String terms)
+    {
+        final HttpResponse<String> answer = send(request("/v1/alerts").POST(HttpRequest.BodyPublishers.ofString(
+            json("{'symbol':'" + symbol + "','condition':'AT_OR_ABOVE'," + terms + "}"))));
+        assertTrue(parse(answer.body()).has("alertId"), answer::body);
     }
 
     private void trade(final String symbol, final int quantity, final String price)

@@ -12,6 +12,7 @@ import io.gavel.gateway.republish.TradeListener;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
+import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.Agent;
@@ -34,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Keeps the alerts, looks at each trade, and tells users of the conditions that it meets. All of that is done on a
@@ -58,7 +60,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private static final int EXPIRIES_AT_ONCE = 64;
     private static final long IDLE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final OneToOneConcurrentArrayQueue<PublicTrade> trades =
+    private final OneToOneConcurrentArrayQueue<News> trades =
         new OneToOneConcurrentArrayQueue<>(TRADES_WAITING_MAX);
     private final ManyToOneConcurrentArrayQueue<Runnable> tasks = new ManyToOneConcurrentArrayQueue<>(TASKS_MAX);
     private final Webhook webhook;
@@ -77,6 +79,8 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private final Map<String, List<Consumer<byte[]>>> clients = new HashMap<>();
     private final LongArrayList found = new LongArrayList();
     private final Long2LongHashMap outsideLastTicks = new Long2LongHashMap(0);
+    // The instruments whose successors another shard has.
+    private final IntHashSet movedIds = new IntHashSet();
     private long nextTriggerId;
     private volatile long tradesLookedAt;
     private volatile boolean isClosed;
@@ -86,8 +90,20 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     {
     }
 
+    /** What the feed's thread hands over, in the order of the events. */
+    private interface News
+    {
+        long eventSeq();
+    }
+
     /** A trade with what it needs to be told to people. */
     private record PublicTrade(Listing instrument, List<Listing> predecessors, Trade trade, long eventSeq)
+        implements News
+    {
+    }
+
+    /** Instruments that have moved to other shards, by their ids. */
+    private record Moves(Map<Integer, Listing> instruments, boolean areAll, long eventSeq, long timeNs) implements News
     {
     }
 
@@ -185,7 +201,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             final Alert alert = null == trigger ? null : store.alert(trigger.alertId());
             if (null != alert)
             {
-                onMet(alert, trigger.timeNs());
+                onTold(alert, trigger);
             }
         }
         store.forEachAlert(this::index);
@@ -272,7 +288,16 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         offer(new PublicTrade(market.instrument(), market.predecessors(), trade, eventSeq));
     }
 
-    private void offer(final PublicTrade next)
+    /** {@inheritDoc} The alerts of their predecessors end, since no trade here will meet them. */
+    @Override
+    public void onElsewhere(final List<Market> markets, final boolean areAll, final long eventSeq)
+    {
+        final Map<Integer, Listing> moved = new HashMap<>();
+        markets.forEach(market -> market.predecessors().forEach(each -> moved.put(each.instrumentId(), each)));
+        offer(new Moves(moved, areAll, eventSeq, markets.stream().mapToLong(Market::timeNs).max().orElse(0)));
+    }
+
+    private void offer(final News next)
     {
         while (!trades.offer(next) && !isClosed)
         {
@@ -281,11 +306,18 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         sleeper.wake();
     }
 
-    private void look(final PublicTrade next)
+    private void look(final News next)
     {
         try
         {
-            lookAt(next);
+            if (next instanceof final PublicTrade trade)
+            {
+                lookAt(trade);
+            }
+            else
+            {
+                endAlertsOf((Moves)next);
+            }
         }
         catch (final RuntimeException e)
         {
@@ -323,6 +355,41 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         }
         meet(next, store.lastTicks(instrumentId), ownTimers);
         store.finish(next.eventSeq(), trade.timeNs(), instrumentId, trade.priceTicks(), nextTriggerId);
+    }
+
+    private void endAlertsOf(final Moves moves)
+    {
+        final boolean hasNews = !movedIds.containsAll(moves.instruments().keySet());
+        if (moves.areAll())
+        {
+            // A restore may have lost a move.
+            movedIds.clear();
+        }
+        movedIds.addAll(moves.instruments().keySet());
+        if (!hasNews)
+        {
+            return;
+        }
+        found.clear();
+        store.forEachAlert(alert ->
+        {
+            if (moves.instruments().containsKey(alert.condition().instrumentId()) && alert.expiresNs() > moves.timeNs())
+            {
+                found.addLong(alert.id());
+            }
+        });
+        for (final long id : LongStream.of(found.toLongArray()).sorted().toArray())
+        {
+            final Alert alert = store.alert(id);
+            final Listing instrument = moves.instruments().get(alert.condition().instrumentId());
+            tellUser(alert, instrument, moves.eventSeq(), moves.timeNs(), fields ->
+            {
+                fields.writeStringField(Trigger.ENDED, "INSTRUMENT_MOVED");
+                fields.writeStringField("tradePrice", "0");
+                fields.writeNumberField("matchId", 0);
+            });
+            store.finish(nextTriggerId);
+        }
     }
 
     /** Triggers the alerts whose conditions a trade meets. */
@@ -367,24 +434,31 @@ public final class AlertDesk implements TradeListener, AutoCloseable
 
     private void trigger(final Alert alert, final PublicTrade met)
     {
+        tellUser(alert, met.instrument(), met.eventSeq(), met.trade().timeNs(), fields ->
+        {
+            Json.price(fields, "tradePrice", met.instrument(), met.trade().priceTicks());
+            fields.writeNumberField("matchId", met.trade().matchId());
+        });
+    }
+
+    private void tellUser(
+        final Alert alert, final Listing instrument, final long eventSeq, final long timeNs, final Json.Fields cause)
+    {
         final long id = nextTriggerId++;
-        final Trade trade = met.trade();
         final String json = Json.object(fields ->
         {
             fields.writeNumberField("triggerId", id);
             fields.writeNumberField("alertId", alert.id());
-            AlertJson.condition(fields, alert.condition().named(met.instrument()));
-            Json.price(fields, "tradePrice", met.instrument(), trade.priceTicks());
-            fields.writeNumberField("matchId", trade.matchId());
-            fields.writeNumberField("eventSeq", met.eventSeq());
-            fields.writeStringField("timeNs", Long.toString(trade.timeNs()));
+            AlertJson.condition(fields, alert.condition().named(instrument));
+            cause.write(fields);
+            fields.writeNumberField("eventSeq", eventSeq);
+            fields.writeStringField("timeNs", Long.toString(timeNs));
         });
         final Trigger.State state = alert.webhook().isEmpty() ? Trigger.State.NO_WEBHOOK :
             deliveries.hasRoom(alert.user()) ? Trigger.State.PENDING : Trigger.State.DEAD;
-        final Trigger trigger =
-            new Trigger(id, alert.id(), alert.user(), trade.timeNs(), state, 0, alert.webhook(), json);
+        final Trigger trigger = new Trigger(id, alert.id(), alert.user(), timeNs, state, 0, alert.webhook(), json);
         store.put(trigger);
-        onMet(alert, trade.timeNs());
+        onTold(alert, trigger);
         index(trigger);
         forget(id - AlertStore.TRIGGERS_MAX);
         final List<Consumer<byte[]>> told = clients.get(alert.user());
@@ -395,12 +469,12 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         }
     }
 
-    /** The condition was met, which is stored: the alert pauses, or is over. */
-    private void onMet(final Alert alert, final long timeNs)
+    /** The trigger is stored: the alert pauses, or is over. */
+    private void onTold(final Alert alert, final Trigger trigger)
     {
-        if (alert.isRepeating())
+        if (alert.isRepeating() && !trigger.isEnd())
         {
-            final Alert paused = alert.pausedUntil(timeNs + TimeUnit.SECONDS.toNanos(alert.pauseSeconds()));
+            final Alert paused = alert.pausedUntil(trigger.timeNs() + TimeUnit.SECONDS.toNanos(alert.pauseSeconds()));
             store.put(paused);
             timers(alert).resumes().add(paused.pausedUntilNs(), alert.id());
         }
@@ -500,6 +574,11 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     {
         return ask(() ->
         {
+            if (movedIds.contains(condition.instrumentId()))
+            {
+                throw new ApiException(409, "INSTRUMENT_MOVED",
+                    "'" + condition.symbol() + "' has just moved to another shard: set the alert again");
+            }
             if (alertsOfUsers.size(key(user)) >= ALERTS_OF_USER_MAX)
             {
                 throw new ApiException(409, "TOO_MANY_ALERTS",

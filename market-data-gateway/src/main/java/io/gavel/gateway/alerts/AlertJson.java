@@ -69,6 +69,8 @@ public final class AlertJson
 
     static byte[] frame(final Trigger trigger)
     {
-        return TextFrame.of("{\"channel\":\"alerts\",\"type\":\"trigger\"," + trigger.json().substring(1));
+        return TextFrame.of(
+            "{\"channel\":\"alerts\",\"type\":\"" + (trigger.isEnd() ? Trigger.ENDED : "trigger") + "\"," +
+            trigger.json().substring(1));
     }
 }

@@ -1,7 +1,7 @@
 package io.gavel.gateway.alerts;
 
 /**
- * A condition was met, and the alert's user is told.
+ * A condition was met, or its instrument has left this shard, and the alert's user is told.
  *
  * @param id       ascending.
  * @param timeNs   log time of the trade that met the condition.
@@ -12,6 +12,9 @@ package io.gavel.gateway.alerts;
 public record Trigger(
     long id, long alertId, String user, long timeNs, State state, int attempts, String webhook, String json)
 {
+    /** The field that says why an alert has ended without being met. */
+    static final String ENDED = "ended";
+
     /** How far the webhook has been told; the order is stored. */
     public enum State
     {
@@ -26,6 +29,11 @@ public record Trigger(
 
         /** It was given up: a dead letter. */
         DEAD
+    }
+
+    boolean isEnd()
+    {
+        return json.contains('"' + ENDED + "\":");
     }
 
     Trigger with(final State newState, final int newAttempts)

@@ -552,6 +552,12 @@ public final class Markets
         return bySymbol.values().stream().filter(market -> !market.isDelisted()).toList();
     }
 
+    /** The markets that are, or were, another shard's: a copy. */
+    public List<Market> elsewhere()
+    {
+        return ever().stream().filter(Market::isElsewhere).toList();
+    }
+
     /** Every market that there ever was: by symbol, the newest first. */
     List<Market> ever()
     {

@@ -337,6 +337,8 @@ public final class Republisher implements EventListener, MarketListener
         {
             wasLive = true;
             topics.beginAnew();
+            // A snapshot has no event of a move.
+            tradeListeners.forEach(listener -> listener.onElsewhere(markets.elsewhere(), true, eventSeq));
         }
         List.of(StreamFormat.values()).forEach(format -> topics.tellAll(format, feedFrame(format)));
     }
@@ -411,6 +413,10 @@ public final class Republisher implements EventListener, MarketListener
     public void onSuccessor(final Market delisted, final Market successor)
     {
         topics.handOver(delisted, successor);
+        if (successor.isElsewhere())
+        {
+            tradeListeners.forEach(listener -> listener.onElsewhere(List.of(successor), false, successor.eventSeq()));
+        }
     }
 
     /** {@inheritDoc} */

@@ -4,6 +4,8 @@ import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.Trade;
 import io.gavel.venue.Listing;
 
+import java.util.List;
+
 /** Gets all trades, also those of before the gateway was live. Called on the feed's thread. */
 public interface TradeListener
 {
@@ -14,5 +16,15 @@ public interface TradeListener
     default void onTrade(final Market market, final Trade trade, final long eventSeq)
     {
         onTrade(market.instrument(), trade, eventSeq);
+    }
+
+    /**
+     * Other shards have these markets, so their predecessors get no more trades here. They may be read only during the
+     * call, and may come again.
+     *
+     * @param areAll whether no other market is another shard's.
+     */
+    default void onElsewhere(final List<Market> markets, final boolean areAll, final long eventSeq)
+    {
     }
 }
