@@ -64,6 +64,7 @@ class ShardsOnNodesTest
         settings.venue = VenueFile.read(first.venueFile());
         settings.follower = TestCluster.FOLLOWER;
         settings.directory = directory.resolve("console");
+        settings.shardSupervisors = id -> second;
         settings.logonTimeout = PATIENCE;
         settings.requestsPerSecond = 0;
         console = new Console(settings);
@@ -111,7 +112,8 @@ class ShardsOnNodesTest
         second.cluster().stop(0);
         assertOnlyOn(operator, Map.of("scope", "ACCOUNT", "account", "1"), "kill account 1", "shard 1");
         assertTrue(operator.get("/api/views/participants?participant=bob").body().contains("only those on shard 0"));
-        second.start(second.members().nodes().get(0));
+        assertTrue(operator.get("/api/views/overview").body().contains("Start node 0 of shard 1"));
+        operator.carryOut("start-node", Map.of("shard", "1", "node", "0"), "it has died");
         await().atMost(PATIENCE).until(() -> !operator.get("/api/views/markets").body().contains("no answer"));
         first.cluster().stop(0);
         assertOnlyOn(operator, Map.of("scope", "PARTICIPANT", "participant", "bob"), "kill bob", "shard 0");

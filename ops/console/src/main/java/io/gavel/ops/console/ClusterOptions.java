@@ -21,6 +21,14 @@ final class ClusterOptions
         description = "Ends a node gracefully and starts it again, as 'kubectl delete pod gavel-{node}'.")
     private String restartCommand;
 
+    @Option(names = "--shard-start-command", paramLabel = "COMMAND",
+        description = "As --start-command, for a node of a further shard, whose id is {shard}.")
+    private String shardStartCommand;
+
+    @Option(names = "--shard-restart-command", paramLabel = "COMMAND",
+        description = "As --restart-command, for a node of a further shard, whose id is {shard}.")
+    private String shardRestartCommand;
+
     @Option(names = "--backup", paramLabel = "DIR|URL",
         description = "The backup's directory, or http://HOST:PORT of its --metrics-port.")
     private String backup;
@@ -38,6 +46,15 @@ final class ClusterOptions
         if (startCommand != null)
         {
             settings.supervisor = new CommandSupervisor(startCommand, restartCommand, COMMAND_TIMEOUT);
+        }
+        if ((shardStartCommand == null) != (shardRestartCommand == null))
+        {
+            throw output.wrongArgument("give both --shard-start-command and --shard-restart-command, or neither");
+        }
+        if (shardStartCommand != null)
+        {
+            settings.shardSupervisors = id -> new CommandSupervisor(shardStartCommand.replace("{shard}", "" + id),
+                shardRestartCommand.replace("{shard}", "" + id), COMMAND_TIMEOUT);
         }
         if (backup != null)
         {

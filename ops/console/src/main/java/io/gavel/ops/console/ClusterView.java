@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** The nodes, their snapshots, their log and the backup. It is read over the network, and needs no quorum. */
 final class ClusterView implements View
@@ -95,8 +96,9 @@ final class ClusterView implements View
             return snapshot(call, call.number("snapshot", 0, Long.MAX_VALUE));
         }
         final Sample venue = overview.sample();
-        final Sample sample = cluster(call, venue);
-        final Integer shard = shard(call, venue);
+        final NodeActions.Cluster cluster = NodeActions.Cluster.of(call, venue);
+        final Sample sample = cluster.sample();
+        final Integer shard = cluster.shard();
         final Page page = OverviewView.withVerdict(new Page(title(), 1), venue);
         ShardsPanel.add(page, venue);
         if (shard != null)
@@ -104,33 +106,16 @@ final class ClusterView implements View
             ShardsPanel.addFunds(page, call);
         }
         nodes(page.panel(shard == null ? "Nodes" : "Nodes of shard " + shard), sample, shard);
-        // The console's commands for nodes, and its backup, are those of shard 0.
-        if (sample == venue)
-        {
-            nodeActions.guide(page.panel("Rolling restart").half(), sample);
-            backup(page.panel("Backup").half(), sample);
-        }
+        nodeActions.guide(page.panel("Rolling restart").half(), cluster);
+        backup(page.panel("Backup").half(), sample, cluster.id());
         snapshots(page.panel("Snapshots"), sample, shard);
         logSearch(page, shard).note("Leave the words out to see the newest commands.");
         return page;
     }
 
-    private static Sample cluster(final Call call, final Sample venue)
-    {
-        return venue.clusters().get(call.shardId(venue.clusters().size()));
-    }
-
-    /** The id of the shard that is shown; null for a venue without shards. */
-    private static Integer shard(final Call call, final Sample venue)
-    {
-        return venue.shards().isEmpty() ? null : call.shardId(venue.clusters().size());
-    }
-
     private static void nodes(final Page.Panel panel, final Sample sample, final Integer shard)
     {
-        final boolean isFirst = shard == null || shard == 0;
         panel.buttons(Cell.button("Compare the nodes", "compare-nodes", "shard", shard))
-            .note(isFirst ? null : "Start and restart these nodes on their machines.")
             .columns("Node", "Address", "Role", "#Lag", "#Running for", "Version", "");
         for (final Sample.Node node : sample.nodes())
         {
@@ -138,11 +123,11 @@ final class ClusterView implements View
             panel.row("Node " + node.nodeId(), sample.status().members().nodes().get(node.nodeId()).ingressEndpoint(),
                 OverviewView.role(sample, node), isUp ? Units.bytes(node.lagBytes()) : null,
                 isUp ? Units.span(node.status().document().path("uptimeMs").asLong()) : null,
-                isUp ? OverviewView.version(node.status()) : null, isFirst ? NodeActions.button(sample, node) : "");
+                isUp ? OverviewView.version(node.status()) : null, NodeActions.button(sample, shard, node));
         }
     }
 
-    private void backup(final Page.Panel panel, final Sample sample) throws InterruptedException
+    private void backup(final Page.Panel panel, final Sample sample, final int shardId) throws InterruptedException
     {
         if (backup == null)
         {
@@ -151,9 +136,7 @@ final class ClusterView implements View
         }
         try
         {
-            final JsonNode report = "file".equals(backup.getScheme()) ?
-                Output.JSON.readTree(Path.of(backup).resolve("backup.json").toFile()) :
-                NodeStatus.json(backup.resolve("/status")).orElseThrow(() -> new IOException("it does not answer"));
+            final JsonNode report = backupReport(shardId);
             final Instant time = Instant.parse(report.path("time").asText());
             final boolean isSilent = time.plus(BACKUP_SILENCE_MAX).isBefore(Instant.now());
             final int followed = report.path("followedNode").asInt();
@@ -161,7 +144,8 @@ final class ClusterView implements View
             final long lagBytes = !isSilent ? report.path("lagBytes").asLong() : sample.leader()
                 .map(leader -> leader.commitPosition() - report.path("logPosition").asLong()).orElse(-1L);
             final long eventLagBytes = isSilent ? -1 : report.path("eventLagBytes").asLong();
-            panel.fact("State", isSilent ? Cell.badge("Silent", Tone.BAD) : followed < 0 ?
+            panel.fact("State", "FAILED".equals(report.path("state").asText()) ? Cell.badge("Failed", Tone.BAD) :
+                isSilent ? Cell.badge("Silent", Tone.BAD) : followed < 0 ?
                 Cell.badge("Looks for a node", Tone.WARN) : Cell.badge("Follows node " + followed, Tone.GOOD))
                 .fact("Log behind by", lagBytes < 0 ? null : Units.bytes(lagBytes))
                 .fact("Events behind by", eventLagBytes < 0 ? null : Units.bytes(eventLagBytes))
@@ -174,6 +158,20 @@ final class ClusterView implements View
             panel.fact("State", Cell.badge("No report", Tone.BAD))
                 .note("See that ./gavel backup runs at " + backup + ": " + e.getMessage());
         }
+    }
+
+    private JsonNode backupReport(final int shardId) throws IOException, InterruptedException
+    {
+        if ("file".equals(backup.getScheme()))
+        {
+            return Output.JSON.readTree(Path.of(backup).resolve(shardId == 0 ? "" : "shard" + shardId)
+                .resolve("backup.json").toFile());
+        }
+        final JsonNode all =
+            NodeStatus.json(backup.resolve("/status")).orElseThrow(() -> new IOException("it does not answer"));
+        return shardId == 0 ? all : StreamSupport.stream(all.path("shards").spliterator(), false)
+            .filter(each -> each.path("shardId").asInt() == shardId).findAny()
+            .orElseThrow(() -> new IOException("it does not copy this shard"));
     }
 
     private static void snapshots(final Page.Panel panel, final Sample sample, final Integer shard)
@@ -205,7 +203,7 @@ final class ClusterView implements View
 
     private Page snapshot(final Call call, final long position)
     {
-        final Sample sample = cluster(call, overview.sample());
+        final Sample sample = NodeActions.Cluster.of(call, overview.sample()).sample();
         final Copy copy = copies(sample).getOrDefault(position, List.of()).stream().filter(Copy::isWhole)
             .min(Comparator.comparing(Copy::node, bestToRead(sample)))
             .orElseThrow(() -> new ApiException(404, "NOT_FOUND", "no node that answers has this snapshot whole"));
@@ -229,14 +227,14 @@ final class ClusterView implements View
         }
         final int limit = (int)call.number("entries", 1, ENTRIES_MAX);
         final String words = call.has("words") ? call.text("words") : "";
-        final Sample venue = overview.freshSample();
-        final Sample sample = cluster(call, venue);
+        final NodeActions.Cluster cluster = NodeActions.Cluster.of(call, overview.freshSample());
+        final Sample sample = cluster.sample();
         final Sample.Node node = sample.nodes().stream().filter(Sample.Node::isReachable).min(bestToRead(sample))
             .orElseThrow(Person::venueAway);
         final LiveStorage.Tail tail = replay(() -> LiveStorage.tail(
             sample.status().members(), call.person().credentials(), node.status(), words, limit));
         final Page page = new Page("The newest commands", 0);
-        logSearch(page, shard(call, venue)).listing(String.join("\n", tail.lines())).note(tail.lines().size() + " of " +
+        logSearch(page, cluster.shard()).listing(String.join("\n", tail.lines())).note(tail.lines().size() + " of " +
             "the last " +
             Units.count(tail.searched()) + " entries of node " + node.nodeId() + ", newest first. The participant " +
             "is ? where the session is older than these. ./gavel log reads the whole log of a stopped node.");

@@ -28,6 +28,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** A running console. It has no session of its own with the venue, and starts whether the venue answers or not. */
@@ -64,6 +65,8 @@ public final class Console implements Monitored, AutoCloseable
         public Duration sessionMax = Duration.ofHours(12);
         /** Starts and restarts nodes; null where the console can't. */
         public Supervisor supervisor;
+        /** The same for each shard from 1 on, by its id. */
+        public IntFunction<Supervisor> shardSupervisors;
         /** The backup's directory or the address of its metrics port; null where there is none. */
         public URI backup;
         /** Null for those that the venue's file names, if it names any. */

@@ -15,9 +15,11 @@ import io.gavel.venue.Members;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
@@ -27,16 +29,31 @@ final class NodeActions
     private static final Duration NODES_TIMEOUT = Duration.ofSeconds(60);
 
     private final OverviewView overview;
-    private final Restarts restarts;
+    private final Console.Settings settings;
+    // By the members of a cluster.
+    private final Map<Members, Restarts> restarts = new ConcurrentHashMap<>();
+    // By shard, during a rolling restart. A node is done when its process is younger, whoever restarted it.
+    private final Map<Integer, Long> rollBeganMs = new ConcurrentHashMap<>();
 
-    // Null outside a rolling restart. A node is done when its process is younger, whoever restarted it.
-    private volatile Long rollBeganMs;
+    /** A look at the cluster that a call names. The shard is null in a venue without shards. */
+    record Cluster(Sample sample, Integer shard)
+    {
+        static Cluster of(final Call call, final Sample venue)
+        {
+            final int id = call.shardId(venue.clusters().size());
+            return new Cluster(venue.clusters().get(id), venue.shards().isEmpty() ? null : id);
+        }
+
+        int id()
+        {
+            return shard == null ? 0 : shard;
+        }
+    }
 
     NodeActions(final OverviewView overview, final Console.Settings settings)
     {
         this.overview = overview;
-        restarts = settings.supervisor == null ? null :
-            new Restarts(Members.parse(settings.venue.members()), settings.supervisor);
+        this.settings = settings;
     }
 
     List<Action> all()
@@ -51,27 +68,34 @@ final class NodeActions
             action("end-rolling-restart", "End the rolling restart", this::endRoll));
     }
 
-    /** What can be done to a node as it is. */
-    static Cell button(final Sample sample, final Sample.Node node)
+    /** What can be done to a node as it is. The shard is null in a venue without shards. */
+    static Cell button(final Sample sample, final Integer shard, final Sample.Node node)
     {
         final int nodeId = node.nodeId();
-        return !node.isReachable() ? Cell.button("Start node " + nodeId, "start-node", "node", nodeId) :
-            leads(sample, nodeId) ? Cell.button("Step down", "step-down", "node", nodeId) :
-            Cell.button("Restart node " + nodeId, "restart-node", "node", nodeId);
+        return !node.isReachable() ?
+            Cell.button("Start node " + nodeId + of(shard), "start-node", "node", nodeId, "shard", shard) :
+            leads(sample, nodeId) ? Cell.button("Step down", "step-down", "node", nodeId, "shard", shard) :
+            Cell.button("Restart node " + nodeId, "restart-node", "node", nodeId, "shard", shard);
+    }
+
+    private static String of(final Integer shard)
+    {
+        return shard == null ? "" : " of shard " + shard;
     }
 
     /** Shows how far a rolling restart is, with a button for its next step where that is safe. */
-    void guide(final Page.Panel panel, final Sample sample)
+    void guide(final Page.Panel panel, final Cluster cluster)
     {
-        if (rollBeganMs == null)
+        final Sample sample = cluster.sample;
+        if (!rollBeganMs.containsKey(cluster.id()))
         {
-            panel.buttons(Cell.button("Begin a rolling restart", "begin-rolling-restart")).note(
+            panel.buttons(Cell.button("Begin a rolling restart", "begin-rolling-restart", "shard", cluster.shard)).note(
                 "It takes a snapshot, then leads you through the nodes: the followers first, the leader last.");
             return;
         }
-        final List<Sample.Node> waiting = waiting(sample);
+        final List<Sample.Node> waiting = waiting(cluster);
         panel.columns("Node", "State", "Next step")
-            .buttons(Cell.button("End the rolling restart", "end-rolling-restart"))
+            .buttons(Cell.button("End the rolling restart", "end-rolling-restart", "shard", cluster.shard))
             .note(waiting.isEmpty() ? "All nodes were restarted. End the rolling restart to compare them." : null);
         sample.nodes().stream().filter(node -> !waiting.contains(node)).forEach(node -> panel.row(
             "Node " + node.nodeId(),
@@ -81,14 +105,15 @@ final class NodeActions
             final boolean isNext = node == waiting.get(0);
             panel.row("Node " + node.nodeId(), isNext ? Cell.badge("Next", Tone.PLAIN) : "Waits", !isNext ? "" :
                 Restarts.objection(sample, node.nodeId()).<Object>map(objection -> "Not yet. " + objection)
-                .orElse(button(sample, node)));
+                .orElse(button(sample, cluster.shard, node)));
         }
     }
 
     /** The nodes that a rolling restart has yet to restart: dead ones first, the leader last. */
-    private List<Sample.Node> waiting(final Sample sample)
+    private List<Sample.Node> waiting(final Cluster cluster)
     {
-        final Long beganMs = rollBeganMs;
+        final Sample sample = cluster.sample;
+        final Long beganMs = rollBeganMs.get(cluster.id());
         return sample.nodes().stream()
             .filter(node -> beganMs != null && !node.hasStartedWithin(sample.timeMs() - beganMs))
             .sorted(Comparator.comparing(Sample.Node::isReachable).thenComparing(node -> leads(sample, node.nodeId())))
@@ -142,58 +167,67 @@ final class NodeActions
 
     private Plan start(final Call call)
     {
-        requireSupervisor();
-        final Sample sample = overview.freshSample();
-        final int nodeId = (int)call.number("node", 0, sample.nodes().size() - 1);
-        require(!sample.nodes().get(nodeId).isReachable(), "Node " + nodeId + " runs already.");
-        return new Plan("Node " + nodeId + " starts with the data that it has, and catches up from the others.",
-            List.of("The other nodes are not touched."), null, () -> restarts.start(nodeId));
+        final Cluster cluster = Cluster.of(call, overview.freshSample());
+        final Restarts nodes = restarts(cluster);
+        final int nodeId = (int)call.number("node", 0, cluster.sample.nodes().size() - 1);
+        require(!cluster.sample.nodes().get(nodeId).isReachable(), "Node " + nodeId + " runs already.");
+        return new Plan("Node " + nodeId + of(cluster.shard) + " starts with the data that it has, and catches up " +
+            "from the others.", List.of("The other nodes are not touched."), null, () -> nodes.start(nodeId));
     }
 
     private Plan restart(final Call call, final boolean isStepDown)
     {
-        requireSupervisor();
-        final Sample sample = overview.freshSample();
+        final Cluster cluster = Cluster.of(call, overview.freshSample());
+        final Restarts nodes = restarts(cluster);
+        final Sample sample = cluster.sample;
         final int nodeId = (int)call.number("node", 0, sample.nodes().size() - 1);
         requireSafe(sample, nodeId);
         require(isStepDown == leads(sample, nodeId), "The leader has changed: look at the nodes again.");
-        require(!isStepDown || waiting(sample).stream().allMatch(node -> node.nodeId() == nodeId),
+        require(!isStepDown || waiting(cluster).stream().allMatch(node -> node.nodeId() == nodeId),
             "A rolling restart takes the leader last: restart the followers first, or end it.");
         final List<String> reach = List.of("All other nodes have caught up.", isStepDown ?
             "The others elect a leader. Answers pause meanwhile, and no order is lost." : "Trading goes on.",
-            "Until it is back, the venue has " + (sample.nodes().size() - 1) + " nodes and needs " + sample.quorum() +
+            "Until it is back, the " + (cluster.shard == null ? "venue" : "shard") + " has " +
+            (sample.nodes().size() - 1) + " nodes and needs " + sample.quorum() +
             ".");
-        return new Plan("Node " + nodeId + (isStepDown ? " steps down by a restart: it" : "") +
-            " ends gracefully, starts again and catches up.", reach, "node " + nodeId, () -> restarts.restart(nodeId));
+        return new Plan("Node " + nodeId + of(cluster.shard) + (isStepDown ? " steps down by a restart: it" : "") +
+            " ends gracefully, starts again and catches up.", reach, "node " + nodeId, () -> nodes.restart(nodeId));
     }
 
     private Plan beginRoll(final Call call)
     {
-        requireSupervisor();
-        require(rollBeganMs == null, "A rolling restart is under way.");
-        final Plan snapshot = snapshot(call, whole(overview.freshSample()));
-        final Sample sample = overview.sample();
+        final Cluster cluster = Cluster.of(call, overview.freshSample());
+        final Sample sample = cluster.sample;
+        restarts(cluster);
+        require(!rollBeganMs.containsKey(cluster.id()), "A rolling restart is under way.");
+        final Plan snapshot = snapshot(on(call, cluster), whole(sample));
         sample.nodes().forEach(node -> requireSafe(sample, node.nodeId()));
-        return new Plan("The nodes take a snapshot, so that they start fast. None is restarted until you say so.",
-            snapshot.reach(), null, () ->
+        return new Plan("The nodes" + of(cluster.shard) + " take a snapshot, so that they start fast. None is " +
+            "restarted until you say so.", snapshot.reach(), null, () ->
             {
-                final String result = snapshot.step().run();
-                rollBeganMs = sample.timeMs();
-                return result + " Now restart the first follower.";
-            });
+            final String result = snapshot.step().run();
+            rollBeganMs.put(cluster.id(), sample.timeMs());
+            return result + " Now restart the first follower.";
+        });
+    }
+
+    private static Call on(final Call call, final Cluster cluster)
+    {
+        return cluster.shard == null ? call : call.on(cluster.shard);
     }
 
     private Plan endRoll(final Call call)
     {
-        require(rollBeganMs != null, "No rolling restart is under way.");
-        final List<String> left = waiting(overview.freshSample()).stream()
+        final Cluster cluster = Cluster.of(call, overview.freshSample());
+        require(rollBeganMs.containsKey(cluster.id()), "No rolling restart is under way.");
+        final List<String> left = waiting(cluster).stream()
             .map(node -> "Node " + node.nodeId() + " was not restarted.").toList();
-        final Plan last = left.isEmpty() ? compare(call, whole(overview.freshSample())) :
+        final Plan last = left.isEmpty() ? compare(on(call, cluster), whole(cluster.sample)) :
             new Plan("The rolling restart ends early.", left, null, () -> String.join(" ", left));
         return new Plan(last.sentence(), last.reach(), null, () ->
         {
             final String result = last.step().run();
-            rollBeganMs = null;
+            rollBeganMs.remove(cluster.id());
             return "The rolling restart is over. " + result;
         });
     }
@@ -205,10 +239,15 @@ final class NodeActions
         return sample;
     }
 
-    private void requireSupervisor()
+    private Restarts restarts(final Cluster cluster)
     {
-        require(restarts != null, "This console can't start nodes: give it --start-command and --restart-command. " +
+        final boolean isFirst = cluster.id() == 0;
+        require(isFirst ? settings.supervisor != null : settings.shardSupervisors != null,
+            "This console can't start nodes" + (isFirst ? ": give it --start-command and --restart-command. " :
+            " of further shards: give it --shard-start-command and --shard-restart-command. ") +
             "On the node's machine, use its supervisor or ./gavel node --config FILE.");
+        return restarts.computeIfAbsent(cluster.sample.status().members(), members ->
+            new Restarts(members, isFirst ? settings.supervisor : settings.shardSupervisors.apply(cluster.id())));
     }
 
     private static void requireSafe(final Sample sample, final int nodeId)

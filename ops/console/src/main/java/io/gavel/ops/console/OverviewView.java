@@ -187,11 +187,13 @@ final class OverviewView implements View
             case WARNING -> Tone.WARN;
             case CRITICAL -> Tone.BAD;
         };
+        final List<Sample> shards = sample.clusters();
         final List<Object> lines = new ArrayList<>(verdict.reasons());
         if (verdict.level() != Verdict.Level.OK)
         {
-            lines.add(List.of("Next safe step: " + verdict.nextStep(), sample.nodes().stream()
-                .filter(node -> !node.isReachable()).map(node -> NodeActions.button(sample, node)).toList()));
+            lines.add(List.of("Next safe step: " + verdict.nextStep(), IntStream.range(0, shards.size()).boxed()
+                .flatMap(id -> shards.get(id).nodes().stream().filter(node -> !node.isReachable())
+                .map(node -> NodeActions.button(shards.get(id), shards.size() == 1 ? null : id, node))).toList()));
         }
         return page.banner(tone, verdict.sentence(), lines);
     }

@@ -157,6 +157,7 @@ final class Demo implements AutoCloseable
         settings.venue = VenueFile.read(venue.venueFile());
         settings.directory = venue.directory().resolve("console");
         settings.supervisor = venue;
+        settings.shardSupervisors = venue::shard;
         settings.follower = venue.follower();
         console = new Console(settings);
     }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A process that {@code up} runs, as the file {@link VenueFolder#PROCESSES} has it.
@@ -77,6 +78,22 @@ record FolderProcess(String name, String heap, List<String> command, List<String
             }
         }
         return null;
+    }
+
+    /**
+     * The options by which a console reaches the nodes of further shards, if it reaches those of shard 0 by the files
+     * that {@code up} watches. None if it has such options already.
+     */
+    List<String> shardCommands()
+    {
+        final String files = "data/node{node}.";
+        final List<String> options = Stream.of("start-command", "restart-command")
+            .filter(name -> option("--shard-" + name) == null && option("--" + name) != null &&
+            option("--" + name).contains(files))
+            .map(name -> "--shard-" + name + "=" + option("--" + name)
+            .replace(files, VenueFolder.SHARDS + "/{shard}/" + files))
+            .toList();
+        return options.size() == 2 ? options : List.of();
     }
 
     /** {@code host:port} of the port that an option names; null where the command has none. */

@@ -150,6 +150,10 @@ final class FolderVenue implements AutoCloseable
             addOfShard(command, service, "market-data", shard.getKey(), named.gateway());
             addOfShard(command, service, "reports", shard.getKey(), named.reports());
         }
+        if (service.is(FolderProcess.CONSOLE) && !folder.shards().isEmpty())
+        {
+            command.addAll(service.shardCommands());
+        }
         return command;
     }
 

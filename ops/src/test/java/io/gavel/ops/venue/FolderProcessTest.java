@@ -1,0 +1,35 @@
+package io.gavel.ops.venue;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class FolderProcessTest
+{
+    private static final String START = "ssh {host} rm -f /srv/venue/data/node{node}.down";
+    private static final String RESTART = "touch data/node{node}.restart";
+
+    @Test
+    void shouldReachTheNodesOfShardsByTheSameFilesInTheirFolders()
+    {
+        assertEquals(List.of("--shard-start-command=ssh {host} rm -f /srv/venue/shards/{shard}/data/node{node}.down",
+            "--shard-restart-command=touch shards/{shard}/data/node{node}.restart"),
+            shardCommands("--start-command", START, "--restart-command=" + RESTART));
+    }
+
+    @Test
+    void shouldLeaveAnOperatorsOwnCommandsAlone()
+    {
+        assertEquals(List.of(), shardCommands());
+        assertEquals(List.of(), shardCommands("--start-command", START, "--restart-command", "reboot {host}"));
+        assertEquals(List.of(), shardCommands("--start-command", START, "--restart-command", RESTART,
+            "--shard-start-command", "a", "--shard-restart-command", "b"));
+    }
+
+    private static List<String> shardCommands(final String... options)
+    {
+        return new FolderProcess("console", "1g", List.of(options), List.of()).shardCommands();
+    }
+}
