@@ -1,5 +1,6 @@
 package io.gavel.ops.shard;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.NewOrder;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.Reports;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.gavel.trading.DialectClient.ok;
+import static io.gavel.trading.DialectClient.rows;
 import static io.gavel.trading.TradedVenue.done;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
