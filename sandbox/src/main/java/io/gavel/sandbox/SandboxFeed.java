@@ -20,11 +20,17 @@ public final class SandboxFeed implements AutoCloseable
     /** Sends to a UDP port of 127.0.0.1. */
     public SandboxFeed(final Sandbox sandbox, final int port)
     {
+        this(sandbox, 0, port);
+    }
+
+    /** The same with the feed of one shard. */
+    public SandboxFeed(final Sandbox sandbox, final int shardId, final int port)
+    {
         final Properties settings = new Properties();
         settings.setProperty(ItchSettings.DESTINATIONS, "127.0.0.1:" + port);
         settings.setProperty(ItchSettings.RATE, "0");
         publisher = new ItchPublisher(ItchSettings.of(settings), sandbox.clock()::nowNs);
-        events = sandbox.events().apply(Checkpoint.BEGINNING, publisher);
+        events = sandbox.events(shardId).apply(Checkpoint.BEGINNING, publisher);
         publisher.onStateChange(FeedState.LIVE, 0);
     }
 

@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Quotes both sides of one instrument. One thread calls {@link #doWork()} in a loop, and allocates nothing there. The
@@ -44,7 +47,8 @@ public final class Maker implements AutoCloseable
     /**
      * Logs on, listens to the feed, and cancels the account's orders in the instrument.
      *
-     * @param logon which gets the maker's listeners. The timer covers its connection, so share that with nothing.
+     * @param logon which gets the maker's listeners, and all shards. The timer covers its connection, so share that
+     *              with nothing.
      * @param lines which get the maker's clock, and its timeout of silence.
      * @param clock that never goes back: {@link #systemClock()}, or a sandbox's.
      * @throws IllegalArgumentException where a setting is wrong.
@@ -58,14 +62,30 @@ public final class Maker implements AutoCloseable
     {
         settings.check();
         this.clock = clock;
-        reports = new Reports(clock);
+        final Map<Integer, Reports> ofShard = new ConcurrentHashMap<>();
+        final ObjIntConsumer<GavelClient.Context> listen = (context, shardId) ->
+        {
+            final Reports own = ofShard.computeIfAbsent(shardId, id -> new Reports(clock));
+            context.rawListener(own).connectionListener(own);
+        };
+        listen.accept(logon, 0);
         try
         {
-            final GavelClient client = own(GavelClient.connect(
-                logon.rawListener(reports).connectionListener(reports).backPressure(BackPressure.FAIL)));
+            final GavelClient client =
+                own(GavelClient.connect(logon.allShards(listen).backPressure(BackPressure.FAIL)));
             listing = client.instrument(settings.symbol);
+            final int shardId = client.shards().placement().shardOf(listing);
+            final GavelClient shard = client.shard(shardId);
+            reports = ofShard.get(shardId);
+            client.shards().watch(map ->
+            {
+                if (client.shards().placement().shardOf(listing) != shardId)
+                {
+                    reports.fail(listing.symbol() + " has moved to another shard: start the maker again");
+                }
+            });
             feed = own(new Feed(lines.clock(clock::nanoTime), listing, settings.stale, () -> review(Row.Cause.TICK)));
-            account = new TradingAccount(client, listing, settings);
+            account = new TradingAccount(client, shard, listing, settings);
             final Checks checks = new Checks(settings, listing, feed, reports, account.position());
             audit = own(new Audit(settings.audit, listing, clock.nanoTime(), Audit.FILE_BYTES_MAX));
             quoter = new Quoter(strategy, account, feed, checks, audit, clock);
@@ -96,7 +116,7 @@ public final class Maker implements AutoCloseable
 
     /**
      * Takes what has come, and moves the quotes. It waits and allocates only to ask for the holding before it first
-     * quotes, and again after a halt. A maker that has thrown must be closed.
+     * quotes, again after a halt, and to fetch funds from other shards. A maker that has thrown must be closed.
      *
      * @return 0 where the caller may idle.
      * @throws IllegalStateException where the maker must not go on, as at its loss limit.

@@ -62,6 +62,12 @@ public abstract class MakerCommand implements Callable<Integer>
     /** The venue's market data gateway. */
     protected abstract URI gateway() throws IOException;
 
+    /** The one that sends a symbol's feed. On a venue with shards, each has its own. */
+    protected URI gateway(final String symbol) throws IOException, InterruptedException
+    {
+        return gateway();
+    }
+
     /** Shows the result of a maker that is closed. */
     protected abstract void print(Maker maker);
 
@@ -71,7 +77,7 @@ public abstract class MakerCommand implements Callable<Integer>
         final Strategy strategy = new AvellanedaStoikov(gamma, sigma, k, horizon, lots);
         settings.check();
         MakerSettings.checkRange("--lots", lots, 1, Math.min(settings.sizeMaxLots, settings.positionMaxLots));
-        final ItchReceiver.Context lines = feed.context(this::gateway);
+        final ItchReceiver.Context lines = feed.context(() -> gateway(settings.symbol));
         final Maker maker = new Maker(settings, strategy, logon(), lines, Maker.systemClock());
         final CompletableFuture<Void> end = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() ->

@@ -214,6 +214,10 @@ final class Quoter
     private void onReport(final Quote quote, final Reports.Report report)
     {
         final long lotsBefore = quote.openLots;
+        if (report.rejectReason == RejectReason.NEEDS_FUNDS)
+        {
+            account.fetchFunds(quote.side, quote.priceTicks, quote.openLots);
+        }
         quote.onReport(report);
         if (report.type == ExecType.REJECTED || report.type == ExecType.REPLACE_REJECTED ||
             report.cancelReason == CancelReason.NO_ROOM)

@@ -14,7 +14,7 @@ import org.agrona.concurrent.EpochNanoClock;
 
 import java.util.function.Consumer;
 
-/** Takes reports from the SDK's thread to the maker's. */
+/** Takes one shard's reports from the SDK's thread to the maker's. */
 final class Reports implements RawListener, ConnectionListener
 {
     private final Mailbox<Report> mailbox = new Mailbox<>(Report::new);
@@ -79,6 +79,12 @@ final class Reports implements RawListener, ConnectionListener
     public void onDisconnected(final Disconnection disconnection)
     {
         isConnected = false;
+    }
+
+    /** Ends the maker at its next turn. */
+    void fail(final String why)
+    {
+        failure = why;
     }
 
     boolean isConnected()

@@ -6,17 +6,20 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.RawOrders;
+import io.gavel.client.ShardDesk;
 import io.gavel.client.TradingState;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Listing;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** The maker's account at the venue, for one instrument. All its orders are post-only, and under the timer. */
 final class TradingAccount implements AutoCloseable
@@ -24,7 +27,11 @@ final class TradingAccount implements AutoCloseable
     private static final long ANSWER_SECONDS = 10;
     private static final long IDS_PER_RUN = 1_000_000_000;
 
+    private static final int ORDERS_PER_FETCH = 10;
+    private static final System.Logger LOGGER = System.getLogger(Maker.class.getName());
+
     private final GavelClient client;
+    private final GavelClient shard;
     private final RawOrders orders;
     private final Listing listing;
     private final long accountId;
@@ -34,13 +41,16 @@ final class TradingAccount implements AutoCloseable
     private final Position position;
     private long renewalNs;
     private long nextClOrdId;
+    private CompletableFuture<?> fetching = CompletableFuture.completedFuture(null);
 
     /** Cancels what an earlier run has left: the renewed timer would keep it open. Then it reads the holding. */
-    TradingAccount(final GavelClient client, final Listing listing, final MakerSettings settings)
+    TradingAccount(
+        final GavelClient client, final GavelClient shard, final Listing listing, final MakerSettings settings)
     {
         this.client = client;
         this.listing = listing;
-        orders = client.rawOrders();
+        this.shard = shard;
+        orders = shard.rawOrders();
         accountId = settings.accountId != null ? settings.accountId : onlyAccount();
         timer = settings.timer;
         renewalIntervalNs = timer.toNanos() / 3;
@@ -117,6 +127,33 @@ final class TradingAccount implements AutoCloseable
         orders.replace(clOrdId, listing, priceTicks, lots);
     }
 
+    /** Begins to bring the funds for some orders like this one from the other shards, unless that is under way. */
+    void fetchFunds(final Side side, final long priceTicks, final long lots)
+    {
+        if (!fetching.isDone())
+        {
+            return;
+        }
+        final ShardDesk shards = client.shards();
+        final int homeId = shards.placement().shardOf(listing);
+        final String asset = (side == Side.BUY ? listing.quote() : listing.base()).symbol();
+        final BigDecimal quantity = listing.quantity(ORDERS_PER_FETCH * lots);
+        CompletableFuture<BigDecimal> lacking = CompletableFuture.completedFuture(
+            side == Side.BUY ? quantity.multiply(listing.price(priceTicks)) : quantity);
+        for (final int id : IntStream.range(0, shards.placement().map().count()).toArray())
+        {
+            lacking = lacking.thenCompose(left -> id == homeId || left.signum() == 0 || !shards.isConnected(id) ?
+                CompletableFuture.completedFuture(left) :
+                shards.moveFunds(accountId, asset, left, id, homeId).thenApply(left::subtract));
+        }
+        fetching = lacking.exceptionally(failure ->
+        {
+            LOGGER.log(System.Logger.Level.WARNING,
+                "can't fetch " + asset + " from another shard: " + failure.getMessage());
+            return null;
+        });
+    }
+
     void cancel(final long clOrdId)
     {
         orders.cancel(clOrdId);
@@ -128,14 +165,14 @@ final class TradingAccount implements AutoCloseable
     {
         if (cancelAll().resultId() == 0)
         {
-            answer(client.deadMansTimer(Duration.ZERO));
+            answer(shard.deadMansTimer(Duration.ZERO));
         }
     }
 
     private CommandReport cancelAll()
     {
         final CommandReport report =
-            answer(client.massCancel(MassCancel.all().account(accountId).symbol(listing.symbol())));
+            answer(shard.massCancel(MassCancel.all().account(accountId).symbol(listing.symbol())));
         if (report.isRejected())
         {
             throw new IllegalStateException(

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -48,7 +49,7 @@ class MakerTest
     };
 
     private final MakerSettings settings = new MakerSettings();
-    private final Sandbox sandbox = Sandbox.start();
+    private Sandbox sandbox = Sandbox.start();
     private Trader alice;
     private Trader bob;
     private Maker maker;
@@ -401,6 +402,36 @@ class MakerTest
         start(new AvellanedaStoikov(0.01, 2, 1.5, Duration.ofSeconds(100), 10));
 
         assertEquals(List.of("BUY 10 at 319.65", "SELL 10 at 320.35"), quotes());
+    }
+
+    @Test
+    void shouldFetchItsCashToItsShardAndEndWhenTheInstrumentMoves() throws IOException
+    {
+        sandbox.close();
+        sandbox = Sandbox.startWithShards(Sandbox.START, 0, 2);
+        sandbox.list(APPLE.shard(1));
+        alice = sandbox.trader("alice");
+        maker = new Maker(settings, INSIDE, alice.context(), new ItchReceiver.Context().lines("127.0.0.1:0"),
+            sandbox.clock()::nowNs);
+        feed = new SandboxFeed(sandbox, 1, maker.port());
+
+        Awaitility.await().pollInSameThread().untilAsserted(() ->
+        {
+            pass(100);
+            assertEquals(BOTH, quotes());
+        });
+        assertEquals(
+            31_991, alice.client().shard(1).account(alice.accountId()).join().balance("USD").balance().intValue());
+        sandbox.trader("bob").sell("AAPL", 10, "319.91").join();
+        settle();
+        assertEquals(10, maker.inventory().intValue());
+
+        sandbox.operatorClient().shards().move("AAPL", 0).join();
+        sandbox.operatorClient().shards().settled().join();
+        assertEquals("AAPL has moved to another shard: start the maker again",
+            assertThrows(IllegalStateException.class, this::settle).getMessage());
+        assertTrue(assertThrows(IllegalStateException.class, maker::close).getMessage().contains("has moved"));
+        assertEquals(List.of(), quotes());
     }
 
     private void chargeAlice(final int millionths)

@@ -35,7 +35,7 @@ public final class VenueMakerCommand extends MakerCommand
     {
         venue.allowGateways();
         final GavelClient.Context logon =
-            venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID)).allShards();
+            venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID));
         return trust == null ? logon : logon.trust(trust);
     }
 
@@ -44,6 +44,13 @@ public final class VenueMakerCommand extends MakerCommand
     {
         venue.allowGateways();
         return venue.gateway(output);
+    }
+
+    @Override
+    protected URI gateway(final String symbol) throws IOException, InterruptedException
+    {
+        venue.allowGateways();
+        return venue.gateway(output, symbol);
     }
 
     @Override

@@ -108,10 +108,10 @@ final class Demo implements AutoCloseable
             History.begin(directory, trades);
             shard.gatewayProperty(GatewayContext.USERS, Files.writeString(
                 directory.resolve("users"), Users.line(DemoAccounts.PERSON, userKey)).toString());
-            if (!others.feeds().isEmpty())
+            if (!others.feeds(shardId).isEmpty())
             {
                 shard.gatewayProperty(GatewayContext.FEEDS,
-                    Files.writeString(directory.resolve("feeds.properties"), others.feeds()).toString());
+                    Files.writeString(directory.resolve("feeds.properties"), others.feeds(shardId)).toString());
             }
         });
         prepare.accept(context.eachShard(prepare), 0);

@@ -66,6 +66,9 @@ final class DemoBroker implements AutoCloseable
             Secrets.write(directory.resolve(name + ".password"), new String(member.password()));
             final NewKey key = venue.clientGateway().addKey(operator, member.participantId());
             Secrets.write(directory.resolve(name + ".secret"), key.secret());
+            // Only the client gateway has the books of all shards.
+            final String marketData =
+                venue.shardCount() > 1 ? venue.clientGateway().url() : venue.gatewayUri().toString();
             return """
                 %1$s.members=%2$s
                 %1$s.participant=%3$s
@@ -75,7 +78,7 @@ final class DemoBroker implements AutoCloseable
                 %1$s.gateway=%6$s
                 %1$s.api.key=%7$s
                 %1$s.api.secret.file=%1$s.secret
-                """.formatted(name, venue.members(), PARTICIPANT, member.accountId(), venue.gatewayUri(),
+                """.formatted(name, venue.members(), PARTICIPANT, member.accountId(), marketData,
                 venue.clientGateway().url(), key.key().keyId());
         }
     }

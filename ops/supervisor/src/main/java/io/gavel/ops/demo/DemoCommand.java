@@ -81,18 +81,9 @@ public final class DemoCommand extends GavelCommand
         output.checkRange("--rate", rate, 1, Crowd.RATE_MAX);
         output.checkRange("--venues", venues, 1, 1 + DemoVenues.NAMES.size());
         output.checkRange("--shards", shards, 1, SHARDS_MAX);
-        if (shards > 1 && venues > 1)
-        {
-            throw output.wrongArgument(
-                "the other venues send their feeds to one gateway: leave out --venues or --shards");
-        }
-        if (shards > 1 && hasBroker)
-        {
-            throw output.wrongArgument("the retail broker trades on one cluster: leave out --broker or --shards");
-        }
         try (others)
         {
-            others.start(venues - 1, isKept, hasBroker, this::progress);
+            others.start(venues - 1, shards, isKept, hasBroker, this::progress);
             return runDemo();
         }
     }

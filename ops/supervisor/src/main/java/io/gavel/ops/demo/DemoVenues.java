@@ -3,15 +3,19 @@ package io.gavel.ops.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueKeeper;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +23,6 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.agrona.CloseHelper;
 
 /** The demo's other venues. Each has one node, a gateway that sends ITCH, a market maker and a taker. */
 final class DemoVenues implements AutoCloseable
@@ -33,14 +36,16 @@ final class DemoVenues implements AutoCloseable
     private final List<LocalVenue> venues = new CopyOnWriteArrayList<>();
     private final List<VenueKeeper> keepers = new CopyOnWriteArrayList<>();
     private final List<DemoCrowd> traders = new CopyOnWriteArrayList<>();
-    private final StringBuilder feeds = new StringBuilder();
+    private final Map<Integer, String> feeds = new HashMap<>();
 
     /**
      * Starts so many venues, which have no instruments yet. Where that fails, the caller closes this.
      *
+     * @param shards    of the demo's own venue. Each one's gateway gets a line of each feed.
      * @param hasBroker whether each needs a client gateway and a reporter too, for a broker's statements.
      */
-    void start(final int count, final boolean isKept, final boolean hasBroker, final Consumer<String> progress)
+    void start(final int count, final int shards, final boolean isKept, final boolean hasBroker,
+        final Consumer<String> progress)
         throws IOException, InterruptedException
     {
         for (final String name : NAMES.subList(0, count))
@@ -48,23 +53,27 @@ final class DemoVenues implements AutoCloseable
             progress.accept("starting the venue " + name);
             final VenueContext context =
                 new VenueContext().nodes(1).nodeHeap("256m").keep(isKept).startTimeout(START_TIMEOUT).withItch();
+            final List<String> lines = new ArrayList<>(List.of(context.gatewayProperty(ItchSettings.DESTINATIONS)));
+            while (lines.size() < shards) {
+                lines.add("127.0.0.1:" + FreePorts.blocks(1));
+            }
+            context.gatewayProperty(ItchSettings.DESTINATIONS, String.join(",", lines));
             venues.add(LocalVenue.start(hasBroker ? context.withClientGateway().withReporter() : context));
-            feeds.append("""
+            lines.forEach(line -> feeds.merge(lines.indexOf(line), """
                 %1$s.kind=itch
                 %1$s.symbols=*
                 %1$s.lines=%2$s
                 %1$s.request.servers=127.0.0.1:%3$s
                 %1$s.snapshot.servers=127.0.0.1:%4$s
-                """.formatted(name, context.gatewayProperty(ItchSettings.DESTINATIONS),
+                """.formatted(name, line,
                 context.gatewayProperty(ItchSettings.REQUEST_PORT),
-                context.gatewayProperty(ItchSettings.SNAPSHOT_PORT)));
+                context.gatewayProperty(ItchSettings.SNAPSHOT_PORT)), String::concat));
         }
     }
 
-    /** The feeds file of a gateway that follows them; empty where there are none. */
-    String feeds()
-    {
-        return feeds.toString();
+    /** The feeds file of a shard's gateway that follows them; empty where there are none. */
+    String feeds(final int shardId) {
+        return feeds.getOrDefault(shardId, "");
     }
 
     /** Lists the market's instruments at each, and has traders trade there who believe in the same prices. */
