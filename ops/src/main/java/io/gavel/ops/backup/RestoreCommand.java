@@ -92,6 +92,7 @@ public final class RestoreCommand extends GavelCommand
         final RestoreResult result =
             restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress,
                 made -> sign.ifPresent(path -> requireShards(made, path))));
+        result.shardId().ifPresent(witnesses::aboutShard);
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
         output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
             .setAll(witnesses.document(result.eventSeq())),

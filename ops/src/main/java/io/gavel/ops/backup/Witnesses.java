@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 /** Those that have seen a venue's events before it was lost. They show what a restore or a promotion lacks. */
 public final class Witnesses
 {
-    // The newest event of each, by its name.
-    private final Map<String, Long> seen = new LinkedHashMap<>();
+    // What each has said, by its name.
+    private final Map<String, JsonNode> statuses = new LinkedHashMap<>();
+    private int shardId;
 
     /** Refuses what can't be asked, before anything is done. */
     public static void check(final List<URI> gateways, final Output output)
@@ -34,20 +35,33 @@ public final class Witnesses
     /** A negative number says nothing. */
     public void add(final String name, final long eventSeq)
     {
-        if (eventSeq >= 0)
-        {
-            seen.put(name, eventSeq);
-        }
+        statuses.put(name, Output.object().put("eventSeq", eventSeq));
+    }
+
+    /** Each shard counts its own events. Without this call, those of shard 0 are compared. */
+    public void aboutShard(final int id)
+    {
+        shardId = id;
+    }
+
+    // The newest event of each that knows one. A client gateway tells that of each shard.
+    private Map<String, Long> seen()
+    {
+        final Map<String, Long> seen = new LinkedHashMap<>();
+        statuses.forEach((name, status) -> seen.put(name,
+            (status.has("shards") ? status.path("shards").path(shardId) : status).path("eventSeq").asLong(-1)));
+        seen.values().removeIf(eventSeq -> eventSeq < 0);
+        return seen;
     }
 
     /** Asks market data gateways, or client gateways in front of them. One that is silent is passed over. */
     public void ask(final List<URI> gateways)
     {
-        gateways.parallelStream().map(url -> Map.entry("the gateway " + url, newestEvent(url)))
-            .forEachOrdered(answer -> add(answer.getKey(), answer.getValue()));
+        gateways.parallelStream().map(url -> Map.entry("the gateway " + url, status(url)))
+            .forEachOrdered(answer -> statuses.put(answer.getKey(), answer.getValue()));
     }
 
-    private static long newestEvent(final URI gateway)
+    private static JsonNode status(final URI gateway)
     {
         try
         {
@@ -56,24 +70,24 @@ public final class Witnesses
             final URI plain = URI.create(status.toString().replaceFirst("^https:", "http:"));
             final Optional<JsonNode> answer = NodeStatus.json(status);
             return (answer.isPresent() || plain.equals(status) ? answer : NodeStatus.json(plain))
-                .map(told -> told.path("eventSeq").asLong(-1)).orElse(-1L);
+                .orElseGet(Output::object);
         }
         catch (final InterruptedException e)
         {
             Thread.currentThread().interrupt();
-            return -1;
+            return Output.object();
         }
     }
 
     private long lostEvents(final long keptEventSeq)
     {
-        return Math.max(0, seen.values().stream().mapToLong(Long::longValue).max().orElse(0) - keptEventSeq);
+        return Math.max(0, seen().values().stream().mapToLong(Long::longValue).max().orElse(0) - keptEventSeq);
     }
 
     /** One that has seen less than was kept had been cut off, and proves nothing. */
     private boolean isAnyCurrent(final long keptEventSeq)
     {
-        return seen.values().stream().anyMatch(eventSeq -> eventSeq >= keptEventSeq);
+        return seen().values().stream().anyMatch(eventSeq -> eventSeq >= keptEventSeq);
     }
 
     /** {@code lostEventsMin} is null where nobody can tell. */
@@ -81,18 +95,18 @@ public final class Witnesses
     {
         final ObjectNode document = Output.object()
             .put("lostEventsMin", isAnyCurrent(keptEventSeq) ? Long.valueOf(lostEvents(keptEventSeq)) : null);
-        seen.forEach(document.putObject("witnesses")::put);
+        seen().forEach(document.putObject("witnesses")::put);
         return document;
     }
 
     /** What is lost, or may be. */
     public String text(final long keptEventSeq)
     {
-        final String who = seen.entrySet().stream().map(each -> each.getKey() + " has seen event " + each.getValue())
+        final String who = seen().entrySet().stream().map(each -> each.getKey() + " has seen event " + each.getValue())
             .collect(Collectors.joining("; "));
         if (!isAnyCurrent(keptEventSeq))
         {
-            return "MAY BE LOST: all that the venue answered after event " + keptEventSeq + ". " + (seen.isEmpty() ?
+            return "MAY BE LOST: all that the venue answered after event " + keptEventSeq + ". " + (seen().isEmpty() ?
                 "No gateway has said how far it had got." : "Those that answer were behind themselves: " + who + ".");
         }
         return lostEvents(keptEventSeq) > 0 ?
