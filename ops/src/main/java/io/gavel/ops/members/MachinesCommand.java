@@ -61,8 +61,14 @@ abstract class MachinesCommand extends GavelCommand
         }
         configured = all.stream().min(Comparator.comparing(node -> !node.copiesFrom().nodes().isEmpty())).orElseThrow(
             () -> output.wrongArgument("--venue " + directory + " has no node: name the folder that init wrote"));
-        nodes = new Nodes(configured.operatorVerifier(), timeout, output::progress);
+        nodes = nodesOf(configured);
         return run();
+    }
+
+    /** Each shard may have a verifier of its own. */
+    Nodes nodesOf(final NodeContext cluster)
+    {
+        return new Nodes(cluster.operatorVerifier(), timeout, output::progress);
     }
 
     abstract int run() throws IOException, InterruptedException;
@@ -92,7 +98,12 @@ abstract class MachinesCommand extends GavelCommand
     /** The venue's list as it was configured, for a node that copies too. */
     Members configuredMembers()
     {
-        return configured.copiesFrom().nodes().isEmpty() ? configured.members() : configured.copiesFrom();
+        return membersOf(configured);
+    }
+
+    static Members membersOf(final NodeContext node)
+    {
+        return node.copiesFrom().nodes().isEmpty() ? node.members() : node.copiesFrom();
     }
 
     /** The standby region as it was configured, for one of its own nodes too. */

@@ -11,6 +11,7 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 import io.gavel.venue.ShardPage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -271,6 +272,8 @@ public final class MembersCommand extends CommandGroup
             // First, so that no region can be promoted of which the nodes don't know.
             nodes.order(members.nodes(), Step.TAKE, node -> seat.withId(node.nodeId()).withStandby(list.members()));
             nodes.awaitCopies(members, list.members().nodes());
+            ShardPage.ask(members).filter(ShardMap::isSharded).ifPresent(map -> output.progress("this is about shard " +
+                map.ownId() + " alone: each shard has a standby region of its own"));
             return conclude(members, list.members(), Output.object(), isNone ? "The venue has no standby region." :
                 "The standby region is " + list.members() + ", and has caught up.");
         }

@@ -4,31 +4,94 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
 
 /** Lets restored shards trade again, and prints what accounts owe. */
 @Command(name = "reconcile", description = "Make restored shards agree with the others, and list the debts.",
     footer = {"", "It repeats the transfers that a restore has lost. What an account can't pay becomes a debt."})
-final class ReconcileCommand extends QueryCommand
+final class ReconcileCommand extends VenueCommand
     {
     @Mixin
     private Timeout timeout;
 
+    // A restored shard 0 takes no new members before it is reconciled, and that needs every shard.
+    @Option(names = "--moved", paramLabel = "ID=MEMBERS",
+        description = "A shard that now runs on other members. The venue then keeps them.")
+    private Map<Integer, String> moved = new TreeMap<>();
+
     @Override
-    protected void run(final GavelClient client) throws InterruptedException
+    public Integer call() throws IOException, InterruptedException
     {
-        ShardCalls.requireAll(client);
-        final List<Integer> restored = ShardCalls.finish(client.shards().reconcile(), timeout.duration);
+        moved.keySet().forEach((id) -> output.checkRange("--moved", id, 1, ShardMap.SHARDS_MAX - 1));
+        moved.replaceAll((id, members) -> output.checked("--moved", () -> Members.parse(members)).toString());
+        try (GavelClient client = venue.connectOperator(output, moved))
+        {
+            ShardCalls.requireAll(client);
+            final Map<Integer, Long> venueIds = new TreeMap<>();
+            for (final int id : moved.keySet())
+            {
+                venueIds.put(id, checkedVenueId(client, id));
+            }
+            final List<Integer> restored = ShardCalls.finish(client.shards().reconcile(), timeout.duration);
+            for (final int id : moved.keySet())
+            {
+                keepMembers(client, id, venueIds.get(id));
+            }
+            print(client, restored);
+            return 0;
+        }
+    }
+
+    private long checkedVenueId(final GavelClient client, final int shardId) throws InterruptedException
+    {
+        final List<ShardMap.Shard> shards = client.shards().placement().map().shards();
+        if (shardId >= shards.size())
+        {
+            throw output.wrongArgument("--moved " + shardId + ": the venue has no such shard");
+        }
+        if (VenueOptions.await(client.shards().status(shardId)).venueId() != shards.get(shardId).venueId())
+        {
+            throw new CommandFailure("the cluster at " + moved.get(shardId) + " is not shard " + shardId +
+                ": nothing was changed");
+        }
+        return shards.get(shardId).venueId();
+    }
+
+    private void keepMembers(final GavelClient client, final int shardId, final long venueId)
+        throws InterruptedException
+    {
+        // A shard that is there keeps its slots.
+        final RejectReason reason =
+            VenueOptions.await(client.shards().add(venueId, moved.get(shardId), 1)).rejectReason();
+        if (reason != RejectReason.NONE && reason != RejectReason.ALREADY_SO)
+        {
+            throw new CommandFailure("the shards are reconciled, but the venue does not take the members of shard " +
+                shardId + ": " + Rejections.sentence(reason));
+        }
+        ShardCommand.note(venue, output, shardId, moved.get(shardId));
+        output.progress("shard " + shardId + " is at " + moved.get(shardId));
+    }
+
+    private void print(final GavelClient client, final List<Integer> restored) throws InterruptedException
+    {
         final ObjectNode document = Output.object();
         restored.forEach(document.putArray("reconciled")::add);
         final ArrayNode rows = document.putArray("debts");

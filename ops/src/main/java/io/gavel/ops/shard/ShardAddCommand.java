@@ -13,7 +13,6 @@ import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.ForgottenShards;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
@@ -25,7 +24,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -158,20 +156,6 @@ final class ShardAddCommand extends SetupCommand
         }
     }
 
-    // So that kill, halt and status find the shard while shard 0 is down.
-    private void note(final Path file, final int shardId)
-    {
-        try
-        {
-            VenueFile.addShard(file, shardId, members);
-        }
-        catch (final IOException e)
-        {
-            output.progress("add the line gavel.members." + shardId + "=" + members + " to " + file + ", which can't " +
-                "be written: " + Errors.describe(e));
-        }
-    }
-
     private void add(final GavelClient client, final GavelOperator operator, final Optional<ShardMap.Shard> known)
         throws InterruptedException
     {
@@ -189,7 +173,7 @@ final class ShardAddCommand extends SetupCommand
             output.progress("filling shard " + id + " with the venue's reference data");
             ShardCalls.carry(client, output, timeout.duration);
         }
-        venue.source().ifPresent((file) -> note(file, id));
+        ShardCommand.note(venue, output, id, members);
         output.print(Output.object().put("shardId", id).put("members", members), "shard " + id + " is at " + members +
             (isNew ? "\nkeep ./gavel courier running, and give the shard assets by ./gavel shard move ASSET " + id :
             ""));

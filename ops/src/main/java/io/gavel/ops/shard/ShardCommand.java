@@ -3,11 +3,14 @@ package io.gavel.ops.shard;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -37,5 +40,22 @@ public final class ShardCommand extends CommandGroup
         return assets(client).values().stream().filter((each) -> each.symbol().equals(symbol)).findAny()
             .orElseThrow(
             () -> new IllegalArgumentException("there is no asset " + symbol + ": see ./gavel asset list"));
+    }
+
+    /** Writes a shard into the venue's file, so that kill, halt and status find it while shard 0 is down. */
+    static void note(final VenueOptions venue, final Output output, final int shardId, final String members)
+    {
+        venue.source().ifPresent((file) ->
+        {
+            try
+            {
+                VenueFile.addShard(file, shardId, members);
+            }
+            catch (final IOException e)
+            {
+                output.progress("add the line gavel.members." + shardId + "=" + members + " to " + file +
+                    ", which can't be written: " + Errors.describe(e));
+            }
+        });
     }
 }

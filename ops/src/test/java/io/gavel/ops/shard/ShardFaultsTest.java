@@ -83,6 +83,18 @@ class ShardFaultsTest
     }
 
     @Test
+    @Order(1)
+    void shouldNotTakeAnotherClusterForAShardThatHasMoved() throws IOException
+    {
+        try (JvmVenue other = new JvmVenue(1))
+        {
+            expect(1, "shard reconcile --moved 1=" + other.members(), "is not shard 1: nothing was changed");
+            expect(2, "shard reconcile --moved 2=" + other.members(), "no such shard");
+        }
+        expect(2, "shard reconcile --moved 1=nowhere", "--moved");
+    }
+
+    @Test
     @Order(2)
     void shouldBackUpTheOtherShardWhileOneCopyFails() throws Exception
     {

@@ -114,7 +114,7 @@ class InitCommandTest
         "--shards 17; expected 1 to 16", "--shards 2 --shard-hosts a; on several machines",
         "--hosts a --shards 3 --shard-hosts b; which is 2 times",
         "--hosts a --shards 2 --shard-hosts b,c; 1, 3, 5 or 7",
-        "--hosts a --standby b --shards 2; leave out --standby",
+        "--hosts a --standby b --shards 2 --shard-hosts b; standby region",
         "--port 65530; expected 1024 to 65496" })
     void shouldWriteNothingWhereAnOptionIsWrong(final String options, final String cause)
     {
@@ -227,6 +227,31 @@ class InitCommandTest
         assertFalse(hosts.setMembers(next, Members.NONE, true));
         assertEquals(List.of("1 gateway", "1 reporter", "1 courier", "2 gateway", "2 reporter"), shardProcesses("g"));
         assertEquals(2, VenueFile.read(operators).shards().size());
+    }
+
+    @Test
+    void shouldGiveEachShardStandbyNodesOnTheStandbyMachines() throws IOException {
+        assertEquals(0, Run.of("init", folder.toString(), "--hosts=x,y,z", "--standby=a,b,c", "--shards=2").status());
+        final Run run = Run.of("init", folder.toString(), "--shards=3", "--shard-hosts=w");
+
+        assertEquals(0, run.status(), run.err());
+        assertEquals(
+            "x:10110,y:10110,z:10110", VenueFile.read(folder.resolve(VenueFile.NAME)).shards().get(1).members());
+        assertEquals("a:10110,b:10110,c:10110", settings("y/shards/1/node1.properties").standby().toString());
+        assertEquals("a:10210,b:10210,c:10210", settings("w/shards/2/node0.properties").standby().toString());
+        assertEquals("w:10210", settings("c/shards/2/node2.properties").copiesFrom().toString());
+        assertEquals(List.of("1 node0", "1 gateway", "1 reporter", "1 courier", "2 node0", "2 gateway", "2 reporter"),
+            shardProcesses("a"));
+
+        // A new machine of the first region follows the shards' members, and not their standby nodes.
+        final Members next = Members.parse("x:9000,g:9000,z:9000");
+        new VenueHosts(folder).add("g", next.nodes().get(1), next, Members.parse("x:9000,y:9000,z:9000"));
+        assertEquals("w:10210", VenueFile.read(new VenueFolder(folder.resolve("g")).shard(2).venueFile()).members());
+        assertTrue(Run.of("init", folder.toString(), "--shards=4").err().contains("no member yet"));
+    }
+
+    private NodeContext settings(final String file) {
+        return NodeContext.load(folder.resolve(file)).concludeSettings();
     }
 
     private List<String> shardProcesses(final String host) throws IOException

@@ -1,8 +1,11 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.NodeContext;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
+import io.gavel.ops.watch.VenueStatus;
 import io.gavel.process.Jvm;
+import io.gavel.venue.KnownMembers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,15 +34,16 @@ class UpCommandTest
     @TempDir
     private Path home;
     private Process up;
+    private Process standby;
 
     @AfterEach
     void end() throws InterruptedException
     {
         System.clearProperty("gavel.home");
-        if (up != null)
+        for (final Process each : Stream.of(up, standby).filter(Objects::nonNull).toList())
         {
-            up.destroy();
-            up.waitFor(1, TimeUnit.MINUTES);
+            each.destroy();
+            each.waitFor(1, TimeUnit.MINUTES);
         }
     }
 
@@ -121,12 +127,58 @@ class UpCommandTest
         assertTrue(ok("account show").matches("(?s).*BTC +2\\.0+ .*"));
     }
 
+    @Test
+    void shouldPromoteAllShardsOfAStandbyRegionAndTradeThere() throws Exception
+    {
+        final Path folder = home.resolve("venue");
+        final String venue = " --venue \"" + folder + "\"";
+        ok("init \"" + folder + "\" --hosts 127.0.0.2 --standby 127.0.0.1 --shards 2 --port " + FreePorts.blocks(6));
+        for (final String part : List.of("127.0.0.1", "127.0.0.2", "127.0.0.1/shards/1", "127.0.0.2/shards/1"))
+        {
+            final Path processes = folder.resolve(part).resolve(VenueFolder.PROCESSES);
+            Files.writeString(processes,
+                Files.readString(processes).replaceFirst("(?s)  - name: gateway.*?(?=  - name: courier|\\z)", ""));
+        }
+        standby = start(folder.resolve("127.0.0.1"), "standby.log");
+        up(folder.resolve("127.0.0.2"));
+        ok("order new BTC/USD sell 3 60000.0 --participant bob" + venue);
+        ok("order new BTC/USD buy 1 60000.0" + venue);
+        for (final String part : List.of("127.0.0.1", "127.0.0.1/shards/1"))
+        {
+            final NodeContext copy =
+                NodeContext.load(folder.resolve(part).resolve("node0.properties")).concludeSettings();
+            final long committed = VenueStatus.askOnly(copy.copiesFrom()).highest(NodeStatus::commitPosition);
+            await().atMost(PATIENCE).until(() -> KnownMembers.page(copy.node())
+                .filter(page -> Long.parseLong(page.getProperty("logPosition")) >= committed).isPresent());
+        }
+        assertTrue(Run.of(Run.words("promote --yes" + venue)).err().contains("has a leader"));
+        up.destroy();
+        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
+
+        final String promoted = ok("promote --yes" + venue);
+        System.out.println(promoted);
+        final String reconcile = promoted.replaceFirst("(?s).*until you run ./gavel ([^\n]*).*", "$1");
+        assertTrue(ok(reconcile + venue).contains("reconciled shards 0, 1"));
+
+        // It needs cash from shard 0, and so the new region's courier.
+        await().atMost(PATIENCE).until(() -> Run.of(Run.words("status" + venue)).out().contains("shard 1") &&
+            !Run.of(Run.words("status" + venue)).out().contains("No courier runs"));
+        ok("shard fund 2 9999999 USD --from 1 --to 0" + venue);
+        assertTrue(ok("order new BTC/USD buy 2 60000.0" + venue).contains("FILLED"));
+        assertTrue(ok("account show" + venue).matches("(?s).*BTC +3\\.0+ .*"));
+    }
+
+    private Process start(final Path folder, final String log) throws IOException
+    {
+        return new Jvm(Gavel.class, "-Dgavel.home=" + home).cached().process("up", folder, "--for", "10m")
+            .without(name -> name.startsWith("GAVEL_")).environment(Map.of("XDG_CONFIG_HOME", home.toString()))
+            .log(home.resolve(log)).start().process();
+    }
+
     private void up(final Path folder) throws IOException
     {
         Files.deleteIfExists(home.resolve("up.log"));
-        up = new Jvm(Gavel.class, "-Dgavel.home=" + home).cached().process("up", folder, "--for", "10m")
-            .without(name -> name.startsWith("GAVEL_")).environment(Map.of("XDG_CONFIG_HOME", home.toString()))
-            .log(home.resolve("up.log")).start().process();
+        up = start(folder, "up.log");
         await().atMost(PATIENCE).until(() -> !up.isAlive() || log().contains("It ends by itself"));
         assertTrue(up.isAlive(), log());
     }

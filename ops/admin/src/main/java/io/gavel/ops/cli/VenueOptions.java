@@ -408,6 +408,13 @@ public final class VenueOptions
         return connect(output, operatorName(output), NO_LISTENER);
     }
 
+    /** The same, where some shards are at other members than the venue knows. They are given by their ids. */
+    public GavelClient connectOperator(final Output output, final Map<Integer, String> moved) throws IOException
+    {
+        return connect(output, operatorName(output), operatorContext(output, CONNECTION_ID)
+            .allShards((shard, id) -> shard.members(moved.getOrDefault(id, shard.members()))));
+    }
+
     /** Who acts as an operator: {@code --participant}, or else the one that the venue's file has. */
     public String operatorName(final Output output) throws IOException
     {

@@ -263,10 +263,6 @@ public final class InitCommand extends GavelCommand
         {
             throw output.wrongArgument("expected --standby and --wireguard together with --hosts");
         }
-        if (!standby.isEmpty() && shardCount() > 1)
-        {
-            throw output.wrongArgument("a standby region copies one cluster: leave out --standby or --shards");
-        }
         if (!List.of(0, 1, 3, 5).contains(standby.size()))
         {
             throw output.wrongArgument("--standby names " + standby.size() + " machines: expected 1, 3 or 5");

@@ -42,7 +42,9 @@ final class NewShards
     private static final int SDK_PORTS = 2 * Members.PORTS_PER_NODE;
 
     private final Path directory;
-    private final List<VenueFolder> machines;
+    // Those of the standby region come last.
+    private final List<VenueFolder> machines = new ArrayList<>();
+    private final List<VenueFolder> standbyMachines = new ArrayList<>();
     private final List<Path> written = new ArrayList<>();
 
     /** A shard's first node's base, the port of its market data, and the first of three for metrics. */
@@ -66,15 +68,32 @@ final class NewShards
         }
     }
 
-    private record Shard(int shardId, Members members, Ports ports, NewVenue.Settings settings, String courierPassword)
+    private record Shard(
+        int shardId, Members members, Members standby, Ports ports, NewVenue.Settings settings, String courierPassword)
     {
+        /** As the files of the standby region have it. */
+        Shard promoted()
+        {
+            return new Shard(shardId, standby, Members.NONE, ports, settings, courierPassword);
+        }
     }
 
     /** Of the folder that {@code init} wrote. */
     NewShards(final Path directory) throws IOException
     {
         this.directory = directory;
-        machines = new VenueFolder(directory).machines();
+        for (final VenueFolder machine : new VenueFolder(directory).machines())
+        {
+            (nodesOf(machine).stream().anyMatch(node -> !node.copiesFrom().nodes().isEmpty()) ? standbyMachines :
+                machines)
+                .add(machine);
+        }
+        machines.addAll(standbyMachines);
+    }
+
+    private static List<NodeContext> nodesOf(final VenueFolder machine) throws IOException
+    {
+        return machine.nodeFiles().stream().map(file -> NodeContext.load(file).concludeSettings()).toList();
     }
 
     /** How many the venue has: 1 without shards. */
@@ -164,25 +183,20 @@ final class NewShards
     private void add(final int shardId, final List<String> hosts, final VenueHosts known, final Ports ports)
         throws IOException
     {
+        checkRegions(hosts);
         final List<Members.Node> nodes = new ArrayList<>();
+        final List<Members.Node> standby = new ArrayList<>();
         final Map<VenueFolder, List<Members.Node>> places = new LinkedHashMap<>();
         for (final VenueFolder machine : machines)
         {
             final List<Members.Node> own = places.computeIfAbsent(machine, any -> new ArrayList<>());
-            for (final Path file : machine.nodeFiles())
+            final List<Members.Node> region = standbyMachines.contains(machine) ? standby : nodes;
+            for (final NodeContext node : hosts.isEmpty() || region == standby ? nodesOf(machine) :
+                List.<NodeContext>of())
             {
-                final NodeContext node = NodeContext.load(file).concludeSettings();
-                if (!node.copiesFrom().nodes().isEmpty() || !node.standby().nodes().isEmpty())
-                {
-                    throw new CommandFailure("the venue has a standby region, or a node that is no member yet (see " +
-                        file + "): init adds shards only to a venue without those", Errors.WRONG_ARGUMENT, null);
-                }
-                if (hosts.isEmpty())
-                {
-                    own.add(new Members.Node(
-                        nodes.size(), node.node().host(), ports.node + own.size() * Members.PORTS_PER_NODE));
-                    nodes.add(own.get(own.size() - 1));
-                }
+                own.add(new Members.Node(
+                    region.size(), node.node().host(), ports.node + own.size() * Members.PORTS_PER_NODE));
+                region.add(own.get(own.size() - 1));
             }
         }
         for (final String host : hosts)
@@ -190,24 +204,53 @@ final class NewShards
             nodes.add(new Members.Node(nodes.size(), known.addressOf(host), ports.node));
             places.put(new VenueFolder(directory.resolve(host)), List.of(nodes.get(nodes.size() - 1)));
         }
-        final Members members = new Members(nodes);
-        if (members.toString().length() > AddShardEncoder.membersLength())
-        {
-            throw new CommandFailure("the nodes of shard " + shardId + " take " + members.toString().length() + " " +
-                "characters to name: expected at most " + AddShardEncoder.membersLength(), Errors.WRONG_ARGUMENT, null);
-        }
         final String password = operatorPassword();
-        final Shard shard =
-            new Shard(shardId, members, ports, settings(machines.get(0), shardId, password), Secrets.random());
+        final Shard shard = new Shard(
+            shardId, members(shardId, nodes), standby.isEmpty() ? Members.NONE : members(shardId, standby), ports,
+            settings(machines.get(0), shardId, password), Secrets.random());
         for (final Map.Entry<VenueFolder, List<Members.Node>> place : places.entrySet())
         {
             final VenueFolder machine = place.getKey();
             written.add(Files.exists(machine.path()) ? machine.shard(shardId).path() : machine.path());
-            write(machine, shard, place.getValue());
+            final boolean isStandby = standbyMachines.contains(machine);
+            write(machine, isStandby ? shard.promoted() : shard, place.getValue(), isStandby ? shard.members :
+                Members.NONE);
         }
         final VenueFolder adder = machines.stream().filter(
             machine -> Files.exists(machine.path().resolve(VenueFolder.MARKET))).findFirst().orElse(machines.get(0));
         Secrets.write(adder.shard(shardId).firstPassword(), password + "\n");
+    }
+
+    private void checkRegions(final List<String> hosts) throws IOException
+    {
+        final List<Members.Node> copying = new ArrayList<>();
+        for (final VenueFolder machine : standbyMachines)
+        {
+            nodesOf(machine).forEach(node -> copying.add(node.node()));
+        }
+        final Members standby = nodesOf(machines.get(0)).get(0).standby();
+        if (copying.size() != standby.nodes().size() || copying.stream().anyMatch(node -> standby.idOf(node) < 0))
+        {
+            throw new CommandFailure("the venue has a node that is no member yet, or a standby node without a folder " +
+                "in " + directory + ": finish that change first", Errors.WRONG_ARGUMENT, null);
+        }
+        if (hosts.stream().anyMatch(host -> standbyMachines.contains(new VenueFolder(directory.resolve(host)))))
+        {
+            throw new CommandFailure("--shard-hosts names a machine of the standby region, which gets a standby node " +
+                "of each shard: name others", Errors.WRONG_ARGUMENT, null);
+        }
+    }
+
+    private static Members members(final int shardId, final List<Members.Node> nodes)
+    {
+        final Members members = new Members(nodes);
+        if (members.toString().length() > AddShardEncoder.membersLength())
+        {
+            throw new CommandFailure("the nodes of shard " + shardId + " take " + members.toString().length() +
+                " characters to name: expected at most " + AddShardEncoder.membersLength(), Errors.WRONG_ARGUMENT,
+                null);
+        }
+        return members;
     }
 
     private String operatorPassword() throws IOException
@@ -256,9 +299,12 @@ final class NewShards
             if (!machine.shard(each.getKey()).exists() ||
                 VenueFile.read(machine.shard(each.getKey()).venueFile()).gateway() == null)
             {
-                write(machine, new Shard(each.getKey(), Members.parse(file.members()),
+                // The files of a standby machine name the standby nodes.
+                final Members members = nodesOf(shard).stream().map(NodeContext::copiesFrom)
+                    .filter(list -> !list.nodes().isEmpty()).findAny().orElse(Members.parse(file.members()));
+                write(machine, new Shard(each.getKey(), members, Members.NONE,
                     file.gateway().getPort() == usual.gateway ? usual : Ports.from(file.gateway().getPort()), settings,
-                    new String(Secrets.fromFile(model.shard(1).courierPassword()))), List.of());
+                    new String(Secrets.fromFile(model.shard(1).courierPassword()))), List.of(), Members.NONE);
             }
         }
         for (final FolderProcess process : model.processes())
@@ -270,7 +316,8 @@ final class NewShards
         }
     }
 
-    private static void write(final VenueFolder machine, final Shard shard, final List<Members.Node> nodes)
+    private static void write(final VenueFolder machine, final Shard shard, final List<Members.Node> nodes,
+        final Members copiesFrom)
         throws IOException
     {
         final VenueFolder folder = machine.shard(shard.shardId);
@@ -286,6 +333,9 @@ final class NewShards
             final Map<String, String> keys = new LinkedHashMap<>();
             keys.put(NodeSetting.NODE_ID.key(), Integer.toString(node.nodeId()));
             keys.put(NodeSetting.MEMBERS.key(), shard.members.toString());
+            keys.put(NodeSetting.COPIES_FROM.key(), copiesFrom.toString());
+            keys.put(NodeSetting.STANDBY.key(), shard.standby.toString());
+            keys.values().removeIf(String::isEmpty);
             keys.put(NodeSetting.DATA_DIR.key(), "data/" + name);
             keys.putAll(shard.settings.node);
             Secrets.write(folder.path().resolve(name + ".properties"), NewVenue.properties(keys));

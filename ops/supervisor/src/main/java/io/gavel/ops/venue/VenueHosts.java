@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -67,6 +68,42 @@ public final class VenueHosts
             files.addAll(folder.nodeFiles());
         }
         return files;
+    }
+
+    /** The configuration of one standby node of each further shard that has any, by the shard's id. */
+    public Map<Integer, Path> standbyFilesOfShards() throws IOException
+    {
+        final Map<Integer, Path> files = new TreeMap<>();
+        for (final VenueFolder folder : folders())
+        {
+            for (final Map.Entry<Integer, VenueFolder> shard : folder.shards().entrySet())
+            {
+                shard.getValue().nodeFiles().stream().filter(file -> !settings(file).copiesFrom().nodes().isEmpty())
+                    .forEach(file -> files.putIfAbsent(shard.getKey(), file));
+            }
+        }
+        return files;
+    }
+
+    /** Makes a further shard's standby nodes its members, in their folders and in the operator's file. */
+    public void setPromoted(final int shardId, final Members members) throws IOException
+    {
+        for (final VenueFolder folder : folders())
+        {
+            final VenueFolder shard = folder.shard(shardId);
+            for (final Path file : shard.exists() ? shard.nodeFiles() : List.<Path>of())
+            {
+                final int nodeId = members.idOf(settings(file).node());
+                if (nodeId >= 0)
+                {
+                    shard.setMembers(file, nodeId, members, Members.NONE);
+                }
+            }
+        }
+        if (Files.exists(directory.resolve(VenueFile.NAME)))
+        {
+            VenueFile.addShard(directory.resolve(VenueFile.NAME), shardId, members.toString());
+        }
     }
 
     /** The client gateways of all hosts, on which they serve without TLS. */
