@@ -8,6 +8,9 @@ import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.trading.ClientGateway;
+import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.keys.NewKey;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -27,6 +31,8 @@ class RestoreTest
 {
     private static final char[] PASSWORD = "firm-secret".toCharArray();
 
+    private static final MasterKey MASTER_KEY = new MasterKey("a master key that is long enough for a test");
+
     private Broker broker;
     private long alice;
 
@@ -36,7 +42,7 @@ class RestoreTest
         try (TestCluster cluster = TestCluster.launch(1))
         {
             final long accountId = setUp(cluster);
-            try (Broker started = Broker.start(settings(cluster, accountId, directory)))
+            try (Broker started = Broker.start(settings(cluster, accountId, directory, null)))
             {
                 broker = started;
                 Firm.until(broker::isReady);
@@ -94,11 +100,14 @@ class RestoreTest
             final long accountId = setUp(first);
             try (GavelClient client = GavelClient.connect(operatorOf(first).allShards().restoreListener(restore -> {}));
                 
-                Broker started = Broker.start(settings(first, accountId, directory)))
+                ClientGateway gateway = gateway(first, client, directory);
+                Broker started = Broker.start(settings(first, accountId, directory, key(gateway, client))))
                 {
                 broker = started;
                 Firm.until(broker::isReady);
                 client.shards().courier((task, failure) -> System.out.println(task + ": " + failure));
+                Firm.accepted(client.operator().deposit(accountId, "USD", BigDecimal.ONE));
+                Firm.until(() -> balances(Balance.HOUSE).equals(List.of("10 0", "10 0", "10001 0")));
                 try (GavelClient empty = connectOperator(second))
                 {
                     Firm.accepted(client.shards().add(empty.epochs().join().venueId(), second.membersText(), 1));
@@ -106,6 +115,7 @@ class RestoreTest
                 client.shards().settled().join();
                 Firm.accepted(client.shards().move("AAPL", 1));
                 client.shards().settled().join();
+                Firm.accepted(client.operator().deposit(accountId, "AAPL", BigDecimal.ONE));
                 alice = broker.openCustomer("c", "alice", "-").join().customerId();
                 final long bob = broker.openCustomer("d", "bob", "-").join().customerId();
                 broker.deposit(alice, "d", "USD", Firm.number("10000")).join();
@@ -120,7 +130,10 @@ class RestoreTest
                 second.startAll();
                 broker.place(bob, "lost", Firm.limit(Side.SELL, 2, "90")).join();
                 Firm.accepted(client.operator().corporateActions().split("KEPT", 2, 1, Payment.NONE, 0));
-                Firm.until(() -> balances(bob).equals(List.of("7 0", "20 0", "270 0")));
+                Firm.accepted(client.operator().deposit(accountId, "AAPL", BigDecimal.TEN));
+                Firm.accepted(client.operator().deposit(accountId, "USD", BigDecimal.TEN));
+                Firm.until(() -> balances(bob).equals(List.of("7 0", "20 0", "270 0")) &&
+                    balances(Balance.HOUSE).equals(List.of("11 0", "0 0", "11 0")));
                 second.stopAll();
                 IoUtil.delete(second.dataDir(0).toFile(), false);
                 Restore.run(directory.resolve("backup"), List.of(second.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE,
@@ -135,6 +148,7 @@ class RestoreTest
                 broker.place(bob, "again", Firm.limit(Side.SELL, 5, "70")).join();
                 Firm.until(() -> status(again) == Order.Status.FILLED && balances(bob).get(0).equals("4 0"));
                 assertEquals(List.of("6 0", "9560 0"), balances(alice));
+                Firm.eventually(() -> assertEquals(List.of("1 0", "0 0", "11 0"), balances(Balance.HOUSE)));
                 assertEquals(List.of(), broker.balances(Balance.SUSPENSE));
                 assertEquals(1, broker.incidents(Long.MAX_VALUE, 100).stream()
                     .filter(incident -> incident.text().startsWith("shard 1 of HOME was restored")).count());
@@ -143,10 +157,31 @@ class RestoreTest
         }
     }
 
-    private static BrokerSettings settings(final TestCluster cluster, final long accountId, final Path directory)
+    private static BrokerSettings settings(
+        final TestCluster cluster, final long accountId, final Path directory, final BrokerSettings.Gateway gateway)
     {
         return new BrokerSettings(Firm.sqlite(directory), List.of(new BrokerSettings.Venue(Firm.HOME,
-            () -> firmOf(cluster), accountId, null)), Router.DIRECT, Clock.systemUTC());
+            () -> firmOf(cluster), accountId, gateway)), Router.DIRECT, Clock.systemUTC());
+    }
+
+    private static ClientGateway gateway(final TestCluster cluster, final GavelClient operator, final Path directory)
+        throws IOException
+    {
+        Firm.accepted(operator.operator().addParticipant("web", PASSWORD, Role.GATEWAY));
+        final ClientGateway.Settings settings = new ClientGateway.Settings();
+        settings.logon = firmOf(cluster).participant("web");
+        settings.directory = directory.resolve("gateway");
+        settings.masterKey = MASTER_KEY;
+        return ClientGateway.launch(settings);
+    }
+
+    private static BrokerSettings.Gateway key(final ClientGateway gateway, final GavelClient operator)
+    {
+        final int firmId = operator.accounts().join().get(0).participantId();
+        final NewKey key = NewKey.guessable("firm", MASTER_KEY.sealingKey(), firmId);
+        Firm.accepted(operator.addApiKey(key.key()));
+        gateway.service().keys().refresh(firmId).join();
+        return new BrokerSettings.Gateway(URI.create(gateway.url()), key.key().keyId(), key.secret());
     }
 
     private static GavelClient.Context firmOf(final TestCluster cluster)
