@@ -9,20 +9,22 @@ import io.gavel.sandbox.ShardedVenue;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** AAPL trades on shard 0 and MSFT on shard 1. All cash is deposited on shard 0. */
+@Tag("slow")
 class BrokerOnShardsTest
 {
     @TempDir
@@ -137,6 +139,23 @@ class BrokerOnShardsTest
 
         firm.awaitBalances(Balance.SUSPENSE, "MSFT 10");
         firm.audit();
+    }
+
+    @Test
+    void shouldBookNoTransferTwiceWhenItIsGivenTheGatewayLater()
+    {
+        open(false);
+        firm.street.sell("MSFT", 10, "50.00").join();
+        firm.await(firm.place(alice, buy("MSFT", 10, "50")), Order.Status.FILLED);
+        dividend("MSFT", "1");
+        firm.awaitBalances(alice, "MSFT 10, USD 9509.5");
+        firm.broker.close();
+
+        firm.withGateway().start();
+        dividend("MSFT", "2");
+
+        firm.awaitBalances(alice, "MSFT 10, USD 9529.5");
+        auditWithoutIncidents();
     }
 
     @ParameterizedTest

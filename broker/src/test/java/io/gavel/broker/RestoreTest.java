@@ -99,7 +99,6 @@ class RestoreTest
         {
             final long accountId = setUp(first);
             try (GavelClient client = GavelClient.connect(operatorOf(first).allShards().restoreListener(restore -> {}));
-                
                 ClientGateway gateway = gateway(first, client, directory);
                 Broker started = Broker.start(settings(first, accountId, directory, key(gateway, client))))
                 {
@@ -152,7 +151,6 @@ class RestoreTest
                 assertEquals(List.of(), broker.balances(Balance.SUSPENSE));
                 assertEquals(1, broker.incidents(Long.MAX_VALUE, 100).stream()
                     .filter(incident -> incident.text().startsWith("shard 1 of HOME was restored")).count());
-                
             }
         }
     }

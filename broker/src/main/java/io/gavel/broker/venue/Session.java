@@ -44,7 +44,6 @@ final class Session implements AutoCloseable
     private final ClientOrderIds ids;
     private final GatewayClient gateway;
     private final CatchUp catchUp;
-    
     private final Map<Long, Long> cancelSentNs = new HashMap<>();
     // Invariant: each child of this venue up to this id has been answered, or sent over this link.
     private long sentChildId;
@@ -64,7 +63,6 @@ final class Session implements AutoCloseable
         this.ids = ids;
         gateway = venue.gateway() == null ? null : new GatewayClient(venue.gateway(), Clock.systemUTC());
         catchUp = new CatchUp(dealer, this.venue, term, link, gateway);
-        
     }
 
     void run()
@@ -114,9 +112,15 @@ final class Session implements AutoCloseable
             final Omnibus resumed = before.resumedIn(own, eventSeq, account.accountId());
             final long keptId = before.keptId(own, eventSeq);
             keptIds.put(shardId, keptId);
-            from.put(shardId, shardId == ShardIds.MERGED ? gateway == null ? resumed.afterAction(Omnibus.NO_LOG) :
-                resumed :
-                before.epoch() == own.current() ? resumed : catchUp.setBack(resumed, own, keptId));
+            if (shardId == ShardIds.MERGED)
+            {
+                // Books that go on without a gateway lose their place among its transfers.
+                from.put(shardId, gateway == null ? resumed.afterAction(Omnibus.NO_LOG) : resumed);
+            }
+            else
+            {
+                from.put(shardId, before.epoch() == own.current() ? resumed : catchUp.setBack(resumed, own, keptId));
+            }
         }
         if (!from.keySet().containsAll(stored.keySet()))
         {
