@@ -62,7 +62,7 @@ final class ActionStates
     List<Step> madeAfter(final String venue, final long eventId) {
         return books.sql.list(Step.class,
             "SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id < ? ORDER BY begin_id DESC",
-            venue, eventId, ShardIds.end(eventId));
+            venue, eventId, BookedIds.end(eventId));
     }
 
     /** All that it has made, in the order of booking. */
@@ -76,7 +76,7 @@ final class ActionStates
     {
         return books.sql.first(Step.class, """
             SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id <= ?
-            ORDER BY begin_id DESC LIMIT 1""", venue, ShardIds.of(ShardIds.shardOf(eventId), 0), eventId);
+            ORDER BY begin_id DESC LIMIT 1""", venue, BookedIds.of(BookedIds.shardOf(eventId), 0), eventId);
     }
 
     Action action(final long actionId)

@@ -98,7 +98,7 @@ public final class Books
     /** The place on the shard of an event. */
     Omnibus placeOf(final String venue, final long eventId)
     {
-        return place(venue, ShardIds.shardOf(eventId)).orElseThrow();
+        return place(venue, BookedIds.shardOf(eventId)).orElseThrow();
     }
 
     void store(final Omnibus place)

@@ -255,7 +255,7 @@ public final class CorporateActions
         final Map<Long, BigDecimal> later = new HashMap<>(Map.of(omnibus.account(), ZERO));
         for (final Move move : books.sql.list(Move.class,
             "SELECT account, amount FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ? AND asset_id = ?",
-            omnibus.account(), eventId, ShardIds.end(eventId), assetId))
+            omnibus.account(), eventId, BookedIds.end(eventId), assetId))
         {
             later.merge(omnibus.account(), move.amount, BigDecimal::add);
             if (move.account > 0)

@@ -93,7 +93,7 @@ public final class Custody
     boolean isToldOfTransfers()
     {
         return books.settings.venues().get(books.rank(venue)).gateway() != null &&
-            books.place(venue, ShardIds.MERGED).map(Omnibus::followsLog).orElse(true);
+            books.place(venue, BookedIds.MERGED).map(Omnibus::followsLog).orElse(true);
     }
 
     /** Stores up to which action of its log the venue is booked, or {@link Omnibus#NO_LOG}. */
@@ -156,7 +156,7 @@ public final class Custody
         final BigDecimal kept = books.ledger.balance(omnibus().account(), terms.assetId()).balance()
             .subtract(books.sql.list(BigDecimal.class,
             "SELECT amount FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ? AND asset_id = ?",
-            omnibus().account(), eventId, ShardIds.end(eventId), terms.assetId()).stream()
+            omnibus().account(), eventId, BookedIds.end(eventId), terms.assetId()).stream()
             .reduce(BigDecimal.ZERO, BigDecimal::add));
         final Map<Long, BigDecimal> moves = new TreeMap<>();
         moves.put(terms.assetId(), terms.sharesFor(kept, this::decimals).subtract(kept));
@@ -179,7 +179,7 @@ public final class Custody
     private void book(final long execId, final Entry.Kind kind, final Map<Long, BigDecimal> amounts)
     {
         // With shards, a gateway's number does not tell the action. Each is passed on or held by its shard's log.
-        if (kind == Entry.Kind.DEPOSIT || ShardIds.shardOf(execId) == ShardIds.MERGED)
+        if (kind == Entry.Kind.DEPOSIT || BookedIds.shardOf(execId) == BookedIds.MERGED)
         {
             move(Balance.HOUSE, execId, kind, amounts);
             return;

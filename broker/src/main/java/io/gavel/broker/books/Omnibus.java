@@ -4,7 +4,7 @@ import io.gavel.venue.Epochs;
 
 /**
  * The broker's account at a venue, and how far the events of one shard are booked. Their ids are
- * {@link ShardIds}. For {@link ShardIds#MERGED}, it follows no log while its place among the transfers is unknown.
+ * {@link BookedIds}. For {@link BookedIds#MERGED}, it follows no log while its place among the transfers is unknown.
  *
  * @param account    its number in the ledger, below zero.
  * @param accountId  the venue's.
@@ -30,13 +30,13 @@ public record Omnibus(
 
     public int shardId()
     {
-        return ShardIds.shardOf(execId);
+        return BookedIds.shardOf(execId);
     }
 
     /** The same account on another shard, whose books are opened at an event that has this id there. */
     public Omnibus onShard(final int shardId, final Epochs epochs, final long ownId, final long newActionId)
     {
-        final long id = ShardIds.of(shardId, ownId);
+        final long id = BookedIds.of(shardId, ownId);
         return new Omnibus(
             venue, account, accountId, epochs.venueId(), epochs.current(), epochs.afterSeq(), id, id, newActionId, id);
     }
@@ -55,7 +55,7 @@ public record Omnibus(
     /** The newest event of these books' epoch that the venue still has. */
     public long keptId(final Epochs epochs, final long eventSeq)
     {
-        return ShardIds.of(shardId(), epochs.id(Math.min(eventSeq, epochs.keptSeq(epoch, epochAfterSeq))));
+        return BookedIds.of(shardId(), epochs.id(Math.min(eventSeq, epochs.keptSeq(epoch, epochAfterSeq))));
     }
 
     Omnibus at(final long newExecId, final long newTransferId)
@@ -77,14 +77,14 @@ public record Omnibus(
             throw new IllegalStateException("the books are those of account " + accountId + " at venue " + venueId +
                 ", but this is account " + otherAccountId + " at venue " + epochs.venueId());
         }
-        if (epoch == epochs.current() && bookedId() > ShardIds.of(shardId(), epochs.id(eventSeq)))
+        if (epoch == epochs.current() && bookedId() > BookedIds.of(shardId(), epochs.id(eventSeq)))
         {
             throw new IllegalStateException("the books have event " + bookedId() +
                 ", which the venue lacks: it is another venue, or an older copy");
         }
         final long keptId = keptId(epochs, eventSeq);
         // Transfers that the books were opened with have new numbers now.
-        final boolean isPlaceLost = shardId() == ShardIds.MERGED && keptId < openedId;
+        final boolean isPlaceLost = shardId() == BookedIds.MERGED && keptId < openedId;
         return new Omnibus(venue, account, accountId, epochs.venueId(), epochs.current(), epochs.afterSeq(),
             Math.min(execId, keptId), Math.min(transferId, keptId), isPlaceLost ? NO_LOG : actionId,
             Math.min(openedId, keptId));

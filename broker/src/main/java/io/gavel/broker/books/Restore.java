@@ -40,7 +40,7 @@ public final class Restore
         books.sql.list(Long.class, """
             SELECT child_id FROM children WHERE venue = ? AND state IN ('UNKNOWN', 'OPEN') AND order_id IN
             (SELECT order_id FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?)""", venue,
-            resumed.account(), keptId, ShardIds.end(keptId))
+            resumed.account(), keptId, BookedIds.end(keptId))
             .forEach(childId -> books.orders.setState(childId, Child.State.EXPIRED, "VENUE_RESTORED"));
         for (final ActionStates.Step lost : books.actions.madeAfter(venue, keptId))
         {
@@ -55,7 +55,7 @@ public final class Restore
         books.store(resumed);
         // The restored shard has an incident of its own. The gateway tells again of the transfers that were kept.
         final int shardId = resumed.shardId();
-        if (shardId != ShardIds.MERGED) {
+        if (shardId != BookedIds.MERGED) {
             books.incident((shardId == 0 ? "" : "shard " + shardId + " of ") + venue +
                 " was restored from a backup, and has lost what came after event " + keptId + ". " + balances +
                 " balances were set back");
@@ -68,7 +68,7 @@ public final class Restore
         final Map<List<?>, Move> lost = new LinkedHashMap<>();
         for (final Move move : books.sql.list(Move.class, """
             SELECT account, asset_id, amount, exec_id FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?
-            ORDER BY exec_id""", resumed.account(), afterId, ShardIds.end(afterId)))
+            ORDER BY exec_id""", resumed.account(), afterId, BookedIds.end(afterId)))
         {
             lost.merge(List.of(move.account, move.assetId), move,
                 (sum, next) -> new Move(sum.account, sum.assetId, sum.amount.add(next.amount), next.execId));

@@ -100,7 +100,7 @@ public final class Suspense
     {
         return books.sql.first(Held.class,
             "SELECT * FROM held_actions WHERE venue = ? AND begin_id <= ? ORDER BY begin_id DESC LIMIT 1", venue,
-            eventId).filter(held -> ShardIds.shardOf(held.beginId) == ShardIds.shardOf(eventId));
+            eventId).filter(held -> BookedIds.shardOf(held.beginId) == BookedIds.shardOf(eventId));
     }
 
     int heldSplits(final String venue, final long assetId)
@@ -113,7 +113,7 @@ public final class Suspense
     {
         books.sql.list(
             Held.class, "SELECT * FROM held_actions WHERE venue = ? AND begin_id > ? AND begin_id < ?", venue,
-            keptId, ShardIds.end(keptId)).forEach(this::drop);
+            keptId, BookedIds.end(keptId)).forEach(this::drop);
     }
 
     private void passOn(final Omnibus omnibus, final long eventId, final Terms terms, final boolean isForced)

@@ -71,7 +71,7 @@ public final class VenueEvents
     private void bookBefore(final Collection<VenueAction> actions)
     {
         final Map<Integer, Long> ends = new HashMap<>();
-        actions.forEach(action -> ends.putIfAbsent(ShardIds.shardOf(action.beginId()), action.beginId()));
+        actions.forEach(action -> ends.putIfAbsent(BookedIds.shardOf(action.beginId()), action.beginId()));
         new Executions(books, venue).book(take(reports, Execution::execId, ends));
         take(transfers, Custody.Transfer::execId, ends).forEach(custody::book);
     }
@@ -79,7 +79,7 @@ public final class VenueEvents
     private static <T> List<T> take(final List<T> events, final ToLongFunction<T> id, final Map<Integer, Long> ends)
     {
         final Predicate<T> isDue =
-            each -> id.applyAsLong(each) < ends.getOrDefault(ShardIds.shardOf(id.applyAsLong(each)), Long.MAX_VALUE);
+            each -> id.applyAsLong(each) < ends.getOrDefault(BookedIds.shardOf(id.applyAsLong(each)), Long.MAX_VALUE);
         final List<T> due = events.stream().filter(isDue).toList();
         events.removeIf(isDue);
         return due;
@@ -94,7 +94,7 @@ public final class VenueEvents
             earlier.actionId() + ". If so, waive that one, release the amount, and book no notice"));
         if (obstacle.isPresent())
         {
-            final boolean goesToHouse = books.place(venue, ShardIds.MERGED).isPresent() && custody.isToldOfTransfers();
+            final boolean goesToHouse = books.place(venue, BookedIds.MERGED).isPresent() && custody.isToldOfTransfers();
             books.suspense.hold(new Suspense.Held(venue, action.beginId(), 0, assetId, action.isSplit()));
             books.incident("the " + (action.isSplit() ? "split" : "dividend") + " of " + action.asset() + " at event " +
                 action.beginId() + " of " + venue + " can't be booked: " + obstacle.get() + ". The " +

@@ -8,7 +8,7 @@ import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Listings;
 import io.gavel.broker.books.Omnibus;
-import io.gavel.broker.books.ShardIds;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.VenueAction;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.broker.books.VenueEvents;
@@ -136,7 +136,7 @@ final class CatchUp implements AutoCloseable
     {
         return resumed.afterAction(
             Math.min(resumed.actionId(), lastActionId(resumed.shardId(),
-            each -> ShardIds.of(resumed.shardId(), epochs.id(each.beginSeq())) <= keptId)));
+            each -> BookedIds.of(resumed.shardId(), epochs.id(each.beginSeq())) <= keptId)));
     }
 
     /** The first run of a session, with other work before and after it in the same transaction. */
@@ -232,7 +232,7 @@ final class CatchUp implements AutoCloseable
         look.log.forEach((shardId, own) -> own.stream().filter(each -> places.get(shardId).followsLog())
             .forEach(each -> actions.add(action(each, shardId, epochs.get(shardId)))));
         final List<Long> eventIds =
-            eventSeqs.keySet().stream().map(id -> ShardIds.of(id, epochs.get(id).id(eventSeqs.get(id)))).toList();
+            eventSeqs.keySet().stream().map(id -> BookedIds.of(id, epochs.get(id).id(eventSeqs.get(id)))).toList();
         final Map<Long, String> unbookable = new HashMap<>();
         final Booked booked = writeAround(unbookable, books ->
         {
@@ -250,7 +250,7 @@ final class CatchUp implements AutoCloseable
             {
                 after.accept(books);
             }
-            return settle(books, look, read, eventIds, epochs.get(ShardIds.MERGED));
+            return settle(books, look, read, eventIds, epochs.get(BookedIds.MERGED));
         });
         places = booked.places;
         assets = newAssets;
@@ -274,7 +274,7 @@ final class CatchUp implements AutoCloseable
             custody.difference(look.account).equals(toExplain) && !toExplain.isEmpty())
         {
             final Map<Integer, Omnibus> now = custody.places();
-            eventIds.stream().filter(id -> id > now.get(ShardIds.shardOf(id)).transferId()).findFirst()
+            eventIds.stream().filter(id -> id > now.get(BookedIds.shardOf(id)).transferId()).findFirst()
                 .ifPresent(id -> custody.suspend(toExplain, id));
         }
         final Map<Long, BigDecimal> left = custody.difference(look.account);
@@ -289,7 +289,7 @@ final class CatchUp implements AutoCloseable
             // They agree, and have taken no move since the read. So they have just the transfers up to its newest.
             if (seeksPlace() && followsLog() && read != null && transferIds(custody.places()).equals(movedBeforeRead))
             {
-                custody.store(places.get(0).onShard(ShardIds.MERGED, merged, read.newestId(), 0));
+                custody.store(places.get(0).onShard(BookedIds.MERGED, merged, read.newestId(), 0));
             }
             new CorporateActions(books).noteOverdue(venue);
         }
@@ -299,7 +299,7 @@ final class CatchUp implements AutoCloseable
     // The shards don't tell a trader where the one sequence stands, so new books learn that from the gateway.
     private boolean seeksPlace()
     {
-        return gateway != null && link.isSharded() && !places.get(ShardIds.MERGED).followsLog();
+        return gateway != null && link.isSharded() && !places.get(BookedIds.MERGED).followsLog();
     }
 
     private static List<Long> transferIds(final Map<Integer, Omnibus> places)
@@ -310,7 +310,7 @@ final class CatchUp implements AutoCloseable
     private Map<Integer, List<CorporateActionNotice>> readLog()
     {
         final Map<Integer, List<CorporateActionNotice>> log = new TreeMap<>();
-        places.headMap(ShardIds.MERGED)
+        places.headMap(BookedIds.MERGED)
             .forEach((shardId, place) -> log.put(shardId, link.actionsAfter(shardId, place.actionId() - 1)));
         return log;
     }
@@ -414,7 +414,7 @@ final class CatchUp implements AutoCloseable
 
     private static VenueAction action(final CorporateActionNotice notice, final int shardId, final Epochs epochs)
     {
-        return new VenueAction(notice.actionId(), ShardIds.of(shardId, epochs.id(notice.beginSeq())), time(notice),
+        return new VenueAction(notice.actionId(), BookedIds.of(shardId, epochs.id(notice.beginSeq())), time(notice),
             new VenueAsset.Name(notice.assetId(), notice.symbol()), notice.newShares(), notice.oldShares(),
             notice.cash(), new VenueAsset.Name(notice.cashAssetId(), "number " + notice.cashAssetId()));
     }

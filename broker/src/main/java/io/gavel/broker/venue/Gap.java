@@ -3,7 +3,7 @@ package io.gavel.broker.venue;
 import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Omnibus;
-import io.gavel.broker.books.ShardIds;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.store.Database;
 import io.gavel.client.CorporateActionNotice;
 import io.gavel.schema.ExecType;
@@ -67,7 +67,7 @@ final class Gap
         for (final GatewayClient.Timed row : missed)
         {
             id = 1 + log.stream().filter(action -> action.timeNs() < row.timeNs())
-                .mapToLong(action -> ShardIds.of(shardId, epochs.id(action.beginSeq()))).reduce(id, Math::max);
+                .mapToLong(action -> BookedIds.of(shardId, epochs.id(action.beginSeq()))).reduce(id, Math::max);
             numbered.add(row.execution().at(id));
         }
         return numbered;

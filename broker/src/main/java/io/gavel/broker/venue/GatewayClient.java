@@ -7,7 +7,7 @@ import io.gavel.broker.Entry;
 import io.gavel.broker.books.Custody;
 import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Omnibus;
-import io.gavel.broker.books.ShardIds;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.VenueAction;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.schema.ExecType;
@@ -104,7 +104,7 @@ public final class GatewayClient
         final Function<JsonNode, Timed> reader = row ->
             new Timed(execution(row, map.shardOfOrder(row.get("orderId").asLong()), ids), row.get("timeNs").asLong());
         final Predicate<Execution> isOwn =
-            each -> each.childId() != 0 && ShardIds.shardOf(each.matchId()) == place.shardId();
+            each -> each.childId() != 0 && BookedIds.shardOf(each.matchId()) == place.shardId();
         return after("executions", "accountId=" + place.accountId(),
             row -> isOwn.and(isOld).test(reader.apply(row).execution), reader)
             .stream().filter(row -> isOwn.test(row.execution)).toList();
@@ -114,7 +114,7 @@ public final class GatewayClient
     {
         return new Execution(
             0, ExecType.valueOf(row.get("execType").asText()), ids.childId(row.path("clOrdId").asText()),
-            ShardIds.of(shardId, row.get("matchId").asLong()), decimal(row, "lastQty"), decimal(row, "lastPx"),
+            BookedIds.of(shardId, row.get("matchId").asLong()), decimal(row, "lastQty"), decimal(row, "lastPx"),
             decimal(row, "fee"), "");
     }
 
@@ -124,13 +124,13 @@ public final class GatewayClient
      */
     Movements transfers(final Omnibus omnibus, final Epochs epochs)
     {
-        if (omnibus.shardId() == ShardIds.MERGED && !omnibus.followsLog())
+        if (omnibus.shardId() == BookedIds.MERGED && !omnibus.followsLog())
         {
             final JsonNode rows =
                 get("/v1/transfers", "accountId=" + omnibus.accountId() + "&limit=1").get("transfers");
             return new Movements(List.of(), List.of(), rows.isEmpty() ? 0 : id(rows.get(0), epochs));
         }
-        final ToLongFunction<JsonNode> ids = row -> ShardIds.of(omnibus.shardId(), id(row, epochs));
+        final ToLongFunction<JsonNode> ids = row -> BookedIds.of(omnibus.shardId(), id(row, epochs));
         final Map<Long, Custody.Transfer> byEvent = new TreeMap<>();
         final List<VenueAction> actions = new ArrayList<>();
         // The gateway of a venue without a log may be too old for this parameter. Assets then go by their symbols.

@@ -10,7 +10,7 @@ import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Listings;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Orders;
-import io.gavel.broker.books.ShardIds;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.client.Account;
 import io.gavel.client.CommandRejectedException;
@@ -151,7 +151,7 @@ final class Link implements AutoCloseable
 
         private void onReport(final ExecutionReport report)
         {
-            final long execId = ShardIds.of(shardId, report.execId());
+            final long execId = BookedIds.of(shardId, report.execId());
             oldestExecId = Math.min(oldestExecId, execId);
             if (report.epoch() > epoch && epoch >= 0)
             {
@@ -163,7 +163,7 @@ final class Link implements AutoCloseable
                 report.rejectReason() != RejectReason.DUPLICATE_CL_ORD_ID)
             {
                 deliver(new Execution(execId, type(report), childId,
-                    report.matchId() == 0 ? 0 : ShardIds.of(shardId, report.matchId()), report.lastQty(),
+                    report.matchId() == 0 ? 0 : BookedIds.of(shardId, report.matchId()), report.lastQty(),
                     report.lastPx(), report.fee(),
                     report.isRejected() ? report.rejectReason().name() : report.cancelReason().name()));
             }
@@ -270,7 +270,7 @@ final class Link implements AutoCloseable
     /** Whether the reports that a shard has delivered may leave a gap after this one. */
     boolean mayHaveGapAfter(final long execId)
     {
-        final Shard shard = shards.get(ShardIds.shardOf(execId));
+        final Shard shard = shards.get(BookedIds.shardOf(execId));
         return shard.hasLostReports && shard.oldestExecId > execId;
     }
 
@@ -286,7 +286,7 @@ final class Link implements AutoCloseable
     }
 
     /**
-     * The epochs by shard, and with shards those of {@link ShardIds#MERGED} too. They must not change while the link
+     * The epochs by shard, and with shards those of {@link BookedIds#MERGED} too. They must not change while the link
      * lasts. All reports up to now are then in the inboxes.
      */
     NavigableMap<Integer, Epochs> epochs()
@@ -297,7 +297,7 @@ final class Link implements AutoCloseable
         final ShardMap map = freshPlacement().map();
         if (isSharded())
         {
-            epochs.put(ShardIds.MERGED, map.merged());
+            epochs.put(BookedIds.MERGED, map.merged());
         }
         return epochs;
     }

@@ -8,7 +8,7 @@ import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Restore;
 import io.gavel.broker.books.Routing;
-import io.gavel.broker.books.ShardIds;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.client.Account;
 import io.gavel.venue.Epochs;
 
@@ -106,13 +106,13 @@ final class Session implements AutoCloseable
         {
             final Epochs own = epochs.get(shardId);
             // No trader is told how long the one sequence is.
-            final long eventSeq = eventSeqs.getOrDefault(shardId, ShardIds.end(0) / 2);
+            final long eventSeq = eventSeqs.getOrDefault(shardId, BookedIds.end(0) / 2);
             final Omnibus before = stored.containsKey(shardId) ? stored.get(shardId) : added(from.get(0), shardId, own);
             // A foreign venue fails here, before anything of it is stored.
             final Omnibus resumed = before.resumedIn(own, eventSeq, account.accountId());
             final long keptId = before.keptId(own, eventSeq);
             keptIds.put(shardId, keptId);
-            if (shardId == ShardIds.MERGED)
+            if (shardId == BookedIds.MERGED)
             {
                 // Books that go on without a gateway lose their place among its transfers.
                 from.put(shardId, gateway == null ? resumed.afterAction(Omnibus.NO_LOG) : resumed);
@@ -127,7 +127,7 @@ final class Session implements AutoCloseable
             throw new IllegalStateException("the books have a shard that the venue lacks: it is an older copy");
         }
 
-        final List<Omnibus> shards = List.copyOf(from.headMap(ShardIds.MERGED).values());
+        final List<Omnibus> shards = List.copyOf(from.headMap(BookedIds.MERGED).values());
         final List<Omnibus> gaps = shards.stream().filter(place -> link.mayHaveGapAfter(place.execId())).toList();
         final boolean isRestored =
             shards.stream().anyMatch(place -> stored.getOrDefault(place.shardId(), place).epoch() != place.epoch());
@@ -156,7 +156,7 @@ final class Session implements AutoCloseable
     // All events of a new shard are news. The one sequence goes on from the events that shard 0 had before it.
     private static Omnibus added(final Omnibus first, final int shardId, final Epochs epochs)
     {
-        return shardId != ShardIds.MERGED ? first.onShard(shardId, epochs, 0, 0) :
+        return shardId != BookedIds.MERGED ? first.onShard(shardId, epochs, 0, 0) :
             first.onShard(shardId, epochs, first.transferId(), first.followsLog() ? 0 : Omnibus.NO_LOG);
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Omnibus;
-import io.gavel.broker.books.ShardIds;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.broker.store.Database;
 import io.gavel.broker.venue.GatewayClient;
@@ -79,15 +79,15 @@ record Statement(String day, Map<Integer, Long> eventSeqs, Map<VenueAsset.Name, 
             for (final int shardId : eventSeqs.keySet().stream().filter(places::containsKey).toList())
             {
                 final long eventId =
-                    ShardIds.of(shardId, Epochs.id(places.get(shardId).epoch(), eventSeqs.get(shardId)));
+                    BookedIds.of(shardId, Epochs.id(places.get(shardId).epoch(), eventSeqs.get(shardId)));
                 sql.first(Instant.class, "SELECT booked_at" + LATER + " ORDER BY exec_id LIMIT 1", account, eventId,
-                    ShardIds.end(eventId)).filter(now.minus(LAG_MAX)::isAfter).ifPresent(since ->
+                    BookedIds.end(eventId)).filter(now.minus(LAG_MAX)::isAfter).ifPresent(since ->
                     {
                         throw new IllegalStateException(
                             "the venue's reporter is behind: it lacks an event of " + since);
                     });
                 query.append(" UNION ALL SELECT 0, asset_id, amount" + LATER);
-                arguments.addAll(List.of(account, eventId, ShardIds.end(eventId)));
+                arguments.addAll(List.of(account, eventId, BookedIds.end(eventId)));
             }
             final Map<Long, BigDecimal> booked =
                 Amount.addUp(sql.list(Amount.class, query.toString(), arguments.toArray()), new HashMap<>());

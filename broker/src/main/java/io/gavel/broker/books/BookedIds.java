@@ -6,7 +6,7 @@ import io.gavel.venue.ShardMap;
  * Each shard counts its own events and trades, so the books add the shard to their ids. Those of shard 0 stay as they
  * are. Only the ids of one shard tell an order.
  */
-public final class ShardIds
+public final class BookedIds
 {
     /** Stands for the one sequence of all shards' events, by which a client gateway numbers transfers. */
     public static final int MERGED = ShardMap.SHARDS_MAX;
@@ -14,7 +14,7 @@ public final class ShardIds
     // More than the id of any event of any epoch.
     private static final long IDS_PER_SHARD = 100_000_000_000_000_000L;
 
-    private ShardIds()
+    private BookedIds()
     {
     }
 
