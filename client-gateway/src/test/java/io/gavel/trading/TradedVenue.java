@@ -311,6 +311,12 @@ public final class TradedVenue implements AutoCloseable
         return ((Nodes)core).cluster;
     }
 
+    /** The same of any shard. */
+    public TestCluster cluster(final int shardId)
+    {
+        return ((Nodes)core).shards.get(shardId);
+    }
+
     @Override
     public void close()
     {

@@ -11,6 +11,7 @@ import io.gavel.trading.records.Updates;
 import io.gavel.venue.Listing;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -260,7 +261,16 @@ final class ClOrdIds
     private CompletableFuture<Void> load(final long fromNs)
     {
         final SeenIds.Load load = seen.load(fromNs);
-        return link.newestSeq().thenCompose(eventSeq -> readOn(load, eventSeq)).thenRun(() -> loadedFromNs = fromNs);
+        final int epoch = link.epochs().current();
+        final List<Listing> listed = listings.everListed();
+        return link.newestSeq().thenCompose(eventSeq -> readOn(load, eventSeq).thenRun(() ->
+        {
+            loadedFromNs = fromNs;
+            // So their first orders need not ask the venue, nor wait for records that may be behind by then.
+            final Place place = new Place(epoch, eventSeq);
+            listed.forEach(each ->
+                beginnings.merge(each.instrumentId(), place, (known, now) -> known.epoch < epoch ? now : known));
+        }));
     }
 
     private CompletableFuture<Void> readOn(final SeenIds.Load load, final long eventSeq)

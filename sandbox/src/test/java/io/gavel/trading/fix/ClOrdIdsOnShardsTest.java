@@ -1,18 +1,27 @@
 package io.gavel.trading.fix;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.DayRoll;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.ClientGateway;
-import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.DialectClient;
 import io.gavel.trading.OnTwoShards;
-import org.junit.jupiter.api.extension.ExtendWith;
+import io.gavel.trading.SigningClient.Answer;
+import io.gavel.trading.records.DayStarts;
+import io.gavel.trading.records.RecordsReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -132,7 +141,8 @@ class ClOrdIdsOnShardsTest extends BrokerAtVenue
     {
         ok(order(client, "open", "AAPL"));
         ok(client.v1("DELETE", "/v1/order/" + ok(order(client, "closed", "AAPL")).get("orderId").asText(), ""));
-        done(venue.operator().closeDay());
+        final long closedNs = venue.operator().closeDay().join().timeNs();
+        assertEquals(closedNs, dayStarts().closedNs());
         ok(order(client, "closed", BTC));
         assertEquals(DUPLICATE, order(client, "open", BTC).text("code"));
         assertEquals(DUPLICATE, order(client, "closed", "AAPL").text("code"));
@@ -145,6 +155,22 @@ class ClOrdIdsOnShardsTest extends BrokerAtVenue
         assertEquals("INSUFFICIENT_BALANCE", order(client, "a", "AAPL").text("code"));
         done(venue.operator().deposit(trader.accountId(), "USD", BigDecimal.valueOf(100)));
         ok(order(client, "a", BTC));
+    }
+
+    @Test
+    void shouldFreeTheIdsOfClosedOrdersWhenTheDayRolls()
+    {
+        final JsonNode order = ok(order(client, "a", "AAPL"));
+        final long placedNs = trader.sdk().cancelOrder(order.get("orderId").asLong()).join().timeNs();
+        final LocalTime soon = LocalTime.ofInstant(Instant.ofEpochSecond(3, placedNs), ZoneOffset.UTC).withNano(0);
+        done(venue.operator().day().setRoll(new DayRoll(soon, ZoneId.of("UTC"))));
+        await().atMost(Duration.ofMinutes(1)).until(() -> dayStarts().rolledNs() > placedNs);
+        ok(order(client, "a", BTC));
+    }
+
+    private static DayStarts dayStarts()
+    {
+        return venue.gateway().service().lookups().read(RecordsReader::dayStarts).join();
     }
 
     private void move(final int shardId)
