@@ -307,11 +307,12 @@ final class ShardRouter
         {
             onQueued();
             final Funding.Need need = need(shardId, report);
-            final long wantedMinor =
-                need != null && round == 1 && report instanceof ExecutionReport order ? wantedMinor(order) :
-                Funding.ALL;
+            final long worthMinor =
+                need != null && round == 1 && report instanceof ExecutionReport order ? worthMinor(order) : Funding.ALL;
+            // The shard has checked that the order's worth fits in a long, also with the highest fee.
+            final long wantedMinor = worthMinor == Funding.ALL ? worthMinor : worthMinor + worthMinor / FEE_MARGIN;
 
-            return (need == null ? completedFuture(false) : search.gather(need, wantedMinor))
+            return (need == null ? completedFuture(false) : search.gather(need, wantedMinor, worthMinor))
                 .thenCompose((goesOn) -> send(shardId, !goesOn || round == FUNDINGS_MAX))
                 .thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
                 fund(shardId, next, round + 1, search) : completedFuture(next));
@@ -332,16 +333,10 @@ final class ShardRouter
             return new Funding.Need(onBehalfOf, balance >>> Integer.SIZE, (int)balance, shardId);
         }
 
-        private long wantedMinor(final ExecutionReport order)
+        private long worthMinor(final ExecutionReport order)
         {
-            if (order.side() == Side.SELL || routing.priceTicks <= 0 || routing.lots <= 0)
-            {
-                return Funding.ALL;
-            }
-            // The shard has checked that the order's worth fits in a long, also with the highest fee.
-            final long worthMinor = order.instrument().notionalMinor(routing.priceTicks, routing.lots);
-
-            return worthMinor + worthMinor / FEE_MARGIN;
+            return order.side() == Side.SELL || routing.priceTicks <= 0 || routing.lots <= 0 ? Funding.ALL :
+                order.instrument().notionalMinor(routing.priceTicks, routing.lots);
         }
 
         private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)

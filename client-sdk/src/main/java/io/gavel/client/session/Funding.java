@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Brings an account's funds from the other shards to one that needs them. */
 public final class Funding
@@ -53,8 +53,8 @@ public final class Funding
     public final class Search
     {
         private final CompletableFuture<Void> timeUp;
-        // The totals that the last round saw, but for those of nothing; null where a shard did not tell its own.
-        private Map<Integer, List<FundsPage.Row>> seen = Map.of();
+        // By shard: its totals as they were last read. A shard that has none is left out.
+        private volatile Map<Integer, List<FundsPage.Row>> seen = Map.of();
 
         public Search(final CompletableFuture<Void> timeUp)
         {
@@ -64,12 +64,12 @@ public final class Funding
         /**
          * Has each other shard send an amount, as far as it has it, and waits for the credit. It never fails.
          *
+         * @param enoughMinor if one shard sends so much, the others are not waited for.
          * @return false once the time is up, or the last try is known to have had all that the account had.
          */
-        public CompletableFuture<Boolean> gather(final Need need, final long wantedMinor)
+        public CompletableFuture<Boolean> gather(final Need need, final long wantedMinor, final long enoughMinor)
         {
             final CompletableFuture<Boolean> goesOn = new CompletableFuture<>();
-            final Map<Integer, FundsPage> totals = new ConcurrentHashMap<>();
             final Map<Integer, CompletableFuture<FundsPage>> questions = new TreeMap<>();
             for (int id = 0; id < links.count(); id++)
             {
@@ -80,22 +80,20 @@ public final class Funding
                         ShardQueries.send(need.accountId, need.assetId, need.shardId, wantedMinor, true)));
                 }
             }
-            final List<CompletableFuture<Boolean>> sources = new ArrayList<>();
-            questions.forEach((sourceId, question) -> sources.add(question.thenCompose(
-                (sent) -> credit(need, sourceId, sent.with(need.shardId).sent(), timeUp).thenApply((own) ->
+            final List<CompletableFuture<Boolean>> fetches = new ArrayList<>();
+            questions.forEach((sourceId, question) -> fetches.add(question.thenCompose((sent) ->
+                sent.amountMinor() == 0 ? completedFuture(false) :
+                credit(need, sourceId, sent.with(need.shardId).sent(), timeUp).thenApply((own) ->
                 {
-                    totals.put(sourceId, sent);
-                    totals.put(need.shardId, own);
-                    if (sent.amountMinor() >= wantedMinor)
+                    if (sent.amountMinor() >= enoughMinor)
                     {
                         goesOn.complete(true);
                     }
 
                     return true;
-                }))
-                // A shard that refuses has nothing to give. After any other failure that is not known.
-                .exceptionally((failure) -> Futures.cause(failure) instanceof QueryRejectedException)));
-            Futures.all(sources).thenCompose((told) -> judge(need, new TreeMap<>(totals), !told.contains(false)))
+                })).exceptionally((failure) -> false)));
+            Futures.all(fetches)
+                .thenCompose((haveSent) -> haveSent.contains(true) ? completedFuture(true) : judge(need, questions))
                 .whenComplete((isWorthIt, failure) -> goesOn.complete(failure != null || isWorthIt));
             final boolean hasTime = !timeUp.isDone();
             timeUp.thenRun(() ->
@@ -110,21 +108,29 @@ public final class Funding
             return goesOn;
         }
 
-        // Funds may have come and gone between the last try and this round. Only equal totals show that none have.
-        private synchronized CompletableFuture<Boolean> judge(
-            final Need need, final Map<Integer, FundsPage> totals, final boolean isComplete)
+        // No shard had anything to send. But funds may be in transit, or may have come and gone since the last try.
+        private CompletableFuture<Boolean> judge(
+            final Need need, final Map<Integer, CompletableFuture<FundsPage>> questions)
         {
-            final Map<Integer, List<FundsPage.Row>> before = seen;
-            seen = isComplete ? totals.entrySet().stream().filter((each) -> !each.getValue().rows().isEmpty())
-                .collect(Collectors.toMap(Map.Entry::getKey, (each) -> each.getValue().rows())) : null;
-            if (totals.values().stream().anyMatch((each) -> each.amountMinor() > 0))
-            {
-                return completedFuture(true);
-            }
-            final boolean hasChanged = !Objects.equals(before, seen);
+            final Map<Integer, FundsPage> totals = new TreeMap<>();
+            // A shard that refuses has nothing to give. After any other failure that is not known.
+            final List<CompletableFuture<Void>> answers = new ArrayList<>();
+            questions.forEach(
+                (sourceId, question) -> answers.add(question.thenAccept((own) -> totals.put(sourceId, own))
+                .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof QueryRejectedException ?
+                completedFuture(null) : failedFuture(failure))));
 
-            return !isComplete ? links.after(RETRY).thenApply((over) -> true) :
-                awaitTransit(need, totals, timeUp).thenApply((wasInTransit) -> wasInTransit || hasChanged);
+            return Futures.all(answers).thenCompose((told) -> totals.isEmpty() ? completedFuture(false) :
+                credit(need, totals.keySet().iterator().next(), FundsTotal.ZERO, timeUp).thenCompose((own) ->
+                {
+                    totals.put(need.shardId, own);
+                    final Map<Integer, List<FundsPage.Row>> before = seen;
+                    seen = totals.entrySet().stream().filter((each) -> !each.getValue().rows().isEmpty())
+                        .collect(Collectors.toMap(Map.Entry::getKey, (each) -> each.getValue().rows()));
+
+                    return awaitTransit(need, totals, timeUp)
+                        .thenApply((wasInTransit) -> wasInTransit || !before.equals(seen));
+                })).exceptionallyCompose((failure) -> links.after(RETRY).thenApply((over) -> true));
         }
     }
 
