@@ -21,6 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Takes the events of several shards in their turns. An event's number is the count of all that were taken. */
@@ -28,6 +29,8 @@ final class Merge implements AutoCloseable
 {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int EVENTS_PER_POLL_MAX = 1_024;
+    // Each merge is a command on shard 0. A follower asks for at most 200 a second, for all shards together.
+    private static final long MERGE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Events that were delivered have not happened, or the next ones are purged. */
     static final class Lost extends RuntimeException
@@ -124,9 +127,10 @@ final class Merge implements AutoCloseable
         {
             final ShardReader reader = readers.get(i);
             if (reader.hasEvent() && !reader.isMergeAsked && reader.seq >= reader.coveredSeq &&
-                !readers.get(0).hasEvent())
+                !readers.get(0).hasEvent() && System.nanoTime() - reader.nextMergeNs >= 0)
             {
                 reader.isMergeAsked = true;
+                reader.nextMergeNs = System.nanoTime() + MERGE_INTERVAL_NS * readers.size();
                 sources.onUnmerged(i);
             }
         }

@@ -32,6 +32,8 @@ final class ShardReader implements EventListener, AutoCloseable
     VenueSnapshot snapshot;
     /** Whether a merge was asked for the events that wait. */
     boolean isMergeAsked;
+    /** Before this time, no further merge is asked for. */
+    long nextMergeNs = System.nanoTime();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final boolean takesSnapshot;
