@@ -29,6 +29,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** A venue with a client gateway. Each shard has one share, and one trader whose cash is there. */
@@ -132,24 +134,31 @@ final class ShardedMarket implements AutoCloseable
         return venue.shardCount();
     }
 
-    /** Of each process, by its name. */
-    Map<String, Integer> shardIds()
-    {
-        return shardIds;
-    }
-
-    /** Loads one shard. The turn ends when the client gateway has read its events. */
-    ShardRound.Turn turn(final int shardId, final int seconds, final String step, final Progress progress)
-        throws InterruptedException
+    /** Loads all shards at once. The round ends when the client gateway has read their events. */
+    ShardRound round(final int seconds, final String step, final Progress progress) throws InterruptedException
     {
         // A day has room for only so many client order ids.
         done(desk().closeDay());
         awaitGateway();
         final Map<String, Long> before = busyNs();
-        final long startNs = System.nanoTime();
-        final long commands = loads.get(shardId).closed(seconds, step, progress).latencyNs().getTotalCount();
+        final List<CompletableFuture<Long>> running = loads.stream().map(load -> CompletableFuture.supplyAsync(
+            () -> load.closed(seconds, step, progress)
+            .latencyNs().getTotalCount(), task -> new Thread(task, "load").start())).toList();
+        final List<Long> commands = new ArrayList<>();
+        for (final CompletableFuture<Long> each : running)
+        {
+            try
+            {
+                commands.add(each.get());
+            }
+            catch (final ExecutionException e)
+            {
+                throw new CommandFailure(e.getCause().getMessage(), e.getCause());
+            }
+        }
         awaitGateway();
-        return new ShardRound.Turn(commands, System.nanoTime() - startNs, busyNsSince(before));
+
+        return ShardRound.of(shardIds, busyNsSince(before), commands);
     }
 
     private void awaitGateway() throws InterruptedException

@@ -10,6 +10,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import org.HdrHistogram.Histogram;
+import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,11 +30,10 @@ public final class ShardsCommand extends Benchmark
     private static final String ASSUMED =
         "The limit is an estimate, not a measurement. It assumes that each process has one such core of its own,\n" +
         "and that orders spread evenly, rest without trading, and find their cash in place. A process counts with\n" +
-        "all threads but the compiler's. A node also counts what it did for other shards, less what it uses when\n" +
-        "idle. Market data gateways and reporters don't run here: each shard has its own.\n";
+        "all threads but the compiler's. Market data gateways and reporters don't run here: each shard has its own.\n";
 
     @Option(names = "--shards", defaultValue = "1,2,4", split = ",", paramLabel = "COUNT",
-        description = "The venues to run, one after the other; the first is the base (default: ${DEFAULT-VALUE}).")
+        description = "The venues, which take turns; the first is the base (default: ${DEFAULT-VALUE}).")
     private List<Integer> shardCounts;
 
     @Option(names = "--nodes", defaultValue = "1", paramLabel = "COUNT",
@@ -41,18 +41,18 @@ public final class ShardsCommand extends Benchmark
     private int nodes;
 
     @Option(names = "--warm-up", defaultValue = "9", paramLabel = "SECONDS",
-        description = "Load on each shard before it is measured (default: ${DEFAULT-VALUE}).")
+        description = "Seconds of load before the rounds, times the number of shards (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
     @Option(names = "--seconds", defaultValue = "2", paramLabel = "COUNT",
-        description = "Seconds of each shard in a round (default: ${DEFAULT-VALUE}).")
+        description = "Seconds of a round, times the number of shards (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--rounds", defaultValue = "3", paramLabel = "COUNT",
+    @Option(names = "--rounds", defaultValue = "5", paramLabel = "COUNT",
         description = "Rounds of each venue (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--funded", defaultValue = "500", paramLabel = "COUNT",
+    @Option(names = "--funded", defaultValue = "3000", paramLabel = "COUNT",
         description = "Orders that need funding, after as many to warm up (default: ${DEFAULT-VALUE}).")
     private int funded;
 
@@ -61,7 +61,8 @@ public final class ShardsCommand extends Benchmark
     private boolean recordsAll;
 
     /** The funding is null for one shard. */
-    private record Figures(int shardCount, Rounds<ShardRound> rounds, FundedOrders funding)
+    private record Figures(
+        int shardCount, Rounds<ShardRound> rounds, Map<String, Double> idleShares, FundedOrders funding)
     {
     }
 
@@ -82,11 +83,7 @@ public final class ShardsCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
-        final List<Figures> all = new ArrayList<>();
-        for (final int count : shardCounts)
-        {
-            all.add(measure(count, progress));
-        }
+        final List<Figures> all = measureAll(progress);
         final ObjectNode document = Output.object().put("nodes", nodes).put("seconds", seconds).put("rounds", rounds)
             .put("recordsAll", recordsAll).put("limitIsEstimate", true);
         final ArrayNode venues = document.putArray("venues");
@@ -107,7 +104,7 @@ public final class ShardsCommand extends Benchmark
             }
         }
         return new Report(document, "Shards of " + nodes + (nodes == 1 ? " node" : " nodes") +
-            " take turns under a closed loop. Times are medians of " + rounds + " rounds, in microseconds (US).\n\n" +
+            " are each under a closed loop. Times are medians of " + rounds + " rounds, in microseconds (US).\n\n" +
             processes + "\n\n" + limits +
             (all.stream().allMatch(each -> each.funding == null) ? "" : "\n\n" + funding) +
             "\n\n" + ASSUMED + (recordsAll ? "One client gateway records all orders." :
@@ -116,21 +113,45 @@ public final class ShardsCommand extends Benchmark
             summary(venues.get(venues.size() - 1), all.get(0).shardCount), null);
     }
 
-    private Figures measure(final int count, final Progress progress) throws Exception
+    // The venues take turns, because a machine's speed drifts by more than they differ.
+    private List<Figures> measureAll(final Progress progress) throws Exception
     {
-        final String name = count + (count == 1 ? " shard" : " shards");
-        progress.onProgress(name + ": starting", 0, 0);
-        try (ShardedMarket market = new ShardedMarket(count, nodes, recordsAll))
+        final List<ShardedMarket> markets = new ArrayList<>();
+        try
         {
-            ShardRound.run(market, Map.of(), warmUp, name + ", warm-up", progress);
-            final Map<String, Double> idle = market.idleShares();
-            final Rounds<ShardRound> measured = Rounds.inTurns(List.of(name), String::valueOf, rounds,
-                (side, step) -> ShardRound.run(market, idle, seconds, step, progress)).get(name);
-            progress.onProgress(name + ": funding", 0, 0);
-            final FundedOrders funding = count == 1 ? null : FundedOrders.measure(market, funded);
-            market.check();
-            return new Figures(count, measured, funding);
+            for (final int count : shardCounts)
+            {
+                progress.onProgress(name(count) + ": starting", 0, 0);
+                markets.add(new ShardedMarket(count, nodes, recordsAll));
+                markets.get(markets.size() - 1).round(warmUp * count, name(count) + ", warm-up", progress);
+            }
+            final Map<ShardedMarket, Rounds<ShardRound>> measured =
+                Rounds.inTurns(markets, market -> name(market.shardCount()), rounds,
+                (market, step) -> market.round(seconds * market.shardCount(), step, progress));
+            final List<Figures> all = new ArrayList<>();
+            while (!markets.isEmpty())
+            {
+                try (ShardedMarket market = markets.remove(0))
+                {
+                    final int count = market.shardCount();
+                    progress.onProgress(name(count) + ": funding", 0, 0);
+                    all.add(new Figures(count, measured.get(market), market.idleShares(),
+                        count == 1 ? null : FundedOrders.measure(market, funded)));
+                    market.check();
+                }
+            }
+
+            return all;
         }
+        finally
+        {
+            CloseHelper.closeAll(markets);
+        }
+    }
+
+    private static String name(final int shardCount)
+    {
+        return shardCount + (shardCount == 1 ? " shard" : " shards");
     }
 
     private static void addProcesses(final Figures figures, final ObjectNode document, final Table table)
@@ -141,10 +162,11 @@ public final class ShardsCommand extends Benchmark
             final double busySeconds = all.sum(round -> round.uses().get(name).busyNs()) / 1e9;
             final double ownUs = all.median(round -> round.uses().get(name).ownNs()) / 1e3;
             final double venueUs = all.median(round -> round.uses().get(name).venueNs()) / 1e3;
-            table.row(figures.shardCount, name, Rounds.decimals(busySeconds), Math.round(first.idleShare() * 100) + "%",
+            table.row(figures.shardCount, name, Rounds.decimals(busySeconds),
+                Math.round(figures.idleShares.get(name) * 100) + "%",
                 first.isNode() ? Rounds.decimals(ownUs) : "-", Rounds.decimals(venueUs));
             final ObjectNode row =
-                document.putObject(name).put("seconds", busySeconds).put("idleShare", first.idleShare())
+                document.putObject(name).put("seconds", busySeconds).put("idleShare", figures.idleShares.get(name))
                 .put("usPerVenueCommand", venueUs);
             if (first.isNode())
             {

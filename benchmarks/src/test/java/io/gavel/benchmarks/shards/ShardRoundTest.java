@@ -10,17 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ShardRoundTest
 {
     @Test
-    void shouldChargeANodeForItsOwnTurnAndForWhatItDoesBeyondIdlingInTheOthers()
+    void shouldChargeANodeByItsShardsCommandsAndAGatewayByAll()
     {
-        final ShardRound round = ShardRound.of(
-            Map.of("first", 0, "second", 1, "gateway", ShardedMarket.NO_SHARD),
-            Map.of("first", 0.1, "second", 0.1, "gateway", 0.1),
-            List.of(new ShardRound.Turn(100, 1_000, Map.of("first", 800L, "second", 90L, "gateway", 200L)),
-            new ShardRound.Turn(50, 1_000, Map.of("first", 200L, "second", 450L, "gateway", 200L))));
+        final ShardRound round = ShardRound.of(Map.of("first", 0, "second", 1, "gateway", ShardedMarket.NO_SHARD),
+            Map.of("first", 800L, "second", 450L, "gateway", 300L), List.of(100L, 50L));
 
-        assertEquals(new ShardRound.Use(0, 1_000, 0.1, 8, 5), round.uses().get("first"));
-        assertEquals(new ShardRound.Use(1, 540, 0.1, 9, 4.5), round.uses().get("second"));
-        assertEquals(new ShardRound.Use(ShardedMarket.NO_SHARD, 400, 0.1, 0, 3), round.uses().get("gateway"));
-        assertEquals(10, round.shardNs());
+        assertEquals(new ShardRound.Use(0, 800, 8, 4), round.uses().get("first"));
+        assertEquals(new ShardRound.Use(1, 450, 9, 4.5), round.uses().get("second"));
+        assertEquals(new ShardRound.Use(ShardedMarket.NO_SHARD, 300, 0, 2), round.uses().get("gateway"));
+        assertEquals(9, round.shardNs());
     }
 }

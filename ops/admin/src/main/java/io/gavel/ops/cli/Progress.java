@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Tells on standard error how far something is that takes longer than a second: a bar on a terminal, elsewhere a line
- * every few seconds. What is done within a second is not told at all. Used by one thread.
+ * every few seconds. What is done within a second is not told at all. For any thread.
  */
 public final class Progress implements ReadingProgress, AutoCloseable
 {
@@ -64,7 +64,7 @@ public final class Progress implements ReadingProgress, AutoCloseable
      * @param total 0 where it is not known.
      */
     @Override
-    public void onProgress(final String name, final long done, final long total)
+    public synchronized void onProgress(final String name, final long done, final long total)
     {
         final long nowNs = clockNs.getAsLong();
         if (!step.equals(name))
@@ -121,7 +121,7 @@ public final class Progress implements ReadingProgress, AutoCloseable
 
     /** Takes the bar away. */
     @Override
-    public void close()
+    public synchronized void close()
     {
         clear();
     }
