@@ -385,7 +385,7 @@ class ShardedMarketDataTest
         socket.await("'type':'ended'", "'alertId':1,", "'price':'10.00'", "'ended':'INSTRUMENT_MOVED'");
         socket.await("'type':'ended'", "'alertId':2,");
         assertEquals(List.of("CCC"), values(get("/v1/alerts"), "alerts", "symbol"));
-        assertEquals(List.of("9.00", "0", "0"), values(get("/v1/alerts/triggers"), "triggers", "tradePrice"));
+        assertEquals(List.of("9.00"), values(get("/v1/alerts/triggers"), "triggers", "tradePrice"));
 
         move("AAA", 0);
         await().until(() -> 200 == send(request("/v1/instruments/AAA")).statusCode());
@@ -399,7 +399,8 @@ class ShardedMarketDataTest
         move("CCC", 1);
         marketData.set(0, launch(0, port));
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> assertEquals(
-            List.of("2", "1", "2", "4", "3"), values(get("/v1/alerts/triggers"), "triggers", "alertId")));
+            List.of("1", "2", "3"), values(get("/v1/alerts/triggers?ended=true"), "triggers", "alertId")));
+        assertEquals(List.of("4"), values(get("/v1/alerts/triggers?after=1&limit=1"), "triggers", "alertId"));
     }
 
     private void addAlert(final String symbol, final String terms)

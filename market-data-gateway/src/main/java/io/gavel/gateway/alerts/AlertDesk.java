@@ -454,7 +454,8 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             fields.writeNumberField("eventSeq", eventSeq);
             fields.writeStringField("timeNs", Long.toString(timeNs));
         });
-        final Trigger.State state = alert.webhook().isEmpty() ? Trigger.State.NO_WEBHOOK :
+        // A webhook's receiver would take any call for a trigger.
+        final Trigger.State state = alert.webhook().isEmpty() || Trigger.isEnd(json) ? Trigger.State.NO_WEBHOOK :
             deliveries.hasRoom(alert.user()) ? Trigger.State.PENDING : Trigger.State.DEAD;
         final Trigger trigger = new Trigger(id, alert.id(), alert.user(), timeNs, state, 0, alert.webhook(), json);
         store.put(trigger);
@@ -638,7 +639,30 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     public CompletableFuture<List<Trigger>> triggers(
         final String user, final long afterId, final int max, final boolean isDead)
     {
-        return ask(() -> triggersOf(isDead ? deadOfUsers : triggersOfUsers, user, afterId, max));
+        return isDead ? ask(() -> triggersOf(deadOfUsers, user, afterId, max)) : told(user, afterId, max, false);
+    }
+
+    /** The same for the notices that an alert has ended. They are apart, so that no program takes one for a trigger. */
+    public CompletableFuture<List<Trigger>> ends(final String user, final long afterId, final int max)
+    {
+        return told(user, afterId, max, true);
+    }
+
+    private CompletableFuture<List<Trigger>> told(
+        final String user, final long afterId, final int max, final boolean areEnds)
+    {
+        return ask(() ->
+        {
+            final List<Trigger> wanted = new ArrayList<>();
+            List<Trigger> page = triggersOf(triggersOfUsers, user, afterId, max);
+            while (!page.isEmpty())
+            {
+                page.stream().filter(each -> each.isEnd() == areEnds).limit(max - wanted.size()).forEach(wanted::add);
+                page = wanted.size() == max ? List.of() :
+                    triggersOf(triggersOfUsers, user, page.get(page.size() - 1).id(), max);
+            }
+            return wanted;
+        });
     }
 
     private List<Trigger> triggersOf(final SortedPairs ids, final String user, final long afterId, final int max)

@@ -33,6 +33,11 @@ public record Trigger(
 
     boolean isEnd()
     {
+        return isEnd(json);
+    }
+
+    static boolean isEnd(final String json)
+    {
         return json.contains('"' + ENDED + "\":");
     }
 

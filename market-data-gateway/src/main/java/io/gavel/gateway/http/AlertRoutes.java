@@ -78,8 +78,14 @@ final class AlertRoutes
 
     private CompletableFuture<String> triggers(final RestRequest request)
     {
-        return alerts.desk().triggers(
-            user(request), after(request), limit(request), "DEAD".equals(request.text("webhook")))
+        final String ended = request.text("ended");
+        if (null != ended && !List.of("", "true", "false").contains(ended))
+        {
+            throw ApiException.invalidParameter("ended: expected true or false");
+        }
+        return ("true".equals(ended) ? alerts.desk().ends(user(request), after(request), limit(request)) :
+            alerts.desk().triggers(
+            user(request), after(request), limit(request), "DEAD".equals(request.text("webhook"))))
             .thenApplyAsync(AlertJson::triggers, request.eventLoop());
     }
 
