@@ -79,7 +79,7 @@ final class AlertRoutes
     private CompletableFuture<String> triggers(final RestRequest request)
     {
         final String ended = request.text("ended");
-        if (null != ended && !List.of("", "true", "false").contains(ended))
+        if (!List.of("", "true", "false").contains(ended))
         {
             throw ApiException.invalidParameter("ended: expected true or false");
         }
