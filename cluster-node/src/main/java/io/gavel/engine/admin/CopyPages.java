@@ -174,7 +174,10 @@ final class CopyPages
             }
         }
 
-        return Arrays.copyOf(page.byteArray(), CopiedCommands.put(page, length, cursor, NO_COMMAND));
+        // This may give the page a new array.
+        length = CopiedCommands.put(page, length, cursor, NO_COMMAND);
+
+        return Arrays.copyOf(page.byteArray(), length);
     }
 
     private boolean put(final Section section, final int item, final long cursor)
