@@ -22,6 +22,8 @@ final class Lanes
 {
     /** The key of a command that concerns all orders before it. */
     static final Object ALL_ORDERS = new Object();
+    /** The id of the newest transfer between accounts. */
+    static final Object TRANSFER = new Object();
 
     private static final int WAITING_MAX = 1_024;
 
@@ -136,7 +138,8 @@ final class Lanes
                 .handle((started, failure) -> true);
         }
 
-        private CompletableFuture<?> earlier(final Object names)
+        /** Completes once the command with an id is answered, or has been waited for long enough. */
+        CompletableFuture<?> earlier(final Object names)
         {
             final CompletableFuture<?> answer = names == ALL_ORDERS ?
                 CompletableFuture.allOf(unanswered.values().toArray(CompletableFuture[]::new)) :

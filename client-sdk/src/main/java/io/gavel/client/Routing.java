@@ -20,6 +20,7 @@ import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetCapacityDecoder;
 import io.gavel.schema.SetCollarDecoder;
+import io.gavel.schema.SetDeadMansTimerDecoder;
 import io.gavel.schema.SetInstrumentDecoder;
 import io.gavel.schema.SetLimitDecoder;
 import io.gavel.schema.SetStrictDecoder;
@@ -184,10 +185,17 @@ final class Routing
         clOrdId = clientId;
     }
 
-    /** The client order id that it gives an order; else null. */
-    String newId()
+    boolean setsTimer()
     {
-        return newClOrdId.isEmpty() ? null : newClOrdId;
+        return header.schemaId() == SetDeadMansTimerDecoder.SCHEMA_ID &&
+            templateId() == SetDeadMansTimerDecoder.TEMPLATE_ID;
+    }
+
+    /** The client order id that it gives an order, or {@link Lanes#TRANSFER}; else null. */
+    Object newId()
+    {
+        return !newClOrdId.isEmpty() ? newClOrdId :
+            way == Way.BY_ASSET && templateId() == TransferDecoder.TEMPLATE_ID ? Lanes.TRANSFER : null;
     }
 
     /** The id by which it names the order that it replaces; else null. */

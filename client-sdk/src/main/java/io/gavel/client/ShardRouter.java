@@ -48,6 +48,8 @@ final class ShardRouter
     final MergedSequence merged;
 
     private final Lanes lanes;
+    // A dead man's timer would run out while its renewal waits behind an order without funds.
+    private final Lanes timerLanes;
     private final SharedQuestion<Void> copied = new SharedQuestion<>(this::awaitCopies);
 
     // The last cancel on disconnect that was set for all shards; else null.
@@ -64,6 +66,7 @@ final class ShardRouter
         reads = new ShardReads(cores);
         funding = new Funding(cores);
         lanes = new Lanes(cores, WAIT_MAX);
+        timerLanes = new Lanes(cores, WAIT_MAX);
     }
 
     /** One command on its way. */
@@ -78,6 +81,8 @@ final class ShardRouter
         private final int givenShardId;
         // Null unless the journal has a note that the command waits here.
         private volatile Runnable noteDropper;
+        // A transfer before it may bring its cash, and be answered later on another shard.
+        private volatile CompletableFuture<?> transferred = SENT;
 
         Trip(final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final int givenShardId,
             final CommandFuture<T> answer)
@@ -89,7 +94,7 @@ final class ShardRouter
             bytes = new byte[message.capacity()];
             message.getBytes(0, bytes);
             routing = new Routing(message);
-            lane = lanes.of(onBehalfOf);
+            lane = (routing.setsTimer() ? timerLanes : lanes).of(onBehalfOf);
         }
 
         @Override
@@ -120,6 +125,10 @@ final class ShardRouter
         @Override
         public CompletableFuture<?> start()
         {
+            if (routing.way != Routing.Way.BY_ASSET)
+            {
+                transferred = lane.earlier(Lanes.TRANSFER);
+            }
             lane.awaits(routing.newId(), answer);
             lane.awaits(routing.replacedId(), answer);
             try
@@ -299,7 +308,8 @@ final class ShardRouter
         {
             onQueued();
 
-            return lane.fund((timeUp) -> fund(shardId, first, 1, funding.new Search(timeUp)));
+            return transferred.thenCompose(
+                (done) -> lane.fund((timeUp) -> fund(shardId, first, 1, funding.new Search(timeUp))));
         }
 
         private CompletableFuture<T> fund(

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -155,6 +157,37 @@ class ShardsTest
         }
 
         assertTrue(reports.stream().noneMatch(ExecutionReport::isRejected));
+    }
+
+    @Test
+    void shouldPayAnOrderWithATransferThatWasSentBeforeIt()
+    {
+        final long second = done(operator.addAccount(buyer.participantId()));
+        final BigDecimal cash = new BigDecimal(1_000);
+        for (int i = 0; i < 100; i++)
+        {
+            await(buyer.shards().moveFunds(buyerAccount, "USD", cash, 0, 2));
+            buyer.transfer(buyerAccount, second, "USD", cash, 2 * i + 1);
+            final ExecutionReport order =
+                await(buyer.placeOrder(NewOrder.limit("BBB", Side.BUY, 100, "10").account(second)));
+            assertEquals(RejectReason.NONE, order.rejectReason());
+            await(buyer.cancelOrder(order.orderId()));
+            done(buyer.transfer(second, buyerAccount, "USD", cash, 2 * i + 2));
+        }
+    }
+
+    @Test
+    void shouldRenewTheDeadMansTimerWhileAnOrderWaitsForFunds()
+    {
+        venue.stopCourier();
+        final CompletableFuture<ExecutionReport> order =
+            buyer.placeOrder(NewOrder.limit("BBB", Side.BUY, 100, "10").account(buyerAccount));
+        Awaitility.await().until(() -> await(buyer.shard(0).account(buyerAccount)).balances().isEmpty());
+
+        assertEquals(RejectReason.NONE, await(buyer.deadMansTimer(Duration.ofSeconds(2))).rejectReason());
+
+        venue.startCourier();
+        assertEquals(RejectReason.NONE, await(order).rejectReason());
     }
 
     @Test
