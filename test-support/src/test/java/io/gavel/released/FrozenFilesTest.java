@@ -30,6 +30,7 @@ class FrozenFilesTest
         "broker/" + FROZEN + "/96832047",
         "broker/" + FROZEN + "/format-2",
         "broker/" + FROZEN + "/format-3",
+        "broker/" + FROZEN + "/format-4",
         "client-gateway/" + FROZEN + "/113992e2",
         "client-gateway/" + FROZEN + "/12bf51e5",
         "client-gateway/" + FROZEN + "/96832047",

@@ -22,6 +22,8 @@ public final class Executions
 {
     private static final Table<Fill> FILLS = new Table<>(
         "fills", Fill.class, "omnibus, match_id, side", row -> List.of(row.omnibus, row.matchId, row.side));
+    private static final Table<FormerFill> FORMER_FILLS = new Table<>("former_fills", FormerFill.class,
+        "omnibus, exec_id, side", row -> List.of(row.fill.omnibus, row.execId, row.fill.side));
 
     private final Books books;
     private final String venue;
@@ -45,6 +47,11 @@ public final class Executions
             return Books.text(quantity) + " " + assets.get(pair.baseId()).symbol() + " at " + Books.text(price) + " " +
                 assets.get(pair.quoteId()).symbol() + (fee.signum() == 0 ? "" : ", fee " + Books.text(fee));
         }
+    }
+
+    /** A trade as it stood before the bust or the correction with this id. */
+    private record FormerFill(long execId, Fill fill)
+    {
     }
 
     /**
@@ -135,6 +142,14 @@ public final class Executions
         return others.stream().map(this::child).map(Child::childId).toList();
     }
 
+    /** Sets the trades back to what they were at an event, as its shard has lost the later busts and corrections. */
+    void setBack(final long omnibus, final long keptId)
+    {
+        books.sql.list(FormerFill.class,
+            "SELECT * FROM former_fills WHERE omnibus = ? AND exec_id > ? AND exec_id < ? ORDER BY exec_id DESC",
+            omnibus, keptId, BookedIds.end(keptId)).forEach(former -> books.sql.rows(FILLS).put(former.fill));
+    }
+
     private void book(final Omnibus omnibus, final Execution report, final boolean isNew)
     {
         final Child child = child(report.childId());
@@ -168,7 +183,7 @@ public final class Executions
         }
     }
 
-    private Child child(final long childId)
+    public Child child(final long childId)
     {
         return books.sql.rows(Books.CHILDREN).find(childId).filter(child -> child.slice().venue().equals(venue))
             .orElseThrow(() -> new IllegalStateException("the venue knows child order " + childId +
@@ -204,6 +219,7 @@ public final class Executions
             settle(isBust ? Entry.Kind.BUST : Entry.Kind.CORRECTION, order, report, pair,
                 fill.shares().subtract(before.shares()),
                 fill.cash().subtract(fill.fee).subtract(before.cash()).add(before.fee));
+            books.sql.rows(FORMER_FILLS).put(new FormerFill(report.execId(), before));
             fills.put(fill);
         }
         else

@@ -48,6 +48,7 @@ public final class Restore
             new CorporateActions(books).lose(lost);
         }
         takeBack(keptId);
+        new Executions(books, venue).setBack(resumed.account(), keptId);
         books.suspense.dropAfter(venue, keptId);
         // The venue may give these ids to other assets.
         books.sql.list(AssetLink.class, "SELECT * FROM asset_links WHERE venue = ? AND seen_id > ?", venue, keptId)

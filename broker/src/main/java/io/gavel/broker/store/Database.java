@@ -116,9 +116,9 @@ public final class Database implements AutoCloseable
             {
                 Migration.toFormat2(dialect, writer);
             }
-            if (head.format < 3)
+            for (int next = Math.max(3, head.format + 1); next <= format(); next++)
             {
-                dialect.run(writer, "format-3.sql");
+                dialect.run(writer, "format-" + next + ".sql");
             }
             writer.connection().commit();
         }
@@ -139,7 +139,7 @@ public final class Database implements AutoCloseable
     /** The version of the tables. A database of an earlier one is migrated, and one of a later one is refused. */
     public static int format()
     {
-        return 3;
+        return 4;
     }
 
     /** Eight random characters that tell this database from others. */
