@@ -19,6 +19,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -67,13 +68,7 @@ class BrokerOnShardsTest
     {
         open(false);
         firm.street.sell("MSFT", 4, "50.00").join();
-        final Order order = firm.storeWithoutSending(alice, buy("MSFT", 10, "50"));
-        // As if the broker had died just after it sent the child.
-        try (GavelClient dead = GavelClient.connect(firm.omnibus.context()))
-        {
-            assertEquals(ExecType.NEW, dead.placeOrder(NewOrder.limit("MSFT", Side.BUY, 10, "50")
-                .account(firm.omnibus.accountId()).clOrdId(firm.broker.database().name() + "-1")).join().execType());
-        }
+        final Order order = storeAndSend(buy("MSFT", 10, "50"));
         move("MSFT", 0);
         firm.street.sell("MSFT", 100, "50.00").join();
 
@@ -194,6 +189,104 @@ class BrokerOnShardsTest
             assertEquals("", firm.incidents());
             firm.broker.close();
         }
+    }
+
+    @Test
+    void shouldTradeAndCancelOnOneShardWhileTheOtherIsOutOfReach()
+    {
+        final Cables cables = openWithCables();
+        final Order near = firm.rest(alice, buy("AAPL", 10, "90"));
+        final Order far = firm.rest(alice, buy("MSFT", 10, "50"));
+        cables.cut.add(1);
+        firm.street.sell("MSFT", 4, "50.00").join();
+        firm.street.sell("AAPL", 10, "100.00").join();
+
+        cancel(near);
+        cancel(far);
+        firm.await(near, Order.Status.CANCELED);
+        final Order unrouted = firm.place(alice, buy("MSFT", 1, "50"));
+        firm.await(firm.place(alice, buy("AAPL", 10, "100")), Order.Status.FILLED);
+        assertEquals(Order.Status.CANCELED, cancel(unrouted).status());
+        assertEquals(Order.Status.CANCELING, firm.now(far).status());
+
+        // What it can't book in its order leaves it the cancels.
+        final Order other = firm.rest(alice, buy("AAPL", 1, "80"));
+        Firm.accepted(firm.sandbox.operator().corporateActions().split("AAPL", 2, 1, Payment.NONE, 0));
+        Firm.until(() -> firm.broker.venueStates().get(Firm.HOME).contains("only cancels"));
+        assertEquals(Order.Status.OPEN, firm.now(other).status());
+
+        cables.cut.clear();
+        firm.await(far, Order.Status.CANCELED);
+        firm.awaitBalances(alice, "AAPL 20, MSFT 4, USD 8798.9334");
+        assertEquals("", firm.balances(Balance.SUSPENSE));
+        firm.audit();
+    }
+
+    @Test
+    void shouldNotSendAChildToAnotherShardWhileItsFirstOneIsOutOfReach()
+    {
+        final Cables cables = openWithCables();
+        firm.street.sell("MSFT", 4, "50.00").join();
+        final Order order = storeAndSend(buy("MSFT", 10, "50"));
+        move("MSFT", 0);
+        firm.street.sell("MSFT", 100, "50.00").join();
+        firm.street.sell("AAPL", 1, "100.00").join();
+        cables.cut.add(1);
+
+        firm.launch(UnaryOperator.identity());
+        firm.await(firm.place(alice, buy("AAPL", 1, "100")), Order.Status.FILLED);
+        assertEquals(Child.State.UNKNOWN, firm.broker.children(alice, order.orderId()).get(0).state());
+
+        cables.cut.clear();
+        firm.await(order, Order.Status.CANCELED);
+        assertEquals("AAPL 1, MSFT 4, USD 9699.7", firm.balances(alice));
+        assertEquals("4", Firm.text(firm.omnibus.balance("MSFT")));
+        firm.audit();
+    }
+
+    @Test
+    void shouldCancelOnAnotherShardWhileTheFirstIsOutOfReach()
+    {
+        final Cables cables = openWithCables();
+        final Order order = firm.rest(alice, buy("MSFT", 10, "50"));
+        cables.cut.add(0);
+        Firm.until(() -> !"trading".equals(firm.broker.venueStates().get(Firm.HOME)));
+
+        cancel(order);
+        Firm.until(() -> firm.sandbox.operatorClient().openOrders(firm.omnibus.accountId()).join().isEmpty());
+
+        cables.cut.clear();
+        firm.await(order, Order.Status.CANCELED);
+        assertEquals("USD 10000", firm.balances(alice));
+        firm.audit();
+    }
+
+    private Cables openWithCables()
+    {
+        open(false);
+        firm.broker.close();
+        final Cables cables = new Cables(firm.sandbox);
+        firm.logon = () -> cables.context("firm");
+        firm.start();
+        return cables;
+    }
+
+    private Order cancel(final Order order)
+    {
+        return firm.broker.cancel(alice, firm.key(), order.orderId()).join();
+    }
+
+    // As if the broker had died just after it sent the child.
+    private Order storeAndSend(final OrderRequest request)
+    {
+        final Order order = firm.storeWithoutSending(alice, request);
+        try (GavelClient dead = GavelClient.connect(firm.omnibus.context()))
+        {
+            assertEquals(ExecType.NEW,
+                dead.placeOrder(NewOrder.limit(request.symbol(), request.side(), request.quantity(), request.price())
+                .account(firm.omnibus.accountId()).clOrdId(firm.broker.database().name() + "-1")).join().execType());
+        }
+        return order;
     }
 
     private void open(final boolean hasGateway)

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,12 +34,20 @@ public final class Routing
 
     private final Books books;
     private final Predicate<String> isTrading;
+    private Predicate<Listings.Listed> isAlsoTrading = listed -> false;
 
     /** The predicate tells by a venue's name whether it takes orders now. */
     public Routing(final Books books, final Predicate<String> isTrading)
     {
         this.books = books;
         this.isTrading = isTrading;
+    }
+
+    /** Lets a venue take orders in some assets, by its ids for them, although it takes none in others. */
+    public Routing alsoTo(final String venue, final LongPredicate isAssetTrading) {
+        isAlsoTrading =
+            listed -> listed.instrument().venue().equals(venue) && isAssetTrading.test(listed.venueBaseId());
+        return this;
     }
 
     /** Routes the orders that are due, and returns their number. */
@@ -134,8 +143,10 @@ public final class Routing
         final Orders.Stored stored = books.orders.stored(order.orderId());
         for (final Instrument instrument : books.listings.alike(order.terms().symbol(), stored.pair()))
         {
-            if (isTrading.test(instrument.venue()) &&
-                !books.actions.isSplitting(instrument.venue(), stored.pair().baseId()))
+            final boolean takesOrders = isTrading.test(instrument.venue()) ||
+                books.listings.at(instrument.venue(), order.terms().symbol(), stored.pair()).filter(isAlsoTrading)
+                .isPresent();
+            if (takesOrders && !books.actions.isSplitting(instrument.venue(), stored.pair().baseId()))
             {
                 final long account = books.sql.rows(Books.VENUES).get(instrument.venue()).account();
                 funds.add(new Router.Funds(

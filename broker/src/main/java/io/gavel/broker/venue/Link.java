@@ -5,12 +5,12 @@ import io.gavel.broker.Child;
 import io.gavel.broker.Instrument;
 import io.gavel.broker.Order;
 import io.gavel.broker.Router;
+import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Listings;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Orders;
-import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.VenueAsset;
 import io.gavel.client.Account;
 import io.gavel.client.CommandRejectedException;
@@ -45,6 +45,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,7 +70,8 @@ final class Link implements AutoCloseable
     private static final int INBOX_MAX = 200_000;
     private static final Instant PAST = Instant.EPOCH.plusSeconds(1);
     private static final int ACTION_LOG_BEHAVIOUR = 8;
-    private static final long PATIENCE_SECONDS = 10;
+    static final long PATIENCE_SECONDS = 10;
+    private static final long CANCEL_AGAIN_SECONDS = 2;
     private static final String RESTORED = "the venue was restored";
 
     private final BrokerSettings.Venue venue;
@@ -82,6 +84,7 @@ final class Link implements AutoCloseable
     private volatile int shardCount = 1;
     private volatile boolean isResumed;
     private volatile String broken;
+    private final Set<Integer> resumed = new TreeSet<>(Set.of(0));
     private Placement placement;
     private int mergedEpoch;
 
@@ -222,19 +225,68 @@ final class Link implements AutoCloseable
     }
 
     /**
-     * Returns once every shard has fenced the earlier sessions, and has given all the reports that it keeps. No child
-     * may be sent before that: only the shard that took it knows its id, and its asset may have moved since.
+     * Returns once each shard that runs has fenced the earlier sessions, and has given all the reports that it keeps.
+     * No child may be sent before that: only the shard that took it knows its id, and its asset may have moved since.
+     *
+     * @return whether all shards run.
      */
-    void resume()
+    boolean resume()
     {
         placement = await(client.shards().freshPlacement());
         mergedEpoch = map().merged().current();
         shardCount = filledCount(map());
         for (int id = 1; id < shardCount; id++)
         {
-            await(client.shards().partOf(venue.accountId(), id));
+            try
+            {
+                await(client.shards().partOf(venue.accountId(), id));
+                resumed.add(id);
+            }
+            catch (final IllegalStateException e)
+            {
+                check();
+                if (client.shards().isConnected(id) || Thread.currentThread().isInterrupted())
+                {
+                    throw e;
+                }
+            }
         }
         isResumed = true;
+        return resumed.size() == shardCount;
+    }
+
+    /** The shards that answered {@link #resume}. No other's reports are given out. */
+    Set<Integer> resumed()
+    {
+        return resumed;
+    }
+
+    Set<Integer> connected()
+    {
+        return IntStream.range(0, shardCount).filter(client.shards()::isConnected).boxed().collect(Collectors.toSet());
+    }
+
+    /** Whether every shard on which an asset has ever traded has answered. A child in it may be on any of them. */
+    boolean hasAllHomesOf(final long assetId)
+    {
+        final Placement.Home home = placement.home((int)assetId);
+        return IntStream.range(0, shardCount)
+            .filter(id -> id == home.shardId() || (home.formerShards() & 1 << id) != 0).allMatch(resumed::contains);
+    }
+
+    /** Whether a shard's reports are all that the books lack of it, but for transfers. Fails at a foreign venue. */
+    boolean goesOnFrom(final Omnibus place)
+    {
+        final GavelClient shard = client.shard(place.shardId());
+        final Epochs epochs = await(shard.epochs());
+        shards.get(place.shardId()).checkEpoch(epochs.current());
+        return place.resumedIn(epochs, await(shard.self()).eventSeq(), venue.accountId()).epoch() == place.epoch() &&
+            place.followsLog() && !mayHaveGapAfter(place.execId()) && !hasActionAfter(place);
+    }
+
+    boolean hasActionAfter(final Omnibus place)
+    {
+        return !actionsAfter(place.shardId(), place.actionId()).isEmpty();
     }
 
     boolean isSharded()
@@ -378,7 +430,7 @@ final class Link implements AutoCloseable
         try
         {
             final Listings.Described listing = outgoing.listing();
-            final int shardId = listing == null ? 0 : placement.home((int)listing.venueBaseId()).shardId();
+            final int shardId = homeOf(outgoing);
             final GavelClient shard = client.shard(shardId);
             final Omnibus books = places.get(shardId);
             if (listing == null || shard.instrument(listing.instrument().symbol()).base().assetId() !=
@@ -402,6 +454,26 @@ final class Link implements AutoCloseable
     void cancel(final long childId)
     {
         watch(0, client.cancelOrderByClOrdId(ids.of(childId)));
+    }
+
+    /** Asks no other shard. Where the child may still be open after the answer, it calls back a little later. */
+    void cancelAtHome(final Executions.Outgoing outgoing, final Runnable again)
+    {
+        final CompletableFuture<ExecutionReport> answer =
+            client.shard(homeOf(outgoing)).cancelOrderByClOrdId(ids.of(outgoing.child().childId()));
+        watch(0, answer);
+        answer.whenComplete((report, failure) ->
+        {
+            if (failure != null || report.isRejected() && report.rejectReason() != RejectReason.UNKNOWN_ORDER)
+            {
+                CompletableFuture.delayedExecutor(CANCEL_AGAIN_SECONDS, TimeUnit.SECONDS).execute(again);
+            }
+        });
+    }
+
+    int homeOf(final Executions.Outgoing outgoing)
+    {
+        return outgoing.listing() == null ? 0 : placement.home((int)outgoing.listing().venueBaseId()).shardId();
     }
 
     @Override
@@ -435,7 +507,7 @@ final class Link implements AutoCloseable
 
     private Stream<Shard> inUse()
     {
-        return IntStream.range(0, shardCount).mapToObj(shards::get);
+        return resumed.stream().map(shards::get);
     }
 
     private <T> NavigableMap<Integer, T> byShard(final Function<GavelClient, CompletableFuture<T>> question)

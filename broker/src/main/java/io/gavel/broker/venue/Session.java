@@ -29,11 +29,11 @@ import java.util.function.Function;
  */
 final class Session implements AutoCloseable
 {
-    private static final int REPORTS_MAX = 8192;
+    static final int REPORTS_MAX = 8192;
     private static final int WINDOW = 1024;
     // Without a gateway, the reports that a crash leaves unbooked must fit the 1,024 that the venue keeps.
     // With shards, orders and cancels must fit the 1,024 commands that may wait in the SDK for funds.
-    private static final int SMALL_WINDOW = 256;
+    static final int SMALL_WINDOW = 256;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long CANCEL_AGAIN_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -67,10 +67,36 @@ final class Session implements AutoCloseable
 
     void run()
     {
+        final Outage outage = new Outage(dealer, venue, term, link);
+        try
+        {
+            if (link.resume())
+            {
+                trade();
+            }
+            else
+            {
+                outage.trade();
+            }
+        }
+        finally
+        {
+            outage.awaitFirstShard();
+        }
+    }
+
+    private void trade()
+    {
         recover();
+        long connectedNs = System.nanoTime();
         while (!Thread.currentThread().isInterrupted() && dealer.database.term() == term)
         {
             final boolean isConnected = link.isConnected();
+            connectedNs = isConnected ? System.nanoTime() : connectedNs;
+            if (link.isSharded() && System.nanoTime() - connectedNs > TimeUnit.SECONDS.toNanos(Link.PATIENCE_SECONDS))
+            {
+                return;
+            }
             if (isConnected && catchUp.isDue())
             {
                 catchUp.run(List.of());
@@ -95,7 +121,6 @@ final class Session implements AutoCloseable
      */
     private void recover()
     {
-        link.resume();
         final NavigableMap<Integer, Epochs> epochs = link.epochs();
         final Account account = link.account();
         final Map<Integer, Long> eventSeqs = link.eventSeqs();
