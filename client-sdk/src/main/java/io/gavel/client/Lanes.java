@@ -2,6 +2,7 @@ package io.gavel.client;
 
 import io.gavel.client.session.Futures;
 import io.gavel.client.session.ShardLinks;
+import io.gavel.venue.ShardMap;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -61,6 +63,9 @@ final class Lanes
         private final Queue<Step> waiting = new ArrayDeque<>();
         // By the ids of the orders whose last answer has not come.
         private final Map<Object, CompletableFuture<?>> unanswered = new ConcurrentHashMap<>();
+        // By shard: the answer to the newest command that was sent there.
+        private final AtomicReferenceArray<CompletableFuture<?>> newest =
+            new AtomicReferenceArray<>(ShardMap.SHARDS_MAX);
         private CompletableFuture<?> funded = completedFuture(null);
         private boolean isRunning;
         private volatile boolean hasWaitedInVain;
@@ -162,6 +167,21 @@ final class Lanes
         private synchronized CompletableFuture<?> lastFunded()
         {
             return funded;
+        }
+
+        <T> CompletableFuture<T> sent(final int shardId, final CompletableFuture<T> answer)
+        {
+            newest.lazySet(shardId, answer);
+
+            return answer;
+        }
+
+        /** Completes once a shard has answered what was sent to it so far. It never fails. */
+        CompletableFuture<?> executed(final int shardId)
+        {
+            final CompletableFuture<?> answer = newest.get(shardId);
+
+            return answer == null ? completedFuture(null) : answer.handle((report, itsFailure) -> null);
         }
 
         /** Has commands that name this id wait for an answer; null is no id. */

@@ -301,7 +301,7 @@ final class ShardRouter
             }
             dropNote();
 
-            return core.submit(new UnsafeBuffer(message), instrument, attempt);
+            return lane.sent(shardId, core.submit(new UnsafeBuffer(message), instrument, attempt));
         }
 
         private CompletableFuture<T> fund(final int shardId, final T first)
@@ -309,7 +309,7 @@ final class ShardRouter
             onQueued();
 
             return transferred.thenCompose(
-                (done) -> lane.fund((timeUp) -> fund(shardId, first, 1, funding.new Search(timeUp))));
+                (done) -> lane.fund((timeUp) -> fund(shardId, first, 1, funding.new Search(timeUp, lane::executed))));
         }
 
         private CompletableFuture<T> fund(

@@ -177,6 +177,20 @@ class ShardsTest
     }
 
     @Test
+    void shouldPayAnOrderWithWhatAnEarlierCancelOnABusyShardFrees()
+    {
+        for (int i = 0; i < 5; i++)
+        {
+            final long orderId = buy("AAA", 100).orderId();
+            IntStream.range(0, 1_000).forEach((each) -> buyer.cancelOrder(1));
+            buyer.cancelOrder(orderId);
+            final ExecutionReport order = buy("BBB", 100);
+            assertEquals(RejectReason.NONE, order.rejectReason());
+            await(buyer.cancelOrder(order.orderId()));
+        }
+    }
+
+    @Test
     void shouldRenewTheDeadMansTimerWhileAnOrderWaitsForFunds()
     {
         venue.stopCourier();

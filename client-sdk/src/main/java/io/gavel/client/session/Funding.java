@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -53,12 +54,18 @@ public final class Funding
     public final class Search
     {
         private final CompletableFuture<Void> timeUp;
+        private final IntFunction<CompletableFuture<?>> executed;
         // By shard: its totals as they were last read. A shard that has none is left out.
         private volatile Map<Integer, List<FundsPage.Row>> seen = Map.of();
 
-        public Search(final CompletableFuture<Void> timeUp)
+        /**
+         * @param executed says when a shard has executed the sender's commands. They may free funds, and a question
+         *                 would overtake them.
+         */
+        public Search(final CompletableFuture<Void> timeUp, final IntFunction<CompletableFuture<?>> executed)
         {
             this.timeUp = timeUp;
+            this.executed = executed;
         }
 
         /**
@@ -75,9 +82,9 @@ public final class Funding
             {
                 if (id != need.shardId && isWorthAsking(id))
                 {
-                    questions.put(
-                        id, ask(need, id,
-                        ShardQueries.send(need.accountId, need.assetId, need.shardId, wantedMinor, true)));
+                    final int sourceId = id;
+                    questions.put(id, executed.apply(id).thenCompose((done) -> ask(need, sourceId,
+                        ShardQueries.send(need.accountId, need.assetId, need.shardId, wantedMinor, true))));
                 }
             }
             final List<CompletableFuture<Boolean>> fetches = new ArrayList<>();
