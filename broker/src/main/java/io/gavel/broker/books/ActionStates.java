@@ -59,14 +59,16 @@ final class ActionStates
     }
 
     /** The actions that a venue has made after an event on its shard, newest first. */
-    List<Step> madeAfter(final String venue, final long eventId) {
+    List<Step> madeAfter(final String venue, final long eventId)
+    {
         return books.sql.list(Step.class,
             "SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id < ? ORDER BY begin_id DESC",
             venue, eventId, BookedIds.end(eventId));
     }
 
     /** All that it has made, in the order of booking. */
-    List<Step> made(final String venue) {
+    List<Step> made(final String venue)
+    {
         return books.sql.list(
             Step.class, "SELECT * FROM action_states WHERE venue = ? AND begin_id > 0 ORDER BY action_id", venue);
     }

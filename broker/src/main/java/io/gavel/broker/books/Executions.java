@@ -70,19 +70,23 @@ public final class Executions
     }
 
     /** Books reports, those of each shard in their order, and stores the positions with them. */
-    public void book(final List<Execution> reports) {
-        for (final Execution report : reports) {
+    public void book(final List<Execution> reports)
+    {
+        for (final Execution report : reports)
+        {
             final Omnibus place = books.placeOf(venue, report.execId());
             final boolean isNew = report.execId() > place.execId();
             book(place, report, isNew);
-            if (isNew) {
+            if (isNew)
+            {
                 books.store(place.at(report.execId(), place.transferId()));
             }
         }
     }
 
     /** Whether the books have a trade, or have it as a bust or a correction has left it. */
-    public static boolean isBooked(final Sql sql, final Omnibus omnibus, final Execution report) {
+    public static boolean isBooked(final Sql sql, final Omnibus omnibus, final Execution report)
+    {
         return sql.first(Fill.class, """
             SELECT fills.* FROM fills JOIN children USING (order_id)
             WHERE omnibus = ? AND match_id = ? AND child_id =

@@ -32,7 +32,8 @@ public final class Restore
     /** Goes on in the venue's epoch. Where that is a new one, all that came after an event is taken back. */
     public void resume(final long keptId)
     {
-        if (books.place(venue, resumed.shardId()).filter(old -> old.epoch() != resumed.epoch()).isEmpty()) {
+        if (books.place(venue, resumed.shardId()).filter(old -> old.epoch() != resumed.epoch()).isEmpty())
+        {
             books.store(resumed);
             return;
         }
@@ -56,7 +57,8 @@ public final class Restore
         books.store(resumed);
         // The restored shard has an incident of its own. The gateway tells again of the transfers that were kept.
         final int shardId = resumed.shardId();
-        if (shardId != BookedIds.MERGED) {
+        if (shardId != BookedIds.MERGED)
+        {
             books.incident((shardId == 0 ? "" : "shard " + shardId + " of ") + venue +
                 " was restored from a backup, and has lost what came after event " + keptId + ". " + balances +
                 " balances were set back");

@@ -44,7 +44,8 @@ public final class Routing
     }
 
     /** Lets a venue take orders in some assets, by its ids for them, although it takes none in others. */
-    public Routing alsoTo(final String venue, final LongPredicate isAssetTrading) {
+    public Routing alsoTo(final String venue, final LongPredicate isAssetTrading)
+    {
         isAlsoTrading =
             listed -> listed.instrument().venue().equals(venue) && isAssetTrading.test(listed.venueBaseId());
         return this;

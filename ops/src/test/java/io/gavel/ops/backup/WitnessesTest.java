@@ -12,24 +12,29 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class WitnessesTest {
+class WitnessesTest
+{
     @Test
-    void shouldCompareAShardWithWhatTheGatewayHasSeenOfThatShard() throws IOException {
+    void shouldCompareAShardWithWhatTheGatewayHasSeenOfThatShard() throws IOException
+    {
         final byte[] status = """
             {"eventSeq":900,"shards":[{"shard":0,"eventSeq":900},{"shard":1,"eventSeq":40},{"shard":2}]}
             """.getBytes(StandardCharsets.UTF_8);
         final HttpServer gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        gateway.createContext("/v1/status", exchange -> {
+        gateway.createContext("/v1/status", exchange ->
+        {
             exchange.sendResponseHeaders(200, status.length);
             exchange.getResponseBody().write(status);
             exchange.close();
         });
         final Witnesses witnesses = new Witnesses();
         gateway.start();
-        try {
+        try
+        {
             witnesses.ask(List.of(URI.create("http://127.0.0.1:" + gateway.getAddress().getPort())));
         }
-        finally {
+        finally
+        {
             gateway.stop(0);
         }
 

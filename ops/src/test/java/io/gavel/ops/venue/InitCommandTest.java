@@ -230,7 +230,8 @@ class InitCommandTest
     }
 
     @Test
-    void shouldGiveEachShardStandbyNodesOnTheStandbyMachines() throws IOException {
+    void shouldGiveEachShardStandbyNodesOnTheStandbyMachines() throws IOException
+    {
         assertEquals(0, Run.of("init", folder.toString(), "--hosts=x,y,z", "--standby=a,b,c", "--shards=2").status());
         final Run run = Run.of("init", folder.toString(), "--shards=3", "--shard-hosts=w");
 
@@ -250,7 +251,8 @@ class InitCommandTest
         assertTrue(Run.of("init", folder.toString(), "--shards=4").err().contains("no member yet"));
     }
 
-    private NodeContext settings(final String file) {
+    private NodeContext settings(final String file)
+    {
         return NodeContext.load(folder.resolve(file)).concludeSettings();
     }
 

@@ -54,7 +54,8 @@ final class DemoVenues implements AutoCloseable
             final VenueContext context =
                 new VenueContext().nodes(1).nodeHeap("256m").keep(isKept).startTimeout(START_TIMEOUT).withItch();
             final List<String> lines = new ArrayList<>(List.of(context.gatewayProperty(ItchSettings.DESTINATIONS)));
-            while (lines.size() < shards) {
+            while (lines.size() < shards)
+            {
                 lines.add("127.0.0.1:" + FreePorts.blocks(1));
             }
             context.gatewayProperty(ItchSettings.DESTINATIONS, String.join(",", lines));
@@ -72,7 +73,8 @@ final class DemoVenues implements AutoCloseable
     }
 
     /** The feeds file of a shard's gateway that follows them; empty where there are none. */
-    String feeds(final int shardId) {
+    String feeds(final int shardId)
+    {
         return feeds.getOrDefault(shardId, "");
     }
 
