@@ -1,0 +1,402 @@
+package io.gavel.client;
+
+import io.gavel.client.query.Progress;
+import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.client.session.Funding;
+import io.gavel.client.session.Futures;
+import io.gavel.client.transport.Message;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.KillDecoder;
+import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SetCancelOnDisconnectDecoder;
+import io.gavel.schema.Side;
+import io.gavel.venue.Listing;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import static io.gavel.client.ShardRouter.ANY;
+import static io.gavel.client.ShardRouter.WAIT_MAX;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+/** One command on its way through a {@link ShardRouter}, until its last answer. */
+final class Trip<T extends Report> implements Lanes.Step
+{
+    private static final int FUNDINGS_MAX = 16;
+    private static final int FEE_MARGIN = 100;
+    private static final CompletableFuture<Void> SENT = completedFuture(null);
+
+    private final ShardRouter router;
+    private final ShardCores cores;
+    private final byte[] bytes;
+    private final Routing routing;
+    private final Listing instrument;
+    private final int onBehalfOf;
+    private final CommandFuture<T> answer;
+    private final Lanes.Lane lane;
+    private final int givenShardId;
+    // Null unless the journal has a note that the command waits here.
+    private volatile Runnable noteDropper;
+    // A transfer before it may bring its cash, and be answered later on another shard.
+    private volatile CompletableFuture<?> transferred = SENT;
+
+    Trip(final ShardRouter router, final UnsafeBuffer message, final Listing instrument, final int onBehalfOf,
+        final int givenShardId, final CommandFuture<T> answer)
+    {
+        this.router = router;
+        cores = router.cores;
+        this.instrument = instrument;
+        this.onBehalfOf = onBehalfOf;
+        this.givenShardId = givenShardId;
+        this.answer = answer;
+        bytes = new byte[message.capacity()];
+        message.getBytes(0, bytes);
+        routing = new Routing(message);
+        lane = (routing.setsTimer() ? router.timerLanes : router.lanes).of(onBehalfOf);
+    }
+
+    /** Sends it, behind its participant's earlier commands unless it stops trading. */
+    void begin()
+    {
+        if (routing.way == Routing.Way.URGENT)
+        {
+            start();
+        }
+        else
+        {
+            lane.add(this);
+        }
+    }
+
+    @Override
+    public Object names()
+    {
+        return routing.names();
+    }
+
+    @Override
+    public void onQueued()
+    {
+        if (noteDropper == null)
+        {
+            noteDropper = cores.core(0).note(bytes);
+        }
+    }
+
+    private void dropNote()
+    {
+        final Runnable dropper = noteDropper;
+        if (dropper != null)
+        {
+            noteDropper = null;
+            dropper.run();
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> start()
+    {
+        if (routing.way != Routing.Way.BY_ASSET)
+        {
+            transferred = lane.earlier(Lanes.TRANSFER);
+        }
+        lane.awaits(routing.newId(), answer);
+        lane.awaits(routing.replacedId(), answer);
+        try
+        {
+            final int shardId = shardOfOrderAtOnce();
+            if (shardId == ANY)
+            {
+                return startSlowly();
+            }
+            send(shardId, false).whenComplete((report, failure) ->
+            {
+                if (failure != null || router.merged == null && report.rejectReason() != RejectReason.NEEDS_FUNDS)
+                {
+                    end(report, failure);
+                }
+                else
+                {
+                    Futures.attempt(() -> afterFirstTry(shardId, report)).whenComplete(this::end);
+                }
+            });
+        }
+        catch (final RuntimeException e)
+        {
+            end(null, e);
+        }
+
+        return SENT;
+    }
+
+    // Nearly all commands are orders whose shard is known. They are spared the futures that the others need.
+    private int shardOfOrderAtOnce()
+    {
+        final boolean isKnown = cores.fresh().isDone() && !cores.fresh().isCompletedExceptionally();
+        final int shardId = !isKnown ? ANY :
+            routing.way == Routing.Way.BY_ORDER && routing.orderId != 0 ?
+            cores.placement().map().shardOfOrder(routing.orderId) :
+            routing.way == Routing.Way.BY_INSTRUMENT && instrument != null ?
+            cores.placement().shardOf(instrument) : ANY;
+
+        return givenShardId == ANY && shardId != ANY && cores.isConnected(shardId) ? shardId : ANY;
+    }
+
+    private CompletableFuture<?> startSlowly()
+    {
+        final boolean isUrgent = routing.way == Routing.Way.URGENT;
+        if (!isUrgent)
+        {
+            onQueued();
+        }
+        final CompletableFuture<Void> sent = new CompletableFuture<>();
+        // To stop trading must not wait for shard 0, which has the map.
+        (isUrgent ? completedFuture(cores.placement()) : cores.fresh())
+            .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) : shardOf(placement))
+            .thenCompose((shardId) -> shardId == ANY ? toAll(sent) : toOne(shardId, sent))
+            .whenComplete((report, failure) ->
+            {
+                sent.complete(null);
+                end(report, failure);
+            });
+
+        return sent;
+    }
+
+    private void end(final T report, final Throwable failure)
+    {
+        dropNote();
+        if (failure == null)
+        {
+            answer.answer(report, report.isRejected());
+        }
+        else
+        {
+            answer.fail(Futures.cause(failure));
+        }
+        lane.onAnswer(routing.newId(), answer);
+        lane.onAnswer(routing.replacedId(), answer);
+    }
+
+    private CompletableFuture<Integer> shardOf(final Placement placement)
+    {
+        final Listing listed = instrument != null ? instrument : cores.core(0).cache().get(routing.instrumentId);
+
+        return switch (routing.way)
+        {
+            case FIRST, COPIED -> completedFuture(0);
+            case ALL, URGENT -> completedFuture(ANY);
+            case BY_ASSET -> shardOfPayment(placement.home(routing.assetId));
+            case BY_INSTRUMENT -> completedFuture(listed == null ? 0 : placement.shardOf(listed));
+            case BY_ORDER -> routing.orderId != 0 ? completedFuture(placement.map().shardOfOrder(routing.orderId)) :
+                listed != null ? completedFuture(placement.shardOf(listed)) : shardOfClOrdId(placement);
+            case BY_TRADE -> listed != null ? completedFuture(placement.shardOf(listed)) : failedFuture(
+                new IllegalArgumentException("each shard counts its own trades: name the trade's symbol too"));
+        };
+    }
+
+    // Shard 0 rejects the command for an order that no shard has.
+    private CompletableFuture<Integer> shardOfClOrdId(final Placement placement)
+    {
+        return router.reads.find(onBehalfOf, routing.clOrdId)
+            .thenApply((found) -> found.map((order) -> placement.map().shardOfOrder(order.orderId())).orElse(0));
+    }
+
+    // A request that was done before its asset moved is remembered where it was done.
+    private CompletableFuture<Integer> shardOfPayment(final Placement.Home home)
+    {
+        CompletableFuture<Integer> shard = completedFuture(home.shardId());
+        for (int id = 0; id < cores.count() && routing.requestKey > 0; id++)
+        {
+            final int formerId = id;
+            if (formerId != home.shardId() && (home.formerShards() & 1 << formerId) != 0)
+            {
+                final Query<?, ?, Progress> query = ShardQueries.requestKey(routing.requestKey);
+                query.onBehalfOf(onBehalfOf);
+                shard = shard.thenCombine(
+                    cores.ask(formerId, query), (other, known) -> known.value() != 0 ? formerId : other);
+            }
+        }
+
+        return shard;
+    }
+
+    private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
+    {
+        return cores.coreSoon(shardId).thenCompose((core) -> routing.closedAccountId == 0 ? completedFuture(true) :
+            router.reads.account(onBehalfOf, routing.closedAccountId).handle((account, failure) ->
+            failure == null ? completedFuture(account.balances().isEmpty()) :
+            Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(true) :
+            CompletableFuture.<Boolean>failedFuture(failure)).thenCompose((isEmpty) -> isEmpty))
+            .thenCompose((mayGo) ->
+            {
+                if (!mayGo)
+                {
+                    return completedFuture(notEmpty());
+                }
+                final CompletableFuture<T> first = send(shardId, false);
+                sent.complete(null);
+
+                return first.thenCompose((report) -> afterFirstTry(shardId, report));
+            });
+    }
+
+    private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
+    {
+        return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
+            .thenCompose((report) -> routing.way == Routing.Way.COPIED && !report.isRejected() ?
+            router.copied.ask().handle((done, failure) -> report) : completedFuture(report))
+            .thenCompose((report) -> placed(shardId, report));
+    }
+
+    @SuppressWarnings("unchecked")
+    private T notEmpty()
+    {
+        return (T)new AdminReport(0, 0, 0, 0, 0, routing.templateId(), RejectReason.ACCOUNT_NOT_EMPTY, "");
+    }
+
+    private CompletableFuture<T> send(final int shardId, final boolean isFunded)
+    {
+        final ClientCore core = cores.core(shardId);
+        final byte[] message = Arrays.copyOf(bytes, bytes.length + (isFunded ? 1 : 0));
+        Arrays.fill(message, bytes.length, message.length, (byte)1);
+        if (instrument != null && core.cache().get(instrument.instrumentId()) == null)
+        {
+            core.cache().update(List.of(new ListingStatus(instrument, false, 0)));
+        }
+        final CommandFuture<T> attempt = core.newCommandFuture();
+        answer.follow(attempt);
+        if (routing.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
+        {
+            router.protect(core);
+        }
+        dropNote();
+
+        return lane.sent(shardId, core.submit(new UnsafeBuffer(message), instrument, attempt));
+    }
+
+    private CompletableFuture<T> fund(final int shardId, final T first)
+    {
+        onQueued();
+
+        return transferred.thenCompose(
+            (done) -> lane.fund(
+            (timeUp) -> fund(shardId, first, 1, router.funding.new Search(timeUp, lane::executed))));
+    }
+
+    private CompletableFuture<T> fund(
+        final int shardId, final T report, final int round, final Funding.Search search)
+    {
+        onQueued();
+        final Funding.Need need = need(shardId, report);
+        final long worthMinor =
+            need != null && round == 1 && report instanceof ExecutionReport order ? worthMinor(order) : Funding.ALL;
+        // The shard has checked that the order's worth fits in a long, also with the highest fee.
+        final long wantedMinor = worthMinor == Funding.ALL ? worthMinor : worthMinor + worthMinor / FEE_MARGIN;
+
+        return (need == null ? completedFuture(false) : search.gather(need, wantedMinor, worthMinor))
+            .thenCompose((goesOn) -> send(shardId, !goesOn || round == FUNDINGS_MAX))
+            .thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
+            fund(shardId, next, round + 1, search) : completedFuture(next));
+    }
+
+    // Null where the report was lost, and only the outcome is known.
+    private Funding.Need need(final int shardId, final T report)
+    {
+        if (report instanceof ExecutionReport order)
+        {
+            final Listing listed = order.instrument();
+
+            return listed == null || order.accountId() == 0 ? null : new Funding.Need(onBehalfOf, order.accountId(),
+                (order.side() == Side.SELL ? listed.base() : listed.quote()).assetId(), shardId);
+        }
+        final long balance = ((AdminReport)report).resultId();
+
+        return new Funding.Need(onBehalfOf, balance >>> Integer.SIZE, (int)balance, shardId);
+    }
+
+    private long worthMinor(final ExecutionReport order)
+    {
+        return order.side() == Side.SELL || routing.priceTicks <= 0 || routing.lots <= 0 ? Funding.ALL :
+            order.instrument().notionalMinor(routing.priceTicks, routing.lots);
+    }
+
+    private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)
+    {
+        final boolean isUrgent = routing.way == Routing.Way.URGENT;
+        if (routing.templateId() == SetCancelOnDisconnectDecoder.TEMPLATE_ID && onBehalfOf == Message.ONESELF)
+        {
+            router.onCancelOnDisconnect(bytes);
+        }
+        final List<CompletableFuture<T>> each = cores.filled().mapToObj((id) ->
+            cores.coreSoon(id).thenCompose((core) -> send(id, false))
+            .thenCompose((report) -> isUrgent ? completedFuture(report) : placed(id, report))).toList();
+        sent.complete(null);
+        if (!isUrgent)
+        {
+            return Futures.all(each).thenApply(Trip::worst);
+        }
+        final CompletableFuture<?>[] awaited =
+            IntStream.range(0, each.size()).filter(cores::isConnected).mapToObj(each::get)
+            .toArray(CompletableFuture[]::new);
+
+        return CompletableFuture.anyOf(CompletableFuture.allOf(awaited), cores.after(WAIT_MAX))
+            .handle((done, failure) -> each.stream()
+            .filter((one) -> one.isDone() && !one.isCompletedExceptionally())
+            .min(Comparator.comparing((CompletableFuture<T> one) -> one.join().isRejected())).orElse(each.get(0)))
+            .thenCompose((best) -> best)
+            .thenCompose((report) -> report.isRejected() || !cores.isConnected(0) ||
+            routing.templateId() == KillDecoder.TEMPLATE_ID || routing.templateId() == HaltDecoder.TEMPLATE_ID ?
+            completedFuture(report) : router.copied.ask().handle((done, failure) -> report));
+    }
+
+    // A rejection if there is one. Else the earliest answer, which says so if any shard still cancels.
+    @SuppressWarnings("unchecked")
+    private static <T extends Report> T worst(final List<T> answers)
+    {
+        final T first = answers.stream().filter(Report::isRejected).findFirst()
+            .orElse(Collections.min(answers, Comparator.comparingLong(Report::eventSeq)));
+        final long resultId = answers.stream()
+            .mapToLong((each) -> each instanceof AdminReport admin ? admin.resultId() :
+            ((CommandReport)each).resultId())
+            .max().orElseThrow();
+
+        return first.isRejected() ? first : (T)with(first, first.eventSeq(), resultId);
+    }
+
+    private static Report with(final Report report, final long eventSeq, final long resultId)
+    {
+        return report instanceof AdminReport admin ?
+            new AdminReport(eventSeq, admin.timeNs(), admin.reportSeq(), admin.clientSeq(), resultId,
+            admin.commandTemplateId(), admin.rejectReason(), admin.why()) :
+            new CommandReport(eventSeq, report.timeNs(), report.reportSeq(), report.clientSeq(), resultId,
+            ((CommandReport)report).commandTemplateId(), report.rejectReason());
+    }
+
+    @SuppressWarnings("unchecked")
+    private CompletableFuture<T> placed(final int shardId, final T report)
+    {
+        if (router.merged == null || report.eventSeq() <= 0 || !cores.placement().map().isSharded())
+        {
+            return completedFuture(report);
+        }
+
+        return router.merged.place(shardId, report.eventSeq())
+            .thenCompose((places) -> cores.fresh().thenApply((placement) ->
+        {
+            final long place = places.of(report.eventSeq());
+
+            return (T)(report instanceof ExecutionReport execution ?
+                execution.at(place, placement.map().merged().epochOf(place)) : with(report, place,
+                report instanceof AdminReport admin ? admin.resultId() : ((CommandReport)report).resultId()));
+        }));
+    }
+}
