@@ -97,7 +97,8 @@ public final class RestoreCommand extends GavelCommand
         output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
             .setAll(witnesses.document(result.eventSeq())),
             choice + text(result) + powerCut(from) + "\n" + witnesses.text(result.eventSeq()) +
-            "\nstart the nodes on them, then compare by ./gavel hash\n" + (beginsEpoch ?
+            "\nstart the nodes on them, then compare by ./gavel hash" +
+            (result.shardId().orElse(0) > 0 ? " --shard " + result.shardId().orElseThrow() : "") + "\n" + (beginsEpoch ?
             "the venue begins a new epoch: its gateways go back by themselves, and tell their users what was lost" :
             "the venue begins no epoch, which takes behaviour 4: lost ids will come again. Start its client gateways " +
             "on blank directories, and tell the participants") + (result.shardId().isEmpty() ? "" :

@@ -43,7 +43,8 @@ final class FundCommand extends QueryCommand
         ShardCommand.check(client, toId, "--to", output);
         if (fromId == toId)
         {
-            throw output.wrongArgument("--from and --to both name shard " + toId);
+            throw output.wrongArgument(
+                "--from and --to both name shard " + toId + ": give the shard that has the funds by --from");
         }
         final BigDecimal sent = VenueOptions.await(client.shards().moveFunds(accountId, symbol, amount, fromId, toId));
         if (sent.signum() == 0)

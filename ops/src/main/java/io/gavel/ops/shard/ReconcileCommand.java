@@ -111,6 +111,7 @@ final class ReconcileCommand extends VenueCommand
         }
         output.print(document,
             (restored.isEmpty() ? "no shard waits to be reconciled" : "reconciled " + ShardCalls.named(restored)) +
-            (rows.isEmpty() ? "\nno debts" : "\n" + table + "\ncollect a debt by ./gavel shard settle ACCOUNT ASSET"));
+            (rows.isEmpty() ? "\nno debts" :
+            "\n" + table + "\ncollect a debt by ./gavel shard settle ACCOUNT ASSET --why TEXT"));
     }
 }

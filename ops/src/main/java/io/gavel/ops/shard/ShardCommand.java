@@ -25,7 +25,8 @@ public final class ShardCommand extends CommandGroup
     {
         if (!client.isSharded())
         {
-            throw new CommandFailure("this venue has no shards: ./gavel shard add gives it one");
+            throw new CommandFailure("this venue has no shards: ./gavel shard add gives it one, or ./gavel init " +
+                "--shards for a venue of init");
         }
         output.checkRange(argument, shardId, 0, client.shards().placement().map().count() - 1);
     }

@@ -33,7 +33,8 @@ final class ShardListCommand extends QueryCommand
         final ArrayNode rows = document.putArray("shards");
         if (!client.isSharded())
         {
-            output.print(document, "this venue has no shards: ./gavel shard add gives it one");
+            output.print(document, "this venue has no shards: ./gavel shard add gives it one, or ./gavel init " +
+                "--shards for a venue of init");
             return;
         }
 
@@ -57,7 +58,10 @@ final class ShardListCommand extends QueryCommand
         }
         final String totals = all.stream().allMatch(Optional::isPresent) ? totals(client, assets, document) :
             "\n\nfunds in transit and debts are not known while a shard is out of reach";
-        output.print(document, table + totals);
+        final boolean isOff = all.stream().flatMap(Optional::stream).anyMatch(ShardStatus::isRestored);
+        output.print(document,
+            table + totals +
+            (isOff ? "\na shard was restored, so these figures are off until ./gavel shard reconcile" : ""));
     }
 
     private static String state(final ShardMap.Shard shard, final ShardStatus status, final Optional<ShardStatus> first,

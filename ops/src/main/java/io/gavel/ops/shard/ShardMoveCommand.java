@@ -121,8 +121,13 @@ final class ShardMoveCommand extends VenueCommand
             .filter((each) -> !DAY_OVER.contains(each.phase()) && each.phase() != TradingPhase.HALTED).findFirst();
         if (trading.isPresent() && !isNow)
         {
-            throw new CommandFailure(trading.get().instrument().symbol() + " is in the phase " + trading.get().phase() +
-                ", and a move cancels its orders: wait for the close, halt it, or give --now");
+            final String obstacle = trading.get().instrument().symbol() + " is in the phase " + trading.get().phase() +
+                ", and a move cancels its orders: wait for the close, halt it, or give --now";
+            if (!isDryRun)
+            {
+                throw new CommandFailure(obstacle);
+            }
+            output.progress(obstacle);
         }
         if (states.stream().anyMatch((each) -> !DAY_OVER.contains(each.phase())))
         {
