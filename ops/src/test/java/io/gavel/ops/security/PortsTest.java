@@ -51,7 +51,7 @@ class PortsTest
     void shouldOpenTheTablesTcpPortsInTheFirewall() throws IOException
     {
         final String rules = Files.readString(Path.of("deploy/firewall/gavel.nft"))
-            .replace("9101-9106", "9101, 9102, 9103, 9104, 9105, 9106");
+            .replace("9101-9107", "9101, 9102, 9103, 9104, 9105, 9106, 9107");
         final Set<String> opened = Pattern.compile("(?m)^define (?!INGRESS|CONSENSUS|ARCHIVE)\\w+_PORTS? = (.*)")
             .matcher(rules).results().flatMap(line -> Pattern.compile("[\\d-]+").matcher(line.group(1)).results())
             .map(MatchResult::group).collect(Collectors.toSet());
