@@ -3,6 +3,7 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.Courier;
 import io.gavel.client.GavelException;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.Venue;
 
 import java.util.HashMap;
 import java.util.List;
@@ -99,7 +100,7 @@ final class ShardFaults
     private void restore(final int shardId)
     {
         final SimulatedShard shard = scene.shards.get(shardId);
-        if (shard.isUp())
+        if (shard.isUp() && (0 != shardId || isEpochsSecondOver(shard.venue())))
         {
             scene.note(0 == shardId ? CoverageEvent.SHARD_0_RESTORED : CoverageEvent.SHARD_RESTORED, shard);
             scene.coverage.count(CoverageEvent.SHARD_RESTORED_TOGETHER, isAnyRestored() ? 1 : 0);
@@ -118,6 +119,13 @@ final class ShardFaults
                 lostLogs.clear();
             }
         }
+    }
+
+    // An epoch of the one sequence is named by its second. A real restore takes longer than that, and this one no time.
+    private static boolean isEpochsSecondOver(final Venue first)
+    {
+        return first.timeNs() - first.lineage().venueId() * VirtualTime.MILLISECOND >=
+            first.shards().merged.current() * VirtualTime.SECOND;
     }
 
     boolean isAnyRestored()
