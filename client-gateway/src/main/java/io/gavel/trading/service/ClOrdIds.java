@@ -27,8 +27,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  * Keeps client order ids unique over all shards, each of which knows only the ids of its own orders. For any thread.
  *
  * <p>An id that is not among the {@link SeenIds} is free at once. For any other, the records name the order that had
- * it last. If that is of the same instrument, its shard decides as it does without shards. Else the id is taken for as
- * long as that order's shard says so.
+ * it last. The id is taken for as long as that order's shard says so. That shard is asked also for an order of the same
+ * instrument, which may move before the command is sent.
  */
 final class ClOrdIds
 {
@@ -201,13 +201,12 @@ final class ClOrdIds
         }).thenCompose(holder -> isKeptBy(holder, use));
     }
 
-    /** The order of another instrument that has the id, or may have been given it today. */
+    /** The order that has the id, or may have been given it today. */
     private Optional<OrderRecord> holder(final RecordsReader reader, final Use use)
     {
         final int participantId = use.key.participantId;
         return reader.order(participantId, use.key.clOrdId)
-            .filter(order -> order.orderId() > 0 && order.orderId() != use.reusedOrderId &&
-                order.last().instrument().instrumentId() != use.instrument.instrumentId())
+            .filter(order -> order.orderId() > 0 && order.orderId() != use.reusedOrderId)
             .filter(order -> order.isOpen() && use.key.clOrdId.equals(order.last().clOrdId()) ||
                 reader.order(participantId, use.key.clOrdId, dayBegin.ns(reader.dayStarts()), Long.MAX_VALUE)
                 .filter(ofToday -> ofToday.orderId() > 0).isPresent());
