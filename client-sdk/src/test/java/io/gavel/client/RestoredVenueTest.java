@@ -159,6 +159,32 @@ class RestoredVenueTest
     }
 
     @Test
+    void shouldSendACommandAgainWhoseNumberABetterCopyHasGivenToAnother()
+    {
+        final SimulatedClient client = process(true);
+        client.now(buy(client, "kept"));
+        final Runnable stale = venue.backUp();
+        List.of("true", "true-too", "true-as-well").forEach(id -> client.now(buy(client, id)));
+        final Runnable better = venue.backUp();
+        stale.run();
+        reconnect(client);
+        // The next epoch begins at an event behind all of the better copy's commands.
+        final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
+        List.of("A", "B", "C", "D").forEach(symbol -> operator.list(symbol, "0.01", 1));
+        venue.backUp().run();
+        reconnect(client);
+        client.transport().loseOut(message -> true);
+        final CompletableFuture<ExecutionReport> unanswered = buy(client, "unanswered");
+        client.run();
+        better.run();
+        client.transport().loseOut(message -> false);
+        reconnect(client);
+
+        assertEquals(5, client.now(unanswered).clientSeq());
+        assertEquals(List.of("kept", "true", "true-as-well", "true-too", "unanswered"), open(client));
+    }
+
+    @Test
     void shouldEndWithoutAListenerThoughTheNumbersFitAgain()
     {
         final SimulatedClient client = process(false);

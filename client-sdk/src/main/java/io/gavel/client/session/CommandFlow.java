@@ -28,6 +28,8 @@ public final class CommandFlow
     private final PendingCommands pending = new PendingCommands();
     private int window = 1;
     private long lastProgressNs;
+    // No command from this one on was sent before the last restore.
+    private long firstSeqOfEpoch = Long.MAX_VALUE;
 
     public CommandFlow(final Queue<Command> queue, final CommandRecovery recovery, final SessionJournal journal)
     {
@@ -52,10 +54,16 @@ public final class CommandFlow
         return recovery.align(pending, nextClientSeq);
     }
 
-    /** A restore has lost the commands from this one on. */
-    void goBack(final long nextClientSeq)
+    /**
+     * A restore has lost the commands from this one on.
+     *
+     * @param isEpochLost whether it has lost all since the restore before. A better copy may then have other commands
+     *                    under the numbers of those that were first sent since.
+     */
+    void goBack(final long nextClientSeq, final boolean isEpochLost)
     {
-        recovery.goBack(pending, nextClientSeq);
+        recovery.goBack(pending, isEpochLost ? Math.min(nextClientSeq, firstSeqOfEpoch) : nextClientSeq);
+        firstSeqOfEpoch = nextClientSeq + recovery.waitingCount();
     }
 
     /** The venue has executed the commands before this one. Those that have a sequence keep it. */

@@ -200,6 +200,11 @@ public final class CommandRecovery
         return conflict;
     }
 
+    int waitingCount()
+    {
+        return waiting.size();
+    }
+
     /** The next command to be sent; null where there is none. */
     public Command poll()
     {

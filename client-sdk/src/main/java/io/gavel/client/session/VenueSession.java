@@ -480,7 +480,7 @@ public final class VenueSession implements TransportListener
         {
             return;
         }
-        commands.goBack(ack.nextClientSeq());
+        commands.goBack(ack.nextClientSeq(), ack.keptEventSeq() <= reports.epochAfterSeq());
         hasGoneBack = true;
         reports.goBack(ack.epoch(), ack.keptEventSeq(), ack.lastReportSeq());
         reports.epoch(ack.venueId(), ack.epoch(), ack.epochAfterSeq());
