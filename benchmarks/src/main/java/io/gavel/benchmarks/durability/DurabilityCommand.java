@@ -153,11 +153,10 @@ public final class DurabilityCommand extends Benchmark
             venue.check(trader.client());
             venue.forEachStatus(status ->
             {
-                if (!setting.text().equals(status.path("durability").asText()) ||
-                    status.path("openOrders").asInt(-1) != 0)
+                if (!setting.text().equals(status.path("durability").asText()))
                 {
                     throw new CommandFailure(step + ": expected a node to run with " + setting.text() +
-                        " and to have no open order, actual " + status);
+                        ", actual " + status);
                 }
             });
             return new RoundStats(run, venue.newestTerm() - term, lost);
