@@ -23,6 +23,7 @@
     <module>client-sdk</module>
     <module>itch</module>
     <module>event-stream</module>
+    <module>notifier</module>
     <module>market-data-gateway</module>
     <module>client-gateway</module>
     <module>reporter</module>
@@ -131,6 +132,17 @@
         <groupId>io.gavel</groupId>
         <artifactId>server-support</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>notifier</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- Javalin and the library for Web Push bring different ones: this is the newer. -->
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>2.3.0</version>
       </dependency>
       <dependency>
         <groupId>io.gavel</groupId>

@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>notifier</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>client-sdk</artifactId>
     </dependency>
     <dependency>

@@ -19,6 +19,10 @@
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>notifier</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>schema</artifactId>
     </dependency>
     <dependency>

@@ -8,7 +8,7 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>server-support</artifactId>
-  <description>What every server needs: metrics, logs, format versions, TLS, limits and problem documents.</description>
+  <description>What every server needs: metrics, logs, databases, format versions, TLS, limits and problem documents.</description>
 
   <properties>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
@@ -52,6 +52,12 @@
     <dependency>
       <groupId>io.javalin</groupId>
       <artifactId>javalin</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Only for SqliteDatabase. -->
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
       <optional>true</optional>
     </dependency>
     <!-- Only for Authority: the JDK reads certificates, and cannot write them. -->

@@ -4,6 +4,8 @@ import io.gavel.events.EventSource;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
+import io.gavel.gateway.alerts.AlertMigration;
+import io.gavel.gateway.alerts.SharedAlerts;
 import io.gavel.gateway.book.CheckpointFile;
 import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.feed.Checkpoint;
@@ -18,9 +20,11 @@ import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.itch.ItchLine;
 import io.gavel.gateway.outside.Feeds;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.gateway.republish.TradeListener;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.Monitored;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
@@ -40,6 +44,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
@@ -78,6 +83,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private ItchLine itch;
     private MonitorServer monitor;
     private AlertAccess alerts = AlertAccess.NONE;
+    private Supplier<Checkpoint> place = () -> Checkpoint.BEGINNING;
     private FeedCounters counters;
     private Feeds feeds;
     private LeaderWatch leader;
@@ -109,11 +115,26 @@ public final class Gateway implements Monitored, AutoCloseable
         }
     }
 
+    /**
+     * Carries the alerts of a stopped gateway into PostgreSQL. See {@link AlertMigration#run}.
+     *
+     * @throws GatewayConfigurationException where the gateway runs, or the migration is refused.
+     */
+    public static AlertMigration.Result migrateAlerts(
+        final Path dataDir, final NotifierSettings notifier, final String url) throws IOException
+    {
+        final FileChannel locked = lock(dataDir);
+        try (locked)
+        {
+            return AlertMigration.run(dataDir, notifier, url);
+        }
+    }
+
     private void start()
     {
         itch = new ItchLine(context.itch(), context.dataDir());
         inspectDataDir();
-        lock = lockDataDir();
+        lock = lock(context.dataDir());
         final OutsideListings listings = openOutside();
         if (null != context.members())
         {
@@ -127,11 +148,7 @@ public final class Gateway implements Monitored, AutoCloseable
             context.events().wakes(history.sleeper());
         }
         republisher = new Republisher(history, context.clock(), listings, outsideHistory);
-        alerts = context.openAlerts();
-        if (null != alerts.desk())
-        {
-            republisher.add(alerts.desk());
-        }
+        openAlerts();
         feeds = new Feeds(context.feeds(), republisher);
         final Agent agent = null != context.members() ? followVenue() :
             null != context.events() ? followSource(context.events()) : followOthersAlone();
@@ -141,6 +158,45 @@ public final class Gateway implements Monitored, AutoCloseable
         AgentRunner.startOnThread(runner);
         monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
         writePort();
+    }
+
+    private void openAlerts()
+    {
+        // Any question to the books waits until the feed's thread runs.
+        alerts = context.openAlerts(republisher, new SharedAlerts.Venue(alertStreams(), () -> place.get()));
+        if (alerts.alerts() instanceof TradeListener listener)
+        {
+            republisher.add(listener);
+            republisher.tap(alerts.users().subscriptions()::onEvent);
+        }
+        if (null != shared() && null != driver)
+        {
+            driver.feeds(shared().sleeper());
+        }
+        else if (null != shared() && null != context.events())
+        {
+            context.events().wakes(shared().sleeper());
+        }
+    }
+
+    /** Null without a venue of its own. */
+    private BiFunction<Checkpoint, EventListener, History.Stream> alertStreams()
+    {
+        if (null != driver)
+        {
+            return History.Stream.of(driver.aeron(), context.members(), context.credentials());
+        }
+        return null == context.events() ? null : (from, listener) ->
+        {
+            listener.onStateChange(FeedState.LIVE, 0);
+            return context.events().apply(from, listener);
+        };
+    }
+
+    /** Null unless the alerts are in PostgreSQL. */
+    private SharedAlerts shared()
+    {
+        return alerts.alerts() instanceof SharedAlerts shared ? shared : null;
     }
 
     private Agent followVenue()
@@ -155,6 +211,7 @@ public final class Gateway implements Monitored, AutoCloseable
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged());
         counters = feed.counters();
+        place = feed::checkpoint;
         leader = new LeaderWatch(context.members());
         if (context.itch().isEnabled() || !context.feeds().isEmpty())
         {
@@ -163,7 +220,8 @@ public final class Gateway implements Monitored, AutoCloseable
         republisher.leaderless(leader::isLeaderless);
         itch.start(driver, context.members(), context.credentials(), leader::isLeaderless);
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
-            () -> Math.min(Math.min(checkpoints.position(), history.position()), itch.position()));
+            () -> Math.min(Math.min(checkpoints.position(), history.position()),
+            Math.min(itch.position(), null == shared() ? Long.MAX_VALUE : shared().position())));
         driver.feeds(republisher.sleeper());
         return new FeedThread(feed, feeds, republisher, checkpoints, feed::checkpoint, alerts.desk());
     }
@@ -237,13 +295,13 @@ public final class Gateway implements Monitored, AutoCloseable
     }
 
     /** Two gateways that write to the same files would spoil them. */
-    private FileChannel lockDataDir()
+    private static FileChannel lock(final Path dataDir)
     {
-        final String directory = GatewayContext.DATA_DIR + "='" + context.dataDir() + "'";
+        final String directory = GatewayContext.DATA_DIR + "='" + dataDir + "'";
         try
         {
             final FileChannel file = FileChannel.open(
-                context.dataDir().resolve(LOCK_FILE_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                dataDir.resolve(LOCK_FILE_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (null != file.tryLock())
             {
                 return file;
@@ -471,6 +529,8 @@ public final class Gateway implements Monitored, AutoCloseable
             meters, null == context.http().tls() ? null : Certificates.forJdk(context.http().tls()));
         itch.register(meters);
         feeds.register(meters);
+        Optional.ofNullable(alerts.notifier()).ifPresent(notifier -> notifier.register(meters));
+        Optional.ofNullable(shared()).ifPresent(shared -> shared.register(meters));
         meters.disk(context.dataDir().toFile());
     }
 
@@ -488,7 +548,8 @@ public final class Gateway implements Monitored, AutoCloseable
             }
             // Clients are told by the runner's thread.
             CloseHelper.quietCloseAll(
-                leader, monitor, consumer, runner, itch, history, outsideHistory, server, alerts.desk(), driver, lock);
+                leader, monitor, consumer, runner, itch, history, outsideHistory, server, alerts.alerts(),
+                alerts.notifier(), driver, lock);
         }
     }
 

@@ -4,12 +4,18 @@ import io.aeron.CncFileDescriptor;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
+import io.gavel.gateway.alerts.AlertMigration;
+import io.gavel.gateway.alerts.SharedAlerts;
 import io.gavel.gateway.alerts.Users;
-import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.projection.Retention;
+import io.gavel.gateway.republish.Republisher;
+import io.gavel.notifier.Notifier;
+import io.gavel.notifier.NotifierSettings;
+import io.gavel.notifier.Poster;
+import io.gavel.notifier.Topic;
 import io.gavel.settings.Settings;
 import io.gavel.settings.Units;
 import io.gavel.venue.ArchiveCredentials;
@@ -26,6 +32,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,6 +117,12 @@ public final class GatewayContext
     /** Alerts that there is room for. It stays as it was when the data directory was begun. */
     public static final String ALERTS_MAX = "gavel.gateway.alerts.max";
 
+    /** PostgreSQL database of the alerts and the notifier, as a URL of JDBC; none for files in the data directory. */
+    public static final String ALERTS_URL = "gavel.gateway.alerts.url";
+
+    /** The notifier's file of settings, for e-mail, push and traders' API keys; none for webhooks alone. */
+    public static final String NOTIFIER = "gavel.gateway.notifier";
+
     /** Private networks that webhooks may be in, such as {@code 10.1.0.0/16,fd00::/8}. */
     public static final String WEBHOOK_NETWORKS = "gavel.gateway.webhooks.allowed";
     /** File of the other venues to follow; none for no other venue. */
@@ -119,7 +133,8 @@ public final class GatewayContext
         MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX, FEEDS,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY, DRAIN));
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY, DRAIN,
+        ALERTS_URL, NOTIFIER));
 
     private final Properties properties = new Properties();
     private final Settings settings = new Settings(properties::getProperty, GatewayContext::refusal);
@@ -131,6 +146,7 @@ public final class GatewayContext
     private int historyDays;
     private long historyBytes;
     private Users users;
+    private NotifierSettings notifier;
     private FeedsFile feeds;
     private int alertsMax;
     private Path dataDir;
@@ -223,7 +239,8 @@ public final class GatewayContext
         settings.check(!httpHost().isEmpty(), HTTP_HOST, "an address of this machine");
         historyDays = settings.number(HISTORY_DAYS, 30, 0, 99_999, "0 (for ever) to 99999 days");
         historyBytes = historyBytes(settings.text(HISTORY_SIZE, ""));
-        checkHistoryUrl(historyUrl());
+        checkUrl(HISTORY_URL);
+        checkUrl(ALERTS_URL);
         metricsAddress = new InetSocketAddress(
             settings.text(METRICS_HOST, "127.0.0.1"), settings.number(METRICS_PORT, 0, 0, 65_535, "0 (none) to 65535"));
         dataDir = path(DATA_DIR, "gateway-data");
@@ -266,6 +283,7 @@ public final class GatewayContext
         }
         alertsMax = settings.number(ALERTS_MAX, 1_000_000, 0, 100_000_000, "1 to 100000000");
         users = users();
+        notifier = notifier();
         feeds = settings.text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, ""));
         credentials = followerCredentials();
         return this;
@@ -339,35 +357,71 @@ public final class GatewayContext
         }
     }
 
-    /**
-     * Opens the alerts, once concluded.
-     *
-     * @return {@link AlertAccess#NONE} where no users are configured.
-     */
-    AlertAccess openAlerts()
+    /** Null where nobody may have alerts. */
+    private NotifierSettings notifier()
     {
+        final String url = settings.text(ALERTS_URL, "");
+        final String networks = settings.text(WEBHOOK_NETWORKS, "");
+        if (!settings.text(NOTIFIER, "").isEmpty())
+        {
+            final NotifierSettings read = NotifierSettings.read(path(NOTIFIER, ""));
+            settings.check(networks.isEmpty(), WEBHOOK_NETWORKS,
+                "nothing, as there is a notifier's file: move the networks into its key webhooks.allowed");
+            settings.check(url.isEmpty() || url.equals(read.database()), ALERTS_URL,
+                "the same text as the key database of the notifier's file, as a trigger and its messages are stored " +
+                "together");
+            return read;
+        }
         if (null == users)
+        {
+            settings.check(
+                url.isEmpty(), ALERTS_URL, "nothing, as nobody may have alerts without " + USERS + " or " + NOTIFIER);
+            return null;
+        }
+        settings.check(Poster.areNetworks(networks), WEBHOOK_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8");
+        return url.isEmpty() ? AlertDesk.ownNotifier(dataDir, Map.of("webhooks.allowed", networks)) :
+            NotifierSettings.of(Map.of("database", url, "webhooks.allowed", networks));
+    }
+
+    /**
+     * Opens the alerts and their notifier, once concluded.
+     *
+     * @return {@link AlertAccess#NONE} where nobody may have any.
+     */
+    AlertAccess openAlerts(final Republisher republisher, final SharedAlerts.Venue venue)
+    {
+        if (null == notifier)
         {
             return AlertAccess.NONE;
         }
-        final Webhooks webhooks;
+
+        final boolean isShared = !settings.text(ALERTS_URL, "").isEmpty();
+        if (isShared ? AlertMigration.isDue(dataDir) : AlertMigration.isDone(dataDir))
+        {
+            throw new GatewayConfigurationException(DATA_DIR + "='" + dataDir + (isShared ?
+                "' has alerts, which " + ALERTS_URL +
+                " would leave behind: run 'gavel alerts migrate', or delete alerts.dat there" :
+                "' has had its alerts migrated, and they would trigger again: set " + ALERTS_URL +
+                ", or delete alerts.migrated there"));
+        }
+        final Notifier opened = Notifier.open(notifier);
         try
         {
-            webhooks = new Webhooks(settings.text(WEBHOOK_NETWORKS, ""));
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw settings.wrong(WEBHOOK_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8");
-        }
-        try
-        {
-            return new AlertAccess(users, new AlertDesk(dataDir, alertsMax, webhooks));
+            opened.api().offer(Set.of(Topic.ALERT));
+            return new AlertAccess(Objects.requireNonNullElse(users, Users.none()).and(opened.passes()),
+                isShared ? new SharedAlerts(opened, alertsMax, republisher, venue) :
+                new AlertDesk(dataDir, alertsMax, opened), opened.start());
         }
         catch (final IOException e)
         {
-            webhooks.close();
+            opened.close();
             throw new GatewayConfigurationException(
                 "the alerts in " + DATA_DIR + "='" + dataDir + "' cannot be opened: " + reason(e), e);
+        }
+        catch (final RuntimeException e)
+        {
+            opened.close();
+            throw e;
         }
     }
 
@@ -388,13 +442,14 @@ public final class GatewayContext
         }
     }
 
-    private void checkHistoryUrl(final String url)
+    private void checkUrl(final String key)
     {
-        settings.check(url.isEmpty() || url.startsWith("jdbc:postgresql:"), HISTORY_URL,
+        final String url = settings.text(key, "");
+        settings.check(url.isEmpty() || url.startsWith("jdbc:postgresql:"), key,
             "jdbc:postgresql://host/database?user=name");
         if (url.toLowerCase(Locale.ROOT).contains("password="))
         {
-            throw new GatewayConfigurationException(HISTORY_URL + " has a password, which others could read: put it " +
+            throw new GatewayConfigurationException(key + " has a password, which others could read: put it " +
                 "into ~/.pgpass, or into the file that the environment's PGPASSFILE names");
         }
     }

@@ -77,6 +77,7 @@ import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.upgrade.StrictCommand;
 import io.gavel.ops.venue.CertificateCommand;
+import io.gavel.ops.venue.AlertsCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
 import io.gavel.ops.venue.KitCommand;
@@ -126,6 +127,7 @@ import java.util.function.Function;
         ExportCommand.class,
         NodeCommand.class,
         GatewayCommand.class,
+        AlertsCommand.class,
         DropCopyCommand.class,
         KafkaExportCommand.class,
         ClientGatewayCommand.class,

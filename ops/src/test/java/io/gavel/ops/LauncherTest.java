@@ -52,7 +52,8 @@ class LauncherTest
         Files.writeString(root.resolve("pom.xml"), "<project/>");
         Files.writeString(root.resolve("ops/pom.xml"), "<project/>");
         for (final String module : List.of("schema", "test-support", "server-support", "cluster-node", "client-sdk",
-            "event-stream", "reporter", "market-data-gateway", "client-gateway", "sandbox", "itch", "broker"))
+            "event-stream", "notifier", "reporter", "market-data-gateway", "client-gateway", "sandbox", "itch",
+            "broker"))
         {
             Files.createDirectories(root.resolve(module));
             Files.writeString(root.resolve(module).resolve("pom.xml"), "<project/>");

@@ -2,6 +2,8 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.venue.Listing;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * What a user wants to be told.
  *
@@ -28,8 +30,15 @@ public record Alert(
         return pauseSeconds > 0;
     }
 
-    Alert pausedUntil(final long timeNs)
+    /** A repeating alert after a trigger at a time. */
+    Alert pausedAfter(final long timeNs)
     {
-        return new Alert(id, user, condition, pauseSeconds, timeNs, expiresNs, webhook);
+        return new Alert(
+            id, user, condition, pauseSeconds, timeNs + TimeUnit.SECONDS.toNanos(pauseSeconds), expiresNs, webhook);
+    }
+
+    Alert withId(final long newId)
+    {
+        return new Alert(newId, user, condition, pauseSeconds, pausedUntilNs, expiresNs, webhook);
     }
 }

@@ -21,7 +21,6 @@ final class AlertBook
     // By instrument: a later one that has traded in its place. A symbol won't do, as another company may take it.
     private final Int2ObjectHashMap<Listing> successors = new Int2ObjectHashMap<>();
     private final TradeWindows windows = new TradeWindows();
-    private final long[] averagesBefore = new long[WINDOWS];
 
     private static int index(final Kind kind, final int minutes)
     {
@@ -76,12 +75,17 @@ final class AlertBook
     {
         for (int i = 0; i < predecessors.size(); i++)
         {
-            final int instrumentId = predecessors.get(i).instrumentId();
-            if (!successors.containsKey(instrumentId))
-            {
-                successors.put(instrumentId, instrument);
-                handOver(instruments.remove(instrumentId), storedConditions);
-            }
+            follow(instrument, predecessors.get(i).instrumentId(), storedConditions);
+        }
+    }
+
+    /** The same for one predecessor. */
+    void follow(final Listing instrument, final int predecessorId, final LongFunction<Condition> storedConditions)
+    {
+        if (!successors.containsKey(predecessorId))
+        {
+            successors.put(predecessorId, instrument);
+            handOver(instruments.remove(predecessorId), storedConditions);
         }
     }
 
@@ -90,7 +94,7 @@ final class AlertBook
         final LongArrayList moved = new LongArrayList();
         for (int i = 0; null != levels && i < levels.length; i++)
         {
-            take(levels, i, Long.MIN_VALUE, Long.MAX_VALUE, moved);
+            take(levels, i, Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE, moved);
         }
         moved.forEachOrderedLong(id -> add(storedConditions.apply(id), id));
     }
@@ -109,39 +113,34 @@ final class AlertBook
      */
     void onTrade(final int instrumentId, final long lastTicks, final Trade trade, final LongArrayList met)
     {
-        final long priceTicks = trade.priceTicks();
         final SortedPairs[] levels = instruments.get(instrumentId);
-        for (int i = 0; i < WINDOWS; i++)
+        boolean needsWindows = false;
+        for (int i = Kind.MOVES.ordinal(); null != levels && i < levels.length; i++)
         {
-            averagesBefore[i] = isEmpty(levels, index(Kind.AVERAGE_CROSSES, minutes(i))) ? 0 :
-                windows.average(instrumentId, minutes(i));
+            needsWindows |= !isEmpty(levels, i);
         }
-        onOldTrade(instrumentId, trade);
-        if (null == levels)
+        if (!needsWindows)
         {
-            return;
+            onOldTrade(instrumentId, trade);
         }
-        take(levels, index(Kind.AT_OR_ABOVE, 0), Long.MIN_VALUE, priceTicks, met);
-        take(levels, index(Kind.AT_OR_BELOW, 0), priceTicks, Long.MAX_VALUE, met);
-        takeCrossed(levels, index(Kind.CROSSES, 0), lastTicks, priceTicks, met);
-        for (int i = 0; i < WINDOWS; i++)
-        {
-            final int moves = index(Kind.MOVES, minutes(i));
-            if (!isEmpty(levels, moves))
-            {
-                take(levels, moves, 0, windows.move(instrumentId, minutes(i), priceTicks), met);
-            }
-            final int crosses = index(Kind.AVERAGE_CROSSES, minutes(i));
-            if (!isEmpty(levels, crosses))
-            {
-                takeCrossed(levels, crosses, averagesBefore[i], windows.average(instrumentId, minutes(i)), met);
-            }
-        }
+        take(instrumentId, needsWindows ? windows.figures(instrumentId, lastTicks, trade) :
+            TradeWindows.Figures.ofPrices(lastTicks, trade.priceTicks()), Integer.MAX_VALUE, met);
     }
 
-    private static int minutes(final int window)
+    /** Removes conditions that a trade's figures meet, until the list of their ids has so many. */
+    void take(final int instrumentId, final TradeWindows.Figures trade, final int max, final LongArrayList met)
     {
-        return Condition.WINDOWS_MINUTES.get(window);
+        final SortedPairs[] levels = instruments.get(instrumentId);
+        take(levels, index(Kind.AT_OR_ABOVE, 0), Long.MIN_VALUE, trade.priceTicks(), max, met);
+        take(levels, index(Kind.AT_OR_BELOW, 0), trade.priceTicks(), Long.MAX_VALUE, max, met);
+        takeCrossed(levels, index(Kind.CROSSES, 0), trade.lastTicks(), trade.priceTicks(), max, met);
+        for (int i = 0; i < WINDOWS; i++)
+        {
+            final int minutes = Condition.WINDOWS_MINUTES.get(i);
+            take(levels, index(Kind.MOVES, minutes), 0, trade.move(i), max, met);
+            takeCrossed(levels, index(Kind.AVERAGE_CROSSES, minutes), trade.averageBefore(i), trade.average(i), max,
+                met);
+        }
     }
 
     private static boolean isEmpty(final SortedPairs[] levels, final int index)
@@ -149,25 +148,25 @@ final class AlertBook
         return null == levels || null == levels[index] || levels[index].isEmpty();
     }
 
-    private static void take(
-        final SortedPairs[] levels, final int index, final long from, final long to, final LongArrayList met)
+    private static void take(final SortedPairs[] levels, final int index, final long from, final long to, final int max,
+        final LongArrayList met)
     {
-        if (!isEmpty(levels, index))
+        if (!isEmpty(levels, index) && met.size() < max)
         {
-            levels[index].take(from, to, Integer.MAX_VALUE, met);
+            levels[index].take(from, to, max - met.size(), met);
         }
     }
 
-    private static void takeCrossed(
-        final SortedPairs[] levels, final int index, final long before, final long now, final LongArrayList met)
+    private static void takeCrossed(final SortedPairs[] levels, final int index, final long before, final long now,
+        final int max, final LongArrayList met)
     {
         if (before > 0 && now > before)
         {
-            take(levels, index, before + 1, now, met);
+            take(levels, index, before + 1, now, max, met);
         }
         else if (before > 0 && now < before)
         {
-            take(levels, index, now, before - 1, met);
+            take(levels, index, now, before - 1, max, met);
         }
     }
 }

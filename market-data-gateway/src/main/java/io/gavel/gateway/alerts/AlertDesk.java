@@ -5,10 +5,11 @@ import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.ShardIds;
-import io.gavel.gateway.republish.TextFrame;
 import io.gavel.gateway.republish.TradeListener;
+import io.gavel.notifier.AlertCall;
+import io.gavel.notifier.Notifier;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
@@ -26,9 +27,11 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +47,7 @@ import java.util.stream.LongStream;
  * <p>A trigger is stored before anybody is told of it. After a kill, the trade that was being looked at is looked at
  * again, and what it had triggered already isn't triggered twice.
  */
-public final class AlertDesk implements TradeListener, AutoCloseable
+public final class AlertDesk implements Alerts, TradeListener
 {
     /** Alerts that a user may have. */
     public static final int ALERTS_OF_USER_MAX = 10_000;
@@ -63,12 +66,13 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private final OneToOneConcurrentArrayQueue<News> trades =
         new OneToOneConcurrentArrayQueue<>(TRADES_WAITING_MAX);
     private final ManyToOneConcurrentArrayQueue<Runnable> tasks = new ManyToOneConcurrentArrayQueue<>(TASKS_MAX);
-    private final Webhook webhook;
+    // Null where the notifier is the caller's.
+    private final Notifier ownNotifier;
     private final int alertsMax;
     private final AgentRunner runner;
     private final Sleeper sleeper = new Sleeper();
     private final AlertStore store;
-    private final Deliveries deliveries;
+    private final TriggerRelay relay;
     private final AlertBook book = new AlertBook();
     // Of all of these the key is a time, or stands for a user; the id is an alert's or a trigger's.
     private final Timers ownTimers = new Timers(new SortedPairs(), new SortedPairs());
@@ -76,12 +80,14 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private final SortedPairs alertsOfUsers = new SortedPairs();
     private final SortedPairs triggersOfUsers = new SortedPairs();
     private final SortedPairs deadOfUsers = new SortedPairs();
-    private final Map<String, List<Consumer<byte[]>>> clients = new HashMap<>();
+    private final Subscribers subscribers = new Subscribers();
     private final LongArrayList found = new LongArrayList();
     private final Long2LongHashMap outsideLastTicks = new Long2LongHashMap(0);
     // The instruments whose successors another shard has.
     private final IntHashSet movedIds = new IntHashSet();
     private long nextTriggerId;
+    private volatile long newestTriggerId;
+    private volatile int pending;
     private volatile long tradesLookedAt;
     private volatile boolean isClosed;
 
@@ -118,7 +124,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
      */
     public AlertDesk(final Path directory, final int alertsMax, final Webhook webhook) throws IOException
     {
-        this(directory, alertsMax, webhook, TimeUnit.SECONDS.toNanos(1), AlertStore.TRIGGER_ROOM);
+        this(directory, alertsMax, webhook, 1_000, AlertStore.TRIGGER_ROOM);
     }
 
     /**
@@ -126,17 +132,47 @@ public final class AlertDesk implements TradeListener, AutoCloseable
      * room for triggers makes the files quicker to open.
      */
     AlertDesk(
-        final Path directory, final int alertsMax, final Webhook webhook, final long firstPauseNs,
+        final Path directory, final int alertsMax, final Webhook webhook, final long firstPauseMs,
         final int triggerRoom)
         throws IOException
     {
+        this(directory, alertsMax,
+            Notifier.open(ownNotifier(directory, Map.of("retry.ms", Long.toString(firstPauseMs))))
+            .start(Webhooks.asPost(webhook)), true, triggerRoom);
+    }
+
+    /** The same with a notifier that the caller closes afterwards. */
+    public AlertDesk(final Path directory, final int alertsMax, final Notifier notifier) throws IOException
+    {
+        this(directory, alertsMax, notifier, false, AlertStore.TRIGGER_ROOM);
+    }
+
+    private AlertDesk(final Path directory, final int alertsMax, final Notifier notifier, final boolean isOwn,
+        final int triggerRoom) throws IOException
+    {
         this.alertsMax = alertsMax;
-        this.webhook = webhook;
-        store = new AlertStore(directory, alertsMax, triggerRoom);
-        deliveries = new Deliveries(store, webhook, firstPauseNs, this::onDelivered);
+        ownNotifier = isOwn ? notifier : null;
+        try
+        {
+            relay = new TriggerRelay(this, notifier.outbox(), directory);
+            store = new AlertStore(directory, alertsMax, triggerRoom);
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            CloseHelper.quietClose(ownNotifier);
+            throw e;
+        }
         runner = new AgentRunner(sleeper,
             error -> LOGGER.log(Level.ERROR, "alerts: " + error.getMessage(), error), null, new Loop());
         AgentRunner.startOnThread(runner);
+    }
+
+    /** The notifier that a directory has where no other one is named, with more of its settings. */
+    public static NotifierSettings ownNotifier(final Path directory, final Map<String, String> more)
+    {
+        final Map<String, String> values = new HashMap<>(more);
+        values.put("database", directory.resolve("notifier.db").toString());
+        return NotifierSettings.of(values);
     }
 
     /** Refuses the alerts of a directory where their format version is unknown. Writes nothing. */
@@ -166,9 +202,8 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         @Override
         public int doWork()
         {
-            int work = trades.drain(AlertDesk.this::look, TRADES_AT_ONCE);
-            work += tasks.drain(Runnable::run, TASKS_AT_ONCE);
-            return work + deliveries.doWork(System.nanoTime());
+            final int work = trades.drain(AlertDesk.this::look, TRADES_AT_ONCE);
+            return work + tasks.drain(Runnable::run, TASKS_AT_ONCE);
         }
 
         /** Also where the alerts could not be loaded: the feed goes on without them. */
@@ -188,22 +223,15 @@ public final class AlertDesk implements TradeListener, AutoCloseable
 
     private void load() throws IOException
     {
-        nextTriggerId = store.nextTriggerId();
-        final long finishedTriggerId = nextTriggerId;
-        store.forEachTrigger(trigger ->
+        final List<Long> pendingIds = new ArrayList<>();
+        nextTriggerId = store.recover(trigger ->
         {
-            nextTriggerId = Math.max(nextTriggerId, trigger.id() + 1);
             index(trigger);
-        });
-        for (long id = finishedTriggerId; id < nextTriggerId; id++)
-        {
-            final Trigger trigger = store.trigger(id);
-            final Alert alert = null == trigger ? null : store.alert(trigger.alertId());
-            if (null != alert)
+            if (Trigger.State.PENDING == trigger.state())
             {
-                onTold(alert, trigger);
+                pendingIds.add(trigger.id());
             }
-        }
+        });
         store.forEachAlert(this::index);
         // A power cut may have lost the step to a shard's ids.
         nextTriggerId = Math.max(nextTriggerId, store.triggerIdMin() - store.triggerIdMin() % ShardIds.PER_SHARD);
@@ -213,6 +241,9 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             forget(nextTriggerId - AlertStore.TRIGGERS_MAX);
         }
         store.begin(nextTriggerId);
+        newestTriggerId = nextTriggerId - 1;
+        Collections.sort(pendingIds);
+        relay.start(newestTriggerId, pendingIds);
     }
 
     private void index(final Alert alert)
@@ -238,7 +269,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         triggersOfUsers.add(user, trigger.id());
         if (Trigger.State.PENDING == trigger.state())
         {
-            deliveries.add(trigger);
+            pending++;
         }
         else if (Trigger.State.DEAD == trigger.state())
         {
@@ -382,12 +413,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         {
             final Alert alert = store.alert(id);
             final Listing instrument = moves.instruments().get(alert.condition().instrumentId());
-            tellUser(alert, instrument, moves.eventSeq(), moves.timeNs(), fields ->
-            {
-                fields.writeStringField(Trigger.ENDED, "INSTRUMENT_MOVED");
-                fields.writeStringField("tradePrice", "0");
-                fields.writeNumberField("matchId", 0);
-            });
+            tellUser(alert, new Cause(instrument, null, moves.eventSeq(), moves.timeNs()));
             store.finish(nextTriggerId);
         }
     }
@@ -405,7 +431,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             final Alert alert = store.alert(found.getLong(i));
             if (alert.expiresNs() > trade.timeNs())
             {
-                trigger(alert, next);
+                tellUser(alert, new Cause(next.instrument(), trade, next.eventSeq()));
             }
         }
     }
@@ -432,42 +458,18 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         }
     }
 
-    private void trigger(final Alert alert, final PublicTrade met)
+    private void tellUser(final Alert alert, final Cause cause)
     {
-        tellUser(alert, met.instrument(), met.eventSeq(), met.trade().timeNs(), fields ->
-        {
-            Json.price(fields, "tradePrice", met.instrument(), met.trade().priceTicks());
-            fields.writeNumberField("matchId", met.trade().matchId());
-        });
-    }
-
-    private void tellUser(
-        final Alert alert, final Listing instrument, final long eventSeq, final long timeNs, final Json.Fields cause)
-    {
-        final long id = nextTriggerId++;
-        final String json = Json.object(fields ->
-        {
-            fields.writeNumberField("triggerId", id);
-            fields.writeNumberField("alertId", alert.id());
-            AlertJson.condition(fields, alert.condition().named(instrument));
-            cause.write(fields);
-            fields.writeNumberField("eventSeq", eventSeq);
-            fields.writeStringField("timeNs", Long.toString(timeNs));
-        });
-        // A webhook's receiver would take any call for a trigger.
-        final Trigger.State state = alert.webhook().isEmpty() || Trigger.isEnd(json) ? Trigger.State.NO_WEBHOOK :
-            deliveries.hasRoom(alert.user()) ? Trigger.State.PENDING : Trigger.State.DEAD;
-        final Trigger trigger = new Trigger(id, alert.id(), alert.user(), timeNs, state, 0, alert.webhook(), json);
+        final Trigger made = cause.trigger(nextTriggerId++, alert);
+        final boolean hasNoRoom = Trigger.State.PENDING == made.state() && pending >= AlertStore.PENDING_MAX;
+        final Trigger trigger = hasNoRoom ? made.with(Trigger.State.DEAD, 0) : made;
         store.put(trigger);
         onTold(alert, trigger);
         index(trigger);
-        forget(id - AlertStore.TRIGGERS_MAX);
-        final List<Consumer<byte[]>> told = clients.get(alert.user());
-        if (null != told)
-        {
-            final byte[] frame = AlertJson.frame(trigger);
-            told.forEach(client -> client.accept(frame));
-        }
+        forget(trigger.id() - AlertStore.TRIGGERS_MAX);
+        subscribers.tell(trigger);
+        newestTriggerId = trigger.id();
+        relay.wake();
     }
 
     /** The trigger is stored: the alert pauses, or is over. */
@@ -475,7 +477,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     {
         if (alert.isRepeating() && !trigger.isEnd())
         {
-            final Alert paused = alert.pausedUntil(trigger.timeNs() + TimeUnit.SECONDS.toNanos(alert.pauseSeconds()));
+            final Alert paused = alert.pausedAfter(trigger.timeNs());
             store.put(paused);
             timers(alert).resumes().add(paused.pausedUntilNs(), alert.id());
         }
@@ -506,12 +508,47 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         }
     }
 
-    private void onDelivered(final Trigger trigger)
+    long newestTriggerId()
     {
-        index(trigger);
-        if (trigger.id() < nextTriggerId - AlertStore.TRIGGERS_MAX)
+        return newestTriggerId;
+    }
+
+    /** Any thread: whether a webhook is still to be told. */
+    boolean hasPending()
+    {
+        return pending > 0;
+    }
+
+    /** Those of some ids that are still kept. */
+    CompletableFuture<List<Trigger>> triggers(final List<Long> ids)
+    {
+        return ask(() -> ids.stream().map(store::trigger).filter(Objects::nonNull).toList());
+    }
+
+    /** Notes how webhooks have answered. */
+    CompletableFuture<Void> onOutcomes(final List<AlertCall.Outcome> outcomes)
+    {
+        return ask(() ->
         {
-            forget(trigger.id());
+            outcomes.forEach(this::onOutcome);
+            return null;
+        });
+    }
+
+    private void onOutcome(final AlertCall.Outcome outcome)
+    {
+        final Trigger before = store.trigger(outcome.triggerId());
+        if (null != before && Trigger.State.NO_WEBHOOK != before.state())
+        {
+            pending -= Trigger.State.PENDING == before.state() ? 1 : 0;
+            deadOfUsers.remove(key(before.user()), before.id());
+            final Trigger trigger = before.with(TriggerNotices.state(outcome), outcome.attempts());
+            store.put(trigger);
+            index(trigger);
+            if (trigger.id() < nextTriggerId - AlertStore.TRIGGERS_MAX)
+            {
+                forget(trigger.id());
+            }
         }
     }
 
@@ -546,15 +583,14 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         }
         else if (!isTaken)
         {
-            answer.completeExceptionally(new ApiException(503, "OVERLOADED",
-                "the gateway has too many requests for alerts waiting: try again later"));
+            answer.completeExceptionally(Refusals.overloaded());
         }
         return answer;
     }
 
     private static ApiException unavailable()
     {
-        return new ApiException(503, "ALERTS_UNAVAILABLE",
+        return new ApiException(503, Refusals.UNAVAILABLE,
             "this gateway can't use its alerts: its operator finds the reason in its log");
     }
 
@@ -577,24 +613,28 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         {
             if (movedIds.contains(condition.instrumentId()))
             {
-                throw new ApiException(409, "INSTRUMENT_MOVED",
-                    "'" + condition.symbol() + "' has just moved to another shard: set the alert again");
+                throw Refusals.moved(condition);
             }
             if (alertsOfUsers.size(key(user)) >= ALERTS_OF_USER_MAX)
             {
-                throw new ApiException(409, "TOO_MANY_ALERTS",
-                    "you have " + ALERTS_OF_USER_MAX + " alerts, which is the most: delete some");
+                throw Refusals.userHasTooMany();
             }
             if (alertsOfUsers.size() >= alertsMax)
             {
-                throw new ApiException(503, "TOO_MANY_ALERTS",
-                    "the gateway has " + alertsMax + " alerts, which is the most: try again later");
+                throw Refusals.gatewayHasTooMany(alertsMax);
             }
             final Alert alert = new Alert(store.newAlertId(), user, condition, pauseSeconds, 0, expiresNs, url);
             store.put(alert);
             index(alert);
             return alert;
         });
+    }
+
+    @Override
+    public CompletableFuture<Alert> add(final Alert wanted, final int shardId, final Place after)
+    {
+        return useIdsOf(shardId).thenCompose(done ->
+            add(wanted.user(), wanted.condition(), wanted.pauseSeconds(), wanted.expiresNs(), wanted.webhook()));
     }
 
     /** Gives later alerts and triggers ids from a shard's range, which no other shard's gateway uses. */
@@ -609,7 +649,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         });
     }
 
-    /** Ends an alert of a user: completes with it, or with null where the user has none of this id. */
+    @Override
     public CompletableFuture<Alert> remove(final String user, final long id)
     {
         return ask(() ->
@@ -624,7 +664,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         });
     }
 
-    /** A user's alerts behind an id, oldest first. */
+    @Override
     public CompletableFuture<List<Alert>> alerts(final String user, final long afterId, final int max)
     {
         return ask(() ->
@@ -635,14 +675,14 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         });
     }
 
-    /** A user's triggers behind an id, oldest first: all, or those that a webhook could not be told of. */
+    @Override
     public CompletableFuture<List<Trigger>> triggers(
         final String user, final long afterId, final int max, final boolean isDead)
     {
         return isDead ? ask(() -> triggersOf(deadOfUsers, user, afterId, max)) : told(user, afterId, max, false);
     }
 
-    /** The same for the notices that an alert has ended. They are apart, so that no program takes one for a trigger. */
+    @Override
     public CompletableFuture<List<Trigger>> ends(final String user, final long afterId, final int max)
     {
         return told(user, afterId, max, true);
@@ -672,41 +712,21 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         return found.stream().map(store::trigger).filter(trigger -> trigger.user().equals(user)).toList();
     }
 
-    /**
-     * Has a client told of a user's triggers from here on.
-     *
-     * @param afterId of the last one that it knows, to be told first of those behind it; -1 for none of them.
-     * @param client  gets finished frames, on the alerts' thread.
-     */
+    @Override
     public CompletableFuture<Void> subscribe(final String user, final long afterId, final Consumer<byte[]> client)
     {
         return ask(() ->
         {
-            final List<Trigger> missed =
-                afterId < 0 ? List.of() : triggersOf(triggersOfUsers, user, afterId, MISSED_MAX + 1);
-            if (missed.size() > MISSED_MAX)
-            {
-                throw new ApiException(409, "TOO_MANY_MISSED", "more than " + MISSED_MAX + " triggers came after " +
-                    afterId + ": read them by GET /v1/alerts/triggers?after=" + afterId +
-                    ", and subscribe after the last");
-            }
-            client.accept(TextFrame.of(AlertJson.subscribed(nextTriggerId - 1)));
-            missed.forEach(trigger -> client.accept(AlertJson.frame(trigger)));
-            final List<Consumer<byte[]>> ofUser = clients.computeIfAbsent(user, name -> new ArrayList<>(1));
-            ofUser.remove(client);
-            ofUser.add(client);
+            subscribers.add(user, client, afterId, afterId < 0 ? List.of() :
+                triggersOf(triggersOfUsers, user, afterId, MISSED_MAX + 1), nextTriggerId - 1);
             return null;
         });
     }
 
-    /** A client is told no more. */
+    @Override
     public void unsubscribe(final String user, final Consumer<byte[]> client)
     {
-        tell(() -> clients.computeIfPresent(user, (name, ofUser) ->
-        {
-            ofUser.remove(client);
-            return ofUser.isEmpty() ? null : ofUser;
-        }));
+        tell(() -> subscribers.remove(user, client));
     }
 
     /** Has something done that can't be refused. */
@@ -723,6 +743,6 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     public void close()
     {
         isClosed = true;
-        CloseHelper.quietCloseAll(runner, webhook, store);
+        CloseHelper.quietCloseAll(runner, relay, ownNotifier, store);
     }
 }

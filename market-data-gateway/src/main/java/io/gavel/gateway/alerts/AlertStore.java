@@ -3,6 +3,12 @@ package io.gavel.gateway.alerts;
 import io.gavel.format.VersionFile;
 import io.gavel.gateway.alerts.Condition.Kind;
 import io.gavel.gateway.book.OutsideListings;
+import net.openhft.chronicle.map.ChronicleMap;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.agrona.collections.MutableLong;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,10 +25,6 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import net.openhft.chronicle.map.ChronicleMap;
-import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Alerts and triggers in memory-mapped files, as they are at each moment: what a killed process had written is there.
@@ -38,16 +40,21 @@ final class AlertStore implements AutoCloseable
 {
     /** The newest triggers that are kept. */
     static final int TRIGGERS_MAX = 1 << 18;
-    /** Room for those, and for older ones whose webhooks are pending. */
-    static final int TRIGGER_ROOM = TRIGGERS_MAX + Deliveries.PENDING_MAX + 1;
+    /** Triggers whose webhooks may be pending. */
+    static final int PENDING_MAX = 1 << 18;
+
+    /** Bytes of a usual alert. */
+    static final int ALERT_LENGTH = 72;
+
+    /** Room for the newest triggers, and for older ones whose webhooks are pending. */
+    static final int TRIGGER_ROOM = TRIGGERS_MAX + PENDING_MAX + 1;
 
     private static final Logger LOGGER = System.getLogger(AlertStore.class.getName());
     private static final int VERSION = 1;
     private static final String ALERTS_FILE = "alerts.dat";
     private static final String TRIGGERS_FILE = "triggers.dat";
     private static final String POSITION_FILE = "alerts.position";
-    private static final int ALERT_LENGTH = 72;
-    private static final int TRIGGER_LENGTH = 256;
+        private static final int TRIGGER_LENGTH = 256;
     private static final int INSTRUMENTS_MAX = 65_536;
     private static final String SEPARATOR = "\n";
 
@@ -103,6 +110,24 @@ final class AlertStore implements AutoCloseable
         }
     }
 
+    static boolean isIn(final Path directory)
+    {
+        return Files.exists(directory.resolve(ALERTS_FILE));
+    }
+
+    /** The room for alerts with which a directory was begun. */
+    static int roomOf(final Path directory) throws IOException
+    {
+        versionFile(directory).check();
+        final byte[] bytes = Files.readAllBytes(directory.resolve(POSITION_FILE));
+        if (bytes.length < LAST_TICKS)
+        {
+            throw new IOException(
+                directory.resolve(POSITION_FILE) + " is damaged: put back a copy of the data directory");
+        }
+        return (int)new UnsafeBuffer(bytes).getLong(ALERTS_MAX);
+    }
+
     static VersionFile versionFile(final Path directory)
     {
         return new VersionFile("alerts", directory.resolve("alerts.version"), VERSION);
@@ -127,6 +152,34 @@ final class AlertStore implements AutoCloseable
             LOGGER.log(Level.WARNING, "alerts: the machine has booted since the gateway last ran, so their last " +
                 "changes may be lost. It goes on with " + alerts.longSize() + " alerts");
         }
+    }
+
+    /**
+     * Hands over each trigger, ends or pauses the alerts whose triggers a killed process had stored, and returns the
+     * next id.
+     */
+    long recover(final Consumer<Trigger> consumer)
+    {
+        final MutableLong next = new MutableLong(nextTriggerId());
+        forEachTrigger(trigger ->
+        {
+            next.set(Math.max(next.get(), trigger.id() + 1));
+            consumer.accept(trigger);
+        });
+        for (long id = nextTriggerId(); id < next.get(); id++)
+        {
+            final Trigger trigger = trigger(id);
+            final Alert alert = null == trigger ? null : alert(trigger.alertId());
+            if (null != alert && alert.isRepeating() && !trigger.isEnd())
+            {
+                put(alert.pausedAfter(trigger.timeNs()));
+            }
+            else if (null != alert)
+            {
+                removeAlert(alert.id());
+            }
+        }
+        return next.get();
     }
 
     /** The lowest id that a new trigger may have, whichever triggers are stored. */
@@ -262,15 +315,26 @@ final class AlertStore implements AutoCloseable
         return id;
     }
 
+    long lastAlertId()
+    {
+        return position.getLong(ALERT_ID);
+    }
+
     void put(final Alert alert)
+    {
+        put(alerts, ALERTS, alert.id(), ByteBuffer.wrap(bytes(alert)));
+    }
+
+    /** All but its id. */
+    static byte[] bytes(final Alert alert)
     {
         final Condition condition = alert.condition();
         final byte[] text = String.join(SEPARATOR, alert.user(), condition.symbol(), condition.text(), alert.webhook())
             .getBytes(StandardCharsets.UTF_8);
-        put(alerts, ALERTS, alert.id(), ByteBuffer.allocate(3 * Long.BYTES + 2 * Integer.BYTES + 2 + text.length)
+        return ByteBuffer.allocate(3 * Long.BYTES + 2 * Integer.BYTES + 2 + text.length)
             .putLong(alert.pausedUntilNs()).putLong(alert.expiresNs()).putLong(condition.level())
             .putInt(condition.instrumentId()).putInt(alert.pauseSeconds())
-            .put((byte)condition.kind().ordinal()).put((byte)condition.minutes()).put(text));
+            .put((byte)condition.kind().ordinal()).put((byte)condition.minutes()).put(text).array();
     }
 
     /** An alert, or null. */
@@ -282,7 +346,12 @@ final class AlertStore implements AutoCloseable
 
     private static Alert alert(final long id, final byte[] value)
     {
-        final ByteBuffer buffer = ByteBuffer.wrap(value);
+        return alert(id, ByteBuffer.wrap(value));
+    }
+
+    /** Reads the rest of a buffer, as {@link #bytes} has written it. */
+    static Alert alert(final long id, final ByteBuffer buffer)
+    {
         final long pausedUntilNs = buffer.getLong();
         final long expiresNs = buffer.getLong();
         final long level = buffer.getLong();

@@ -49,9 +49,7 @@ final class MapFile
     static ChronicleMap<Long, byte[]> open(
         final String name, final long entries, final int valueLength, final Path file) throws IOException
     {
-        final ChronicleMapBuilder<Long, byte[]> builder = ChronicleMapBuilder.of(Long.class, byte[].class)
-            .name(name).entries(entries).averageValueSize(valueLength).maxBloatFactor(BLOAT_MAX)
-            .checksumEntries(false).sparseFile(true);
+        final ChronicleMapBuilder<Long, byte[]> builder = builder(name, entries, valueLength).sparseFile(true);
         if (Files.exists(file) && !hasHeader(file))
         {
             // The process that began it was killed before it could put anything into it, or it is damaged.
@@ -59,6 +57,20 @@ final class MapFile
         }
         return Files.exists(file) ?
             builder.recoverPersistedTo(file.toFile(), true) : builder.createPersistedTo(file.toFile());
+    }
+
+    /** A map off the heap that ends with the process. */
+    static ChronicleMap<Long, byte[]> inMemory(final String name, final long entries, final int valueLength)
+    {
+        return builder(name, entries, valueLength).create();
+    }
+
+    private static ChronicleMapBuilder<Long,
+        byte[]> builder(final String name, final long entries, final int valueLength)
+    {
+        return ChronicleMapBuilder.of(Long.class, byte[].class).name(name).entries(entries)
+            .averageValueSize(valueLength)
+            .maxBloatFactor(BLOAT_MAX).checksumEntries(false);
     }
 
     // The library waits a minute for another process to write a header that is missing: there is none here.

@@ -23,6 +23,40 @@ final class TradeWindows
 
     private final Int2ObjectHashMap<Window[]> windows = new Int2ObjectHashMap<>();
 
+    /**
+     * What conditions look at of a trade. A window is named by its place in {@link Condition#WINDOWS_MINUTES}.
+     *
+     * @param lastTicks price of the trade before, 0 for none.
+     * @param values    three for each window.
+     */
+    record Figures(long lastTicks, long priceTicks, long[] values)
+    {
+        static final int LENGTH = 3 * Condition.WINDOWS_MINUTES.size();
+
+        private static final long[] NONE = new long[LENGTH];
+
+        /** For an instrument without a condition that has a window. */
+        static Figures ofPrices(final long lastTicks, final long priceTicks)
+        {
+            return new Figures(lastTicks, priceTicks, NONE);
+        }
+
+        long averageBefore(final int window)
+        {
+            return values[3 * window];
+        }
+
+        long average(final int window)
+        {
+            return values[3 * window + 1];
+        }
+
+        long move(final int window)
+        {
+            return values[3 * window + 2];
+        }
+    }
+
     private record More(BigInteger lots, BigInteger notional)
     {
         More plus(final More other)
@@ -129,6 +163,23 @@ final class TradeWindows
             return ticks <= Long.MAX_VALUE / MOVE_PARTS ? ticks * MOVE_PARTS / fromTicks : Sized.capped(BigInteger
                 .valueOf(ticks).multiply(BigInteger.valueOf(MOVE_PARTS)).divide(BigInteger.valueOf(fromTicks)));
         }
+    }
+
+    /** Takes a trade in, and gives what conditions look at. */
+    Figures figures(final int instrumentId, final long lastTicks, final Trade trade)
+    {
+        final long[] values = new long[Figures.LENGTH];
+        for (int i = 0; i < Condition.WINDOWS_MINUTES.size(); i++)
+        {
+            values[3 * i] = average(instrumentId, Condition.WINDOWS_MINUTES.get(i));
+        }
+        onTrade(instrumentId, trade);
+        for (int i = 0; i < Condition.WINDOWS_MINUTES.size(); i++)
+        {
+            values[3 * i + 1] = average(instrumentId, Condition.WINDOWS_MINUTES.get(i));
+            values[3 * i + 2] = move(instrumentId, Condition.WINDOWS_MINUTES.get(i), trade.priceTicks());
+        }
+        return new Figures(lastTicks, trade.priceTicks(), values);
     }
 
     void onTrade(final int instrumentId, final Trade trade)

@@ -2,7 +2,9 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.format.Sha256;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.notifier.Passes;
 import io.gavel.text.TextFile;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,16 +26,20 @@ public final class Users
     private static final String BEARER = "Bearer ";
 
     private final Map<String, String> namesByHash;
+    // Null for none.
+    private final Passes passes;
+    private final KeySubscriptions subscriptions = new KeySubscriptions();
 
-    private Users(final Map<String, String> namesByHash)
+    private Users(final Map<String, String> namesByHash, final Passes passes)
     {
+        this.passes = passes;
         this.namesByHash = namesByHash;
     }
 
     /** Nobody. */
     public static Users none()
     {
-        return new Users(Map.of());
+        return new Users(Map.of(), null);
     }
 
     /**
@@ -60,7 +66,32 @@ public final class Users
                 names.put(matcher.group(2).toLowerCase(Locale.ROOT), matcher.group(1));
             }
         }
-        return new Users(names);
+        return new Users(names, null);
+    }
+
+    /** The same users, and the traders to whom client gateways give passes. */
+    public Users and(final Passes ofTraders)
+    {
+        return new Users(namesByHash, ofTraders);
+    }
+
+    /**
+     * What a trader's token for the stream says; empty where the token is no pass. An {@link ApiException} refuses it.
+     */
+    public Optional<Passes.Pass> streamPass(final String token)
+    {
+        return isPass(token) ? Optional.of(passes.check(token, Passes.Scope.STREAM)) : Optional.empty();
+    }
+
+    private boolean isPass(final String token)
+    {
+        return null != passes && Passes.isPass(token) && !namesByHash.containsKey(hash(token));
+    }
+
+    /** The subscriptions that passes have begun. */
+    public KeySubscriptions subscriptions()
+    {
+        return subscriptions;
     }
 
     /** The line of a user in the file. */
@@ -100,11 +131,14 @@ public final class Users
      */
     public String ofToken(final String token)
     {
-        final String name = namesByHash.get(hash(token));
+        final String name =
+            isPass(token) ? passes.check(token, Passes.Scope.REQUEST).person() : namesByHash.get(hash(token));
         if (null == name)
         {
             throw new ApiException(401, "UNAUTHORIZED", token.isEmpty() ?
                 "alerts are a user's own: send a token, as in 'Authorization: Bearer TOKEN'" :
+                Passes.isPass(token) ?
+                "this gateway takes no API keys: the operator has to give it the client gateway's notifier" :
                 "nobody has this token: ask the operator for one");
         }
         return name;

@@ -20,7 +20,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 
 /** Reads what events say of trades and corporate actions, and passes all others over. For one thread. */
-final class TradeReader
+public final class TradeReader
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderExecutedDecoder orderExecuted = new OrderExecutedDecoder();
@@ -31,7 +31,7 @@ final class TradeReader
     private final Listener listener;
 
     /** Who is told. */
-    interface Listener
+    public interface Listener
     {
         void onTrade(int instrumentId, Trade trade);
 
@@ -64,12 +64,12 @@ final class TradeReader
         }
     }
 
-    TradeReader(final Listener listener)
+    public TradeReader(final Listener listener)
     {
         this.listener = listener;
     }
 
-    void onEvent(final int templateId, final DirectBuffer buffer, final int offset)
+    public void onEvent(final int templateId, final DirectBuffer buffer, final int offset)
     {
         switch (templateId)
         {

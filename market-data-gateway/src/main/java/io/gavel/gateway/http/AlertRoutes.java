@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.alerts.Alert;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertJson;
+import io.gavel.gateway.alerts.Alerts;
 import io.gavel.gateway.alerts.Condition;
 import io.gavel.gateway.alerts.Condition.Kind;
 import io.gavel.gateway.alerts.Webhooks;
@@ -16,9 +17,9 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The REST answers of alerts: each user has those of its own. */
@@ -64,7 +65,8 @@ final class AlertRoutes
 
     private CompletableFuture<String> list(final RestRequest request)
     {
-        return alerts.desk().alerts(user(request), after(request), limit(request))
+        final String user = user(request);
+        return alerts.alerts().alerts(user, after(request), limit(request))
             .thenCompose(found -> republisher.ask(desk -> found.stream().map(this::named).toList()))
             .thenApplyAsync(AlertJson::alerts, request.eventLoop());
     }
@@ -78,14 +80,15 @@ final class AlertRoutes
 
     private CompletableFuture<String> triggers(final RestRequest request)
     {
+        final String user = user(request);
         final String ended = request.text("ended");
         if (!List.of("", "true", "false").contains(ended))
         {
             throw ApiException.invalidParameter("ended: expected true or false");
         }
-        return ("true".equals(ended) ? alerts.desk().ends(user(request), after(request), limit(request)) :
-            alerts.desk().triggers(
-            user(request), after(request), limit(request), "DEAD".equals(request.text("webhook"))))
+        return ("true".equals(ended) ? alerts.alerts().ends(user, after(request), limit(request)) :
+            alerts.alerts().triggers(
+            user, after(request), limit(request), "DEAD".equals(request.text("webhook"))))
             .thenApplyAsync(AlertJson::triggers, request.eventLoop());
     }
 
@@ -97,7 +100,7 @@ final class AlertRoutes
         {
             throw unknownAlert(id);
         }
-        return alerts.desk().remove(user, Long.parseLong(id)).thenApply(alert ->
+        return alerts.alerts().remove(user, Long.parseLong(id)).thenApply(alert ->
         {
             if (null == alert)
             {
@@ -139,10 +142,15 @@ final class AlertRoutes
             Webhooks.check(webhook);
         }
         final String symbol = text(body, "symbol");
-        return republisher.ask(desk -> Map.entry(desk.markets().shardId(), desk.market(symbol).instrument()))
-            .thenCompose(found -> alerts.desk().useIdsOf(found.getKey()).thenApply(done -> found.getValue()))
-            .thenCompose(instrument -> alerts.desk().add(user, condition(instrument, kind, minutes, level),
-                pauseSeconds, 0 == expires ? Alert.NEVER : TimeUnit.SECONDS.toNanos(expires), webhook))
+        final long expiresNs = 0 == expires ? Alert.NEVER : TimeUnit.SECONDS.toNanos(expires);
+        return republisher.ask(desk ->
+        {
+                final Market market = desk.market(symbol);
+                return alerts.alerts().add(new Alert(
+                    0, user, condition(market.instrument(), kind, minutes, level), pauseSeconds, 0, expiresNs, webhook),
+                    desk.markets().shardId(), new Alerts.Place(market.timeNs(), market.eventSeq()));
+            })
+            .thenCompose(Function.identity())
             .thenApplyAsync(AlertJson::alert, request.eventLoop());
     }
 

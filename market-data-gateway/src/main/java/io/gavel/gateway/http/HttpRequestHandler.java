@@ -4,6 +4,8 @@ import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamFormat;
+import io.gavel.notifier.NotifierApi;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -193,7 +195,11 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
             clients.request(client);
             alerts.users().find(request.headers().get(HttpHeaderNames.AUTHORIZATION)).ifPresent(clients::requestOf);
             final QueryStringDecoder query = query(request.uri());
-            if (query.path().startsWith("/v1/") && !STREAM_PATH.equals(query.path()) || "/v1".equals(query.path()))
+            if (null != alerts.notifier() && NotifierApi.serves(query.path()))
+            {
+                answerOfNotifier(context, request, query, isHead, isKeptAlive);
+            }
+            else if (query.path().startsWith("/v1/") && !STREAM_PATH.equals(query.path()) || "/v1".equals(query.path()))
             {
                 answer(context, request, query, isHead, isKeptAlive);
             }
@@ -286,11 +292,38 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
             }
             else
             {
-                final Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-                error(context, cause instanceof ApiException ? (ApiException)cause : unexpected(cause),
-                    isHead, isKeptAlive);
+                error(context, refusal(error), isHead, isKeptAlive);
             }
         });
+    }
+
+    private void answerOfNotifier(final ChannelHandlerContext context, final FullHttpRequest request,
+        final QueryStringDecoder query, final boolean isHead, final boolean isKeptAlive)
+    {
+        final String person = NotifierApi.isPublic(query.path()) ? null :
+            alerts.users().ofHeader(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+        alerts.notifier().api().answer(
+            person, request.method().name(), query.path(), query.rawQuery(), ByteBufUtil.getBytes(request.content()))
+            .whenComplete((answer, error) ->
+            {
+                if (null == error)
+                {
+                    final FullHttpResponse response = response(
+                        HttpResponseStatus.valueOf(answer.status()), answer.contentType(), answer.body(), isHead);
+                    response.headers().set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+                    write(context, response, isKeptAlive);
+                }
+                else
+                {
+                    error(context, refusal(error), isHead, isKeptAlive);
+                }
+            });
+    }
+
+    private static ApiException refusal(final Throwable error)
+    {
+        final Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+        return cause instanceof ApiException ? (ApiException)cause : unexpected(cause);
     }
 
     private Route route(final HttpMethod method, final String path)

@@ -97,7 +97,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         final StreamFormat format,
         final AlertAccess access)
     {
-        alerts = new AlertSubscription(access, this::onAlert);
+        alerts = new AlertSubscription(access, this::onAlert, channel.eventLoop(), ended -> refuse(ended, this::error));
         this.republisher = republisher;
         this.limits = limits;
         this.fanout = fanout;

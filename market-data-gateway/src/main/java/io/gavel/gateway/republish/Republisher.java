@@ -65,6 +65,7 @@ public final class Republisher implements EventListener, MarketListener
         new ManyToOneConcurrentArrayQueue<>(QUESTIONS_MAX);
     private final Sleeper sleeper = new Sleeper();
     private volatile FeedState state = FeedState.CATCHING_UP;
+    private EventListener tap = (templateId, buffer, offset, length, seq) -> { };
     private int node = -1;
     private long eventSeq;
     // The markets are those of a checkpoint, and no node has said yet that they are its own.
@@ -182,6 +183,12 @@ public final class Republisher implements EventListener, MarketListener
     public void add(final TradeListener listener)
     {
         tradeListeners.add(listener);
+    }
+
+    /** Has someone who gets all events as they are, private ones too; before the feed's thread begins. */
+    public void tap(final EventListener listener)
+    {
+        tap = listener;
     }
 
     /** Has clients of the stream; before the feed's thread begins. */
@@ -307,6 +314,7 @@ public final class Republisher implements EventListener, MarketListener
         final int templateId, final DirectBuffer buffer, final int offset, final int length, final long seq)
     {
         eventSeq = seq;
+        tap.onEvent(templateId, buffer, offset, length, seq);
         candles.onEvent(templateId, buffer, offset, seq);
         try
         {

@@ -23,7 +23,7 @@ class AlertBookTest
     private static final int STEPS = 400;
     private static final int INSTRUMENTS = 2;
 
-    private record Traded(int instrumentId, long priceTicks, long lots, long timeNs)
+    record Traded(int instrumentId, long priceTicks, long lots, long timeNs)
     {
     }
 
@@ -80,7 +80,7 @@ class AlertBookTest
         }
     }
 
-    private static Condition condition(final Random random)
+    static Condition condition(final Random random)
     {
         final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
         final int minutes = kind.hasWindow() ? Condition.WINDOWS_MINUTES.get(random.nextInt(3)) : 0;
@@ -122,7 +122,7 @@ class AlertBookTest
         return met;
     }
 
-    private static boolean isMet(final Condition condition, final List<Traded> before, final Traded trade)
+    static boolean isMet(final Condition condition, final List<Traded> before, final Traded trade)
     {
         final List<Traded> with = new ArrayList<>(before);
         with.add(trade);

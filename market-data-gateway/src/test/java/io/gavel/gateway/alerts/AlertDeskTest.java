@@ -41,6 +41,8 @@ class AlertDeskTest
     private static final String URL = "https://example.com/hook";
 
     private static final int ALERTS_MAX = 20_000;
+    private static final int ATTEMPTS_MAX = 16;
+    private static final int POSTS_OF_USER_MAX = 16;
     private static final int TRIGGER_ROOM = 4_096;
 
     @TempDir
@@ -59,7 +61,7 @@ class AlertDeskTest
         {
             posted.add(id);
             return webhook.post(url, id, json);
-        }, 1, TRIGGER_ROOM);
+        }, 0, TRIGGER_ROOM);
     }
 
     @AfterEach
@@ -168,8 +170,8 @@ class AlertDeskTest
         close();
         webhook = (url, id, json) -> CompletableFuture.failedFuture(new IOException("refused"));
         open();
-        assertEquals(Deliveries.ATTEMPTS_MAX, awaitState(Trigger.State.DEAD).attempts());
-        assertEquals(Collections.nCopies(Deliveries.ATTEMPTS_MAX, 1L), posted);
+        assertEquals(ATTEMPTS_MAX, awaitState(Trigger.State.DEAD).attempts());
+        assertEquals(Collections.nCopies(ATTEMPTS_MAX, 1L), posted);
         assertEquals(1, desk.triggers("ann", 0, 10, true).join().size());
     }
 
@@ -200,7 +202,7 @@ class AlertDeskTest
         add(Kind.AT_OR_BELOW, 10_100, 0, Alert.NEVER);
         trade(10_100);
         assertEquals(1, awaitState(Trigger.State.DELIVERED).attempts());
-        assertEquals(1 + Deliveries.POSTS_OF_USER_MAX, posted.size());
+        assertEquals(1 + POSTS_OF_USER_MAX, posted.size());
     }
 
     @Test

@@ -111,7 +111,7 @@ class AlertsKilledTest
 
     private static AlertDesk open(final Path directory) throws IOException
     {
-        return new AlertDesk(directory, ALERTS, new Webhooks(LOOPBACK), TimeUnit.SECONDS.toNanos(1), TRIGGER_ROOM);
+        return new AlertDesk(directory, ALERTS, new Webhooks(LOOPBACK), 1_000, TRIGGER_ROOM);
     }
 
     private static long level(final int alert)

@@ -1,26 +1,26 @@
 package io.gavel.gateway.alerts;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.gateway.republish.ApiException;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class WebhooksTest
@@ -78,20 +78,6 @@ class WebhooksTest
             CompletionException.class, () -> post("10.1.0.0/16", url(host)));
         assertTrue(refused.toString().contains("is in the venue's own network"), refused::toString);
         assertEquals(List.of(), received);
-    }
-
-    /** Without a post, so that not even a broken check sends anything to another machine. */
-    @ParameterizedTest
-    @ValueSource(strings = {"10.0.0.1", "172.16.0.1", "192.168.1.1", "169.254.169.254", "[fe80::1]", "[fd00::1]",
-        "[64:ff9b::7f00:1]", "0.0.0.0"})
-    void shouldChooseNoPrivateAddress(final String host)
-    {
-        try (Webhooks webhooks = new Webhooks("10.1.0.0/16"))
-        {
-            final CompletionException refused =
-                assertThrows(CompletionException.class, () -> webhooks.address(URI.create(url(host))));
-            assertTrue(refused.toString().contains("is in the venue's own network"), refused::toString);
-        }
     }
 
     @Test

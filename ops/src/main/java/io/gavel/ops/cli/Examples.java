@@ -94,6 +94,7 @@ public final class Examples
         members resume --config node0.properties
         promote --venue venue --yes
         purge --backup /var/backups/gavel --dry-run
+        alerts migrate --data gateway-data --to jdbc:postgresql://db/gavel?user=gavel
         consumer list
         consumer forget reports
         why 4294967297

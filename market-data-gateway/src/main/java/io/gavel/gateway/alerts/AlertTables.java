@@ -1,0 +1,286 @@
+package io.gavel.gateway.alerts;
+
+import io.gavel.gateway.book.OutsideMarkets;
+import io.gavel.gateway.projection.Migration;
+import io.gavel.gateway.projection.PostgresDatabase;
+import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.republish.ShardIds;
+import io.gavel.notifier.Transaction;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One shard's alerts and triggers in PostgreSQL. An id tells its shard.
+ *
+ * <p>Whoever changes an alert first locks the shard's row, and takes the next numbers from it. So ids and changes are
+ * committed in the order of their numbers, and a reader that goes on behind a number misses none.
+ */
+record AlertTables(int shardId)
+{
+    static final String ALERT = "id, owner, instrument_id, symbol, kind, minutes, text, level, pause_seconds, " +
+        "paused_until_ns, expires_ns, webhook, after_ns, after_seq";
+
+    private static final String TRIGGER = "id, alert_id, owner, time_ns, state, attempts, webhook, json";
+    private static final int CHANGES_KEPT = 1_000_000;
+    private static final int EXPIRIES_AT_ONCE = 1_000;
+
+    /** An alert, which looks at the trades after a place. */
+    record Armed(Alert alert, Alerts.Place after)
+    {
+    }
+
+    /** A change of an alert. It has the alert as it is now, or null where that is gone. */
+    record Change(long number, long alertId, Armed armed)
+    {
+    }
+
+    /** The last numbers that were given out, and how many alerts there are. */
+    record Head(long alertId, long triggerId, long change, long alerts)
+    {
+    }
+
+    /** The tables of all shards. A change to them is a new step at the end. */
+    static Schema schema(final String url)
+    {
+        return new Schema(new PostgresDatabase(url), "alerts", "alerts", "alert_shards", List.of(Migration.additive(
+            "CREATE TABLE alert_shards (shard INTEGER PRIMARY KEY, alert_id BIGINT NOT NULL, trigger_id BIGINT NOT " +
+            "NULL, " +
+                "change BIGINT NOT NULL, alerts BIGINT NOT NULL)",
+            "CREATE TABLE alerts (id BIGINT PRIMARY KEY, owner TEXT NOT NULL, instrument_id INTEGER NOT NULL, " +
+                "symbol TEXT NOT NULL, kind TEXT NOT NULL, minutes INTEGER NOT NULL, text TEXT NOT NULL, level " +
+                "BIGINT NOT NULL, " +
+                "pause_seconds INTEGER NOT NULL, paused_until_ns BIGINT NOT NULL, expires_ns BIGINT NOT NULL, " +
+                "webhook TEXT NOT NULL, after_ns BIGINT NOT NULL, after_seq BIGINT NOT NULL)",
+            "CREATE INDEX alerts_of_owner ON alerts (owner, id)",
+            "CREATE INDEX alerts_expiring ON alerts (expires_ns) WHERE expires_ns < " + Alert.NEVER,
+            "CREATE TABLE alert_changes (number BIGINT PRIMARY KEY, alert_id BIGINT NOT NULL)",
+            "CREATE TABLE alert_triggers (id BIGINT PRIMARY KEY, alert_id BIGINT NOT NULL, owner TEXT NOT NULL, " +
+                "time_ns BIGINT NOT NULL, state TEXT NOT NULL, attempts INTEGER NOT NULL, webhook TEXT NOT NULL, " +
+                "json TEXT NOT NULL, is_end BOOLEAN NOT NULL)",
+            "CREATE INDEX alert_triggers_of_owner ON alert_triggers (owner, id)",
+            "CREATE TABLE alert_places (shard INTEGER, part INTEGER, time_ns BIGINT NOT NULL, event_seq BIGINT NOT " +
+            "NULL, " +
+                "PRIMARY KEY (shard, part))",
+            "CREATE TABLE alert_marks (shard INTEGER, minute BIGINT, event_seq BIGINT NOT NULL, position BIGINT NOT " +
+            "NULL, " +
+                "time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL, last_ticks BIGINT[] NOT " +
+                "NULL, " +
+                "PRIMARY KEY (shard, minute))")));
+    }
+
+    /** The shard's ids are above this one. */
+    long baseId()
+    {
+        return ShardIds.of(shardId, 0);
+    }
+
+    long lastId()
+    {
+        return ShardIds.of(shardId + 1, 0) - 1;
+    }
+
+    /** Makes the shard's row; false where it is there. */
+    boolean begin(final Transaction sql) throws SQLException
+    {
+        return 1 == sql.update("INSERT INTO alert_shards VALUES (?, ?, ?, ?, 0) ON CONFLICT DO NOTHING", shardId,
+            baseId(), baseId(), baseId());
+    }
+
+    Optional<Head> head(final Transaction sql) throws SQLException
+    {
+        return head(sql, "");
+    }
+
+    /** Waits for the turn to change alerts, which lasts until the transaction ends. */
+    Head lock(final Transaction sql) throws SQLException
+    {
+        return head(sql, " FOR UPDATE")
+            .orElseThrow(() -> new SQLException("shard " + shardId + " has no row in alert_shards"));
+    }
+
+    private Optional<Head> head(final Transaction sql, final String lock) throws SQLException
+    {
+        return sql.list(row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)),
+            "SELECT alert_id, trigger_id, change, alerts FROM alert_shards WHERE shard = ?" + lock, shardId).stream()
+            .findAny();
+    }
+
+    /** Ends a turn: logs the alerts that were changed, and stores the other numbers as they are now. */
+    void finish(final Transaction sql, final Head now, final Collection<Long> changedIds) throws SQLException
+    {
+        sql.update("WITH logged AS (INSERT INTO alert_changes SELECT ? + place, id FROM unnest(?) WITH ORDINALITY AS " +
+            "changed (id, place)) " +
+            "UPDATE alert_shards SET alert_id = ?, trigger_id = ?, change = ?, alerts = ? WHERE shard = ?",
+            now.change(), array(changedIds),
+            now.alertId(), now.triggerId(), now.change() + changedIds.size(), now.alerts(), shardId);
+    }
+
+    private static long[] array(final Collection<Long> numbers)
+    {
+        return numbers.stream().mapToLong(Long::longValue).toArray();
+    }
+
+    /** In a transaction: stores an alert under the next id. */
+    Alert add(final Transaction sql, final Alert wanted, final Alerts.Place after, final int alertsMax)
+        throws SQLException
+    {
+        // Before the turn, which others wait for. So requests at the same moment may pass the limit by a few.
+        if (sql.number(
+            "SELECT COUNT(*) FROM alerts WHERE owner = ? AND id BETWEEN ? AND ?", wanted.user(), baseId(), lastId())
+            .orElseThrow() >= AlertDesk.ALERTS_OF_USER_MAX)
+        {
+            throw Refusals.userHasTooMany();
+        }
+        final Head head = lock(sql);
+        if (head.alerts() >= alertsMax)
+        {
+            throw Refusals.gatewayHasTooMany(alertsMax);
+        }
+        final Alert alert = wanted.withId(head.alertId() + 1);
+        insert(sql, List.of(new Armed(alert, after)));
+        finish(sql, new Head(alert.id(), head.triggerId(), head.change(), head.alerts() + 1), List.of(alert.id()));
+        return alert;
+    }
+
+    // The ids of other venues' markets differ from gateway to gateway, so their symbols alone name them.
+    static void insert(final Transaction sql, final List<Armed> alerts) throws SQLException
+    {
+        sql.batch("INSERT INTO alerts (" + ALERT + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            alerts.stream().map(armed ->
+        {
+            final Alert alert = armed.alert();
+            final Condition condition = alert.condition();
+            return List.of(
+                alert.id(), alert.user(), OutsideMarkets.isOutside(condition.symbol()) ? -1 : condition.instrumentId(),
+                condition.symbol(), condition.kind().name(), condition.minutes(), condition.text(), condition.level(),
+                alert.pauseSeconds(),
+                alert.pausedUntilNs(), alert.expiresNs(), alert.webhook(), armed.after().timeNs(),
+                armed.after().eventSeq());
+        }).toList());
+    }
+
+    private static Armed armed(final ResultSet row) throws SQLException
+    {
+        final Condition condition =
+            new Condition(row.getInt(3), row.getString(4), Condition.Kind.valueOf(row.getString(5)), row.getInt(6),
+            row.getString(7), row.getLong(8));
+        return new Armed(
+            new Alert(row.getLong(1), row.getString(2), condition, row.getInt(9), row.getLong(10), row.getLong(11),
+            row.getString(12)), new Alerts.Place(row.getLong(13), row.getLong(14)));
+    }
+
+    /** In a transaction: deletes a user's alert, and returns it; null where he has none such. */
+    Alert remove(final Transaction sql, final String user, final long id) throws SQLException
+    {
+        final Head head = lock(sql);
+        final List<Armed> gone = sql.list(AlertTables::armed,
+            "DELETE FROM alerts WHERE id = ? AND id BETWEEN ? AND ? AND owner = ? RETURNING " + ALERT,
+            id, baseId(), lastId(), user);
+        finishRemoving(sql, head, gone.stream().map(armed -> id).toList());
+        return gone.isEmpty() ? null : gone.get(0).alert();
+    }
+
+    private void finishRemoving(final Transaction sql, final Head head, final List<Long> goneIds) throws SQLException
+    {
+        finish(sql, new Head(head.alertId(), head.triggerId(), head.change(), head.alerts() - goneIds.size()), goneIds);
+    }
+
+    /** In a transaction: deletes some alerts that no trade can meet any more, of our venue or of the others. */
+    void expire(final Transaction sql, final long untilNs, final boolean areOutside) throws SQLException
+    {
+        final List<Long> ids =
+            sql.list(row -> row.getLong(1), "SELECT id FROM alerts WHERE expires_ns < " + Alert.NEVER +
+            " AND expires_ns <= ? AND (instrument_id < 0) = ? AND id / " + ShardIds.PER_SHARD + " = ? ORDER BY " +
+            "expires_ns LIMIT " +
+            EXPIRIES_AT_ONCE, untilNs, areOutside, shardId);
+        if (!ids.isEmpty())
+        {
+            final Head head = lock(sql);
+            finishRemoving(sql, head, delete(sql, ids));
+        }
+    }
+
+    /** In a turn: returns the ids of those that were there. */
+    static List<Long> delete(final Transaction sql, final Collection<Long> ids) throws SQLException
+    {
+        return ids.isEmpty() ? List.of() :
+            sql.list(row -> row.getLong(1), "DELETE FROM alerts WHERE id = ANY (?) RETURNING id", (Object)array(ids));
+    }
+
+    /**
+     * In a turn: pauses alerts until other times, and returns the ids of those that were still as the caller knew them.
+     */
+    static List<Long> pause(final Transaction sql, final List<Alert> known, final List<Long> untilNs)
+        throws SQLException
+    {
+        return known.isEmpty() ? List.of() : sql.list(row -> row.getLong(1), "UPDATE alerts SET paused_until_ns = " +
+            "until_ns " +
+            "FROM unnest(?, ?, ?) AS paused (alert_id, known_ns, until_ns) WHERE id = alert_id AND paused_until_ns = " +
+            "known_ns RETURNING id",
+            known.stream().mapToLong(Alert::id).toArray(), known.stream().mapToLong(Alert::pausedUntilNs).toArray(),
+            array(untilNs));
+    }
+
+    List<Alert> alertsOf(final Transaction sql, final String user, final long afterId, final int max)
+        throws SQLException
+    {
+        return sql.list(row -> armed(row).alert(),
+            "SELECT " + ALERT + " FROM alerts WHERE owner = ? AND id > ? AND id <= ? ORDER BY id LIMIT ?",
+            user, Math.max(afterId, baseId()), lastId(), max);
+    }
+
+    /** Everybody's alerts behind an id. */
+    List<Armed> page(final Transaction sql, final long afterId, final int max) throws SQLException
+    {
+        return sql.list(AlertTables::armed,
+            "SELECT " + ALERT + " FROM alerts WHERE id > ? AND id <= ? ORDER BY id LIMIT ?", afterId, lastId(), max);
+    }
+
+    List<Change> changes(final Transaction sql, final long afterNumber, final int max) throws SQLException
+    {
+        return sql.list(row ->
+            new Change(row.getLong("number"), row.getLong("alert_id"), null == row.getObject(1) ? null : armed(row)),
+            "SELECT " + ALERT + ", number, alert_id FROM (SELECT * FROM alert_changes WHERE number > ? AND number <= " +
+            "? ORDER BY number " +
+            "LIMIT ?) AS changes LEFT JOIN LATERAL (SELECT * FROM alerts WHERE id = alert_id LIMIT 1) AS alerts ON " +
+            "true ORDER BY number",
+            afterNumber, lastId(), max);
+    }
+
+    static void insertTriggers(final Transaction sql, final List<Trigger> triggers) throws SQLException
+    {
+        sql.batch("INSERT INTO alert_triggers (" + TRIGGER + ", is_end) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            triggers.stream().map(each ->
+            List.of(each.id(), each.alertId(), each.user(), each.timeNs(), each.state().name(), each.attempts(),
+            each.webhook(),
+            each.json(), each.isEnd())).toList());
+    }
+
+    /** The triggers behind an id that fit a condition in SQL, oldest first. */
+    List<Trigger> triggers(final Transaction sql, final long afterId, final int max, final String condition,
+        final Object... values) throws SQLException
+    {
+        return sql.list(row -> new Trigger(row.getLong(1), row.getLong(2), row.getString(3), row.getLong(4),
+            Trigger.State.valueOf(row.getString(5)), row.getInt(6), row.getString(7), row.getString(8)),
+            "SELECT " + TRIGGER + " FROM alert_triggers WHERE id > ? AND id <= ? AND " + condition +
+            " ORDER BY id LIMIT " + max,
+            Stream.concat(Stream.of(Math.max(afterId, baseId()), lastId()), Stream.of(values)).toArray());
+    }
+
+    /** Deletes old changes, and old triggers unless their webhooks are pending. */
+    void trim(final Transaction sql) throws SQLException
+    {
+        final Head head = head(sql).orElseThrow();
+        sql.update("DELETE FROM alert_changes WHERE number IN (SELECT number FROM alert_changes WHERE number BETWEEN " +
+            "? AND ? " +
+            "ORDER BY number LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(), head.change() - CHANGES_KEPT);
+        sql.update("DELETE FROM alert_triggers WHERE id IN (SELECT id FROM alert_triggers WHERE id BETWEEN ? AND ? " +
+            "AND state <> 'PENDING' " +
+            "ORDER BY id LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(), head.triggerId() - AlertStore.TRIGGERS_MAX);
+    }
+}

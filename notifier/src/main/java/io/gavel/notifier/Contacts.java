@@ -1,0 +1,105 @@
+package io.gavel.notifier;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** How a person is reached, and what he has chosen. It is stored as JSON, so the fields' names must stay. */
+@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+final class Contacts
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int READ_AT_ONCE = 500;
+
+    /** Channels by the topic's name, so that a later build's topics can be read. */
+    Map<String, Set<Channel>> choices = new TreeMap<>();
+    /** Null for none. */
+    Address address;
+    List<Browser> browsers = new ArrayList<>();
+    /** Empty for none. */
+    String webhook = "";
+    int secretGeneration;
+    /** Until when the secret before the newest signs too. */
+    long oldSecretUntilMs;
+    /** When he asked for the last few confirmations. */
+    List<Long> confirmationsMs = new ArrayList<>();
+
+    /** An e-mail address, with the token in the links of its mails. */
+    record Address(String text, String token, long askedMs, boolean isConfirmed)
+    {
+    }
+
+    /** A subscription to push, as a browser has made it. The keys are in Base64 for URLs. */
+    record Browser(String id, String endpoint, String p256dh, String auth, long sinceMs)
+    {
+    }
+
+    Set<Channel> channels(final Topic topic)
+    {
+        return choices.getOrDefault(topic.name(), Set.of());
+    }
+
+    boolean hasMail()
+    {
+        return null != address && address.isConfirmed();
+    }
+
+    /** Those of some people. One who has none gets empty ones. */
+    static Map<String, Contacts> of(final Transaction sql, final Stream<String> people) throws SQLException
+    {
+        final List<String> names = people.distinct().toList();
+        final Map<String, Contacts> found = new HashMap<>();
+        for (int from = 0; from < names.size(); from += READ_AT_ONCE)
+        {
+            final List<String> some = names.subList(from, Math.min(names.size(), from + READ_AT_ONCE));
+            sql.list(row -> found.put(row.getString(1), parse(row.getString(2))),
+                "SELECT person, contacts FROM notifier_people WHERE person IN (" + Transaction.marks(some.size()) + ")",
+                some.toArray());
+        }
+        names.forEach(name -> found.computeIfAbsent(name, absent -> new Contacts()));
+        return found;
+    }
+
+    static Contacts of(final Transaction sql, final String person) throws SQLException
+    {
+        return of(sql, Stream.of(person)).get(person);
+    }
+
+    /** Changes a person's contacts within a transaction, and gives them as they are then. */
+    static Contacts change(final Transaction sql, final String person, final Consumer<Contacts> change)
+        throws SQLException
+    {
+        // The write locks the row.
+        final Contacts contacts = sql.list(row -> parse(row.getString(1)), "INSERT INTO notifier_people VALUES (?, " +
+            "'{}') " +
+            "ON CONFLICT (person) DO UPDATE SET person = excluded.person RETURNING contacts", person).get(0);
+        change.accept(contacts);
+        sql.update("UPDATE notifier_people SET contacts = ? WHERE person = ?", JSON.valueToTree(contacts).toString(),
+            person);
+        return contacts;
+    }
+
+    private static Contacts parse(final String json) throws SQLException
+    {
+        try
+        {
+            return JSON.readValue(json, Contacts.class);
+        }
+        catch (final JsonProcessingException e)
+        {
+            throw new SQLException("a row of notifier_people is damaged: " + e.getOriginalMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.gavel.notifier;
+
+import io.gavel.ops.watch.Verdict;
+import io.gavel.process.Threads;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeUtility;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.Date;
+import java.util.Queue;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Hands mails to the operator's mail server, over a few connections that stay open. */
+final class MailCarrier implements Carrier
+{
+    private static final Logger LOGGER = System.getLogger(MailCarrier.class.getName());
+    private static final int CONNECTIONS = 4;
+    private static final int CLOSING = 421;
+    private static final int ENCODED_WORD_CHARACTERS = 10;
+
+    private final NotifierSettings settings;
+    private final MailServer server;
+    private final Clock clock;
+    private final Session session;
+    private final Queue<Transport> idle = new ConcurrentLinkedQueue<>();
+    private final ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS, Threads.daemons("notifier-mail"));
+
+    MailCarrier(final NotifierSettings settings, final Clock clock)
+    {
+        this.settings = settings;
+        this.clock = clock;
+        server = settings.mailServer();
+        session = Session.getInstance(server.properties());
+    }
+
+    @Override
+    public CompletableFuture<Result> send(final Message message, final Contacts contacts)
+    {
+        return Mail.of(message, contacts, settings)
+            .map(mail -> CompletableFuture.supplyAsync(() -> deliver(message.id(), mail), threads))
+            .orElse(completedFuture(Result.DONE));
+    }
+
+    private Result deliver(final String id, final Mail mail)
+    {
+        Transport connection = idle.poll();
+        try
+        {
+            if (null == connection || !connection.isConnected())
+            {
+                connection = session.getTransport("smtp");
+                connection.connect(server.host(), server.port(), server.user(), server.password());
+            }
+        }
+        catch (final MessagingException e)
+        {
+            return new Result(Verdict.OUTAGE, server.host() + ":" + server.port() + ": " + Carrier.reason(e));
+        }
+
+        try
+        {
+            final MimeMessage mime = mime(id, mail);
+            connection.sendMessage(mime, mime.getAllRecipients());
+            idle.add(connection);
+            return Result.DONE;
+        }
+        catch (final MessagingException e)
+        {
+            hangUp(connection);
+            return new Result(verdict(e), Carrier.reason(e));
+        }
+    }
+
+    /** A server that refuses the sender, or is closing, would refuse each mail. */
+    private static Verdict verdict(final MessagingException failure)
+    {
+        int code = 0;
+        for (Throwable cause = failure; null != cause; cause = cause.getCause())
+        {
+            if (cause instanceof SMTPSenderFailedException)
+            {
+                return Verdict.OUTAGE;
+            }
+            if (cause instanceof SMTPSendFailedException refusal)
+            {
+                code = refusal.getCommand().startsWith("MAIL") ? CLOSING : refusal.getReturnCode();
+            }
+            else if (cause instanceof SMTPAddressFailedException refusal)
+            {
+                code = refusal.getReturnCode();
+            }
+        }
+        return CLOSING == code ? Verdict.OUTAGE : 5 == code / 100 ? Verdict.REFUSED : Verdict.RETRY;
+    }
+
+    private MimeMessage mime(final String id, final Mail mail) throws MessagingException
+    {
+        final MimeMessage mime = new MimeMessage(session);
+        mime.setFrom(server.from());
+        mime.setRecipient(MimeMessage.RecipientType.TO, new InternetAddress(mail.to(), true));
+        mime.setSentDate(Date.from(clock.instant()));
+        mime.setSubject(mail.subject(), "UTF-8");
+        if (mail.subject().contains("=?"))
+        {
+            mime.setHeader("Subject", MimeUtility.fold("Subject: ".length(), encoded(mail.subject())));
+        }
+        mime.setText(mail.text(), "UTF-8");
+        mime.setHeader("Auto-Submitted", "auto-generated");
+        mime.setHeader("List-Unsubscribe", "<" + mail.unsubscribeUrl() + ">");
+        mime.setHeader("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
+        mime.saveChanges();
+        mime.setHeader("Message-ID", "<" + id + server.from().getAddress().replaceFirst(".*@", "@") + ">");
+        return mime;
+    }
+
+    /** The library leaves ASCII as it is, and a reader would then decode text that looks like an encoded word. */
+    private static String encoded(final String subject)
+    {
+        final int[] points = subject.codePoints().toArray();
+        final StringJoiner words = new StringJoiner(" ");
+        for (int i = 0; i < points.length; i += ENCODED_WORD_CHARACTERS)
+        {
+            final String part = new String(points, i, Math.min(ENCODED_WORD_CHARACTERS, points.length - i));
+            words.add("=?UTF-8?B?" + Base64.getEncoder().encodeToString(part.getBytes(StandardCharsets.UTF_8)) + "?=");
+        }
+        return words.toString();
+    }
+
+    private static void hangUp(final Transport connection)
+    {
+        try
+        {
+            connection.close();
+        }
+        catch (final MessagingException e)
+        {
+            LOGGER.log(Level.DEBUG, "the mail server did not take the goodbye", e);
+        }
+    }
+
+    @Override
+    public int underWayMax()
+    {
+        return CONNECTIONS;
+    }
+
+    @Override
+    public void close()
+    {
+        threads.execute(() -> idle.forEach(MailCarrier::hangUp));
+        threads.shutdown();
+    }
+}

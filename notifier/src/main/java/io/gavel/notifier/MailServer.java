@@ -1,0 +1,124 @@
+package io.gavel.notifier;
+
+import io.gavel.settings.Settings;
+import io.gavel.text.TextFile;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UnsupportedEncodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * The operator's mail server, and how to log on there.
+ *
+ * @param user       null for no logon.
+ * @param properties for Angus Mail.
+ */
+record MailServer(String host, int port, String user, String password, InternetAddress from, Properties properties)
+{
+    private static final String PREFIX = "mail.smtp.";
+
+    /** Reads the keys that begin with {@code mail.}. Files are relative to a directory. */
+    static MailServer of(final Settings settings, final Path directory)
+    {
+        final String tls = settings.text("mail.tls", "starttls").toLowerCase(Locale.ROOT);
+        settings.check(List.of("starttls", "implicit", "none").contains(tls), "mail.tls", "starttls, implicit or none");
+        final String user = settings.text("mail.user", "");
+        settings.check(
+            user.isEmpty() || !"none".equals(tls), "mail.tls", "starttls or implicit, as a password is sent");
+        settings.check(user.isEmpty() == settings.text("mail.password.file", "").isEmpty(), "mail.password.file",
+            "both mail.user and a file with its password, or neither");
+
+        final Properties properties = new Properties();
+        properties.putAll(
+            Map.of(PREFIX + "connectiontimeout", "10000", PREFIX + "timeout", "120000", PREFIX + "quitwait", "false",
+            PREFIX + "auth", Boolean.toString(!user.isEmpty()), PREFIX + "ssl.checkserveridentity", "true",
+            PREFIX + "starttls.enable", Boolean.toString("starttls".equals(tls)),
+            PREFIX + "starttls.required", Boolean.toString("starttls".equals(tls)),
+            PREFIX + "ssl.enable", Boolean.toString("implicit".equals(tls)), PREFIX + "socketFactory.fallback",
+            "false"));
+        if (!settings.text("mail.ca.file", "").isEmpty())
+        {
+            settings.check(!"none".equals(tls), "mail.ca.file", "no such file without TLS");
+            properties.put(PREFIX + "ssl.socketFactory", trusting(settings, directory));
+        }
+        return new MailServer(settings.text("mail.host", ""),
+            settings.number("mail.port", "starttls".equals(tls) ? 587 : "implicit".equals(tls) ? 465 : 25, 1, 65_535),
+            user.isEmpty() ? null : user, user.isEmpty() ? null : password(settings, directory), from(settings),
+            properties);
+    }
+
+    private static InternetAddress from(final Settings settings)
+    {
+        try
+        {
+            final InternetAddress given = new InternetAddress(settings.text("mail.from", ""), true);
+            // The name is encoded only where it is set apart.
+            return new InternetAddress(given.getAddress(), given.getPersonal(), "UTF-8");
+        }
+        catch (final AddressException | UnsupportedEncodingException e)
+        {
+            throw settings.wrong("mail.from", "the sender, such as Gavel <notices@example.com>");
+        }
+    }
+
+    private static String password(final Settings settings, final Path directory)
+    {
+        try
+        {
+            final String password = TextFile.lines(directory.resolve(settings.path("mail.password.file", ""))).stream()
+                .findFirst().orElse("");
+            settings.check(!password.isEmpty(), "mail.password.file", "a file with the password in its first line");
+            return password;
+        }
+        catch (final IOException e)
+        {
+            throw settings.wrong("mail.password.file", "a file that can be read (" + e + ")");
+        }
+    }
+
+    private static SSLSocketFactory trusting(final Settings settings, final Path directory)
+    {
+        try (InputStream file = Files.newInputStream(directory.resolve(settings.path("mail.ca.file", ""))))
+        {
+            final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (final Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(file))
+            {
+                trusted.setCertificateEntry("ca" + trusted.size(), certificate);
+            }
+            settings.check(trusted.size() > 0, "mail.ca.file", "a PEM file with a certificate");
+            final TrustManagerFactory trust =
+                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trusted);
+            final SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        }
+        catch (final IOException | GeneralSecurityException e)
+        {
+            throw settings.wrong("mail.ca.file", "a PEM file with a certificate (" + e + ")");
+        }
+    }
+
+    /** Without the password. */
+    @Override
+    public String toString()
+    {
+        return host + ":" + port;
+    }
+}

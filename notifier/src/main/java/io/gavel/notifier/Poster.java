@@ -1,0 +1,289 @@
+package io.gavel.notifier;
+
+import io.gavel.gateway.http.EventLoops;
+import io.gavel.gateway.republish.ApiException;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+
+/**
+ * Posts to webhooks and push services. Never to an address of the venue's own network, unless the operator allows it:
+ * the
+ * address that a name stands for is looked at, and is the one that is connected to. Redirects are not followed.
+ */
+public final class Poster implements Post
+{
+    /** Characters of the longest address. */
+    public static final int URL_LENGTH_MAX = 512;
+
+    /** Names the trigger that a request tells of. */
+    public static final String TRIGGER_ID_HEADER = "gavel-trigger-id";
+
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final int PORT_MAX = 65_535;
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+    private static final int ANSWER_TIMEOUT_SECONDS = 10;
+    private static final int RESOLVERS = 64;
+
+    // What the registries of IANA call not globally reachable, and what leads to such an address by way of another.
+    private static final List<IpSubnetFilterRule> OWN_NETWORKS = rules(Stream.of(
+        "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24",
+        "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24",
+        "224.0.0.0/3", "::/96", "64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23",
+        "2001:db8::/32", "2002::/16", "fc00::/7", "fe80::/9", "ff00::/8"));
+
+    private final EventLoopGroup loop;
+    private final ExecutorService resolvers =
+        Executors.newFixedThreadPool(RESOLVERS, new DefaultThreadFactory("webhook-names", true));
+    private final List<IpSubnetFilterRule> allowed;
+    private final SslContext tls;
+
+    /**
+     * Posts from now on.
+     *
+     * @param allowedNetworks those of its own that the operator allows, as in {@code 10.1.0.0/16,fd00::/8}; or empty.
+     * @throws IllegalArgumentException where one of them is none.
+     */
+    public Poster(final String allowedNetworks)
+    {
+        allowed = rules(allowedNetworks);
+        loop = EventLoops.start(1, "webhooks");
+        try
+        {
+            tls = SslContextBuilder.forClient().build();
+        }
+        catch (final SSLException e)
+        {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
+    }
+
+    /** Whether the constructor takes a text. */
+    public static boolean areNetworks(final String text)
+    {
+        try
+        {
+            return null != rules(text);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            return false;
+        }
+    }
+
+    private static List<IpSubnetFilterRule> rules(final String networks)
+    {
+        return rules(Arrays.stream(networks.split(",")).map(String::strip).filter(text -> !text.isEmpty()));
+    }
+
+    private static List<IpSubnetFilterRule> rules(final Stream<String> networks)
+    {
+        return networks.map(network -> new IpSubnetFilterRule(network, IpFilterRuleType.REJECT)).toList();
+    }
+
+    /**
+     * Checks an address as far as that can be done without asking for names.
+     *
+     * @param field that has it, for the message.
+     * @throws ApiException where nothing can be posted to it.
+     */
+    public static void check(final String field, final String url, final int lengthMax)
+    {
+        if (url.length() > lengthMax)
+        {
+            throw ApiException.invalidParameter(
+                field + " of " + url.length() + " characters: expected at most " + lengthMax);
+        }
+        try
+        {
+            final URI uri = URI.create(url);
+            if (null != uri.getHost() && null == uri.getRawUserInfo() && port(uri) > 0 && port(uri) <= PORT_MAX &&
+                ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme())))
+            {
+                return;
+            }
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw ApiException.invalidParameter(field + " is no address: " + e.getMessage());
+        }
+        throw ApiException.invalidParameter(field + " '" + url + "': expected https://HOST/PATH, or http");
+    }
+
+    private static boolean isTls(final URI uri)
+    {
+        return "https".equals(uri.getScheme());
+    }
+
+    private static int port(final URI uri)
+    {
+        return uri.getPort() >= 0 ? uri.getPort() : isTls(uri) ? HTTPS_PORT : HTTP_PORT;
+    }
+
+    @Override
+    public CompletableFuture<Integer> post(final String url, final Map<String, String> headers, final byte[] body)
+    {
+        final URI uri = URI.create(url);
+        final CompletableFuture<Integer> answer = new CompletableFuture<>();
+        CompletableFuture.supplyAsync(() -> address(uri), resolvers)
+            .thenAccept(address -> connect(address, uri, request(uri, headers, body), answer))
+            .exceptionally(error ->
+            {
+                answer.completeExceptionally(error);
+                return null;
+            });
+        return answer;
+    }
+
+    InetSocketAddress address(final URI uri)
+    {
+        try
+        {
+            for (final InetAddress each : InetAddress.getAllByName(uri.getHost()))
+            {
+                final InetSocketAddress address = new InetSocketAddress(each, port(uri));
+                if (OWN_NETWORKS.stream().noneMatch(network -> network.matches(address)) ||
+                    allowed.stream().anyMatch(network -> network.matches(address)))
+                {
+                    return address;
+                }
+            }
+            throw new CompletionException(new IOException(uri.getHost() + " is in the venue's own network"));
+        }
+        catch (final UnknownHostException e)
+        {
+            throw new CompletionException(e);
+        }
+    }
+
+    private static FullHttpRequest request(final URI uri, final Map<String, String> headers, final byte[] body)
+    {
+        final String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+        final FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST,
+            null == uri.getRawQuery() ? path : path + "?" + uri.getRawQuery(),
+            Unpooled.wrappedBuffer(body));
+        headers.forEach(request.headers()::set);
+        request.headers()
+            .set(HttpHeaderNames.HOST, uri.getPort() < 0 ? uri.getHost() : uri.getHost() + ":" + uri.getPort())
+            .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes())
+            .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        return request;
+    }
+
+    private void connect(
+        final InetSocketAddress address,
+        final URI uri,
+        final FullHttpRequest request,
+        final CompletableFuture<Integer> answer)
+    {
+        new Bootstrap().group(loop).channel(NioSocketChannel.class)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+            .handler(new ChannelInitializer<>()
+            {
+                @Override
+                protected void initChannel(final Channel channel)
+                {
+                    if (isTls(uri))
+                    {
+                        channel.pipeline().addLast(tls.newHandler(channel.alloc(), uri.getHost(), address.getPort()));
+                    }
+                    channel.pipeline().addLast(new HttpClientCodec(), new Answer(answer));
+                }
+            })
+            .connect(address).addListener((final io.netty.channel.ChannelFuture connected) ->
+            {
+                if (connected.isSuccess())
+                {
+                    final Channel channel = connected.channel();
+                    channel.writeAndFlush(request);
+                    final Future<?> timeout =
+                        channel.eventLoop().schedule(() -> channel.close(), ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                    channel.closeFuture().addListener(closed -> timeout.cancel(false));
+                }
+                else
+                {
+                    request.release();
+                    answer.completeExceptionally(connected.cause());
+                }
+            });
+    }
+
+    /** Waits for the status alone. */
+    private static final class Answer extends SimpleChannelInboundHandler<HttpObject>
+    {
+        private final CompletableFuture<Integer> answer;
+
+        Answer(final CompletableFuture<Integer> answer)
+        {
+            this.answer = answer;
+        }
+
+        @Override
+        protected void channelRead0(final ChannelHandlerContext context, final HttpObject message)
+        {
+            if (message instanceof HttpResponse && message.decoderResult().isSuccess())
+            {
+                answer.complete(((HttpResponse)message).status().code());
+            }
+            context.close();
+        }
+
+        @Override
+        public void channelInactive(final ChannelHandlerContext context)
+        {
+            answer.completeExceptionally(new IOException("no answer"));
+        }
+
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
+        {
+            answer.completeExceptionally(cause);
+            context.close();
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        resolvers.shutdownNow();
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+}
