@@ -4,6 +4,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.storage.RecordedEvents;
@@ -71,6 +72,8 @@ public final class Console implements Monitored, AutoCloseable
         public URI backup;
         /** Null for those that the venue's file names, if it names any. */
         public Reports reports;
+        /** Of the notifier whose queues the console shows; null for none. */
+        public NotifierSettings notifier;
         /** Runs a drill, given its name and options. */
         public List<String> drillCommand = List.of(System.getProperty("gavel.launcher", "./gavel"), "drill");
         /** Of the drills' reports; null for a directory in the console's own. */
@@ -124,6 +127,10 @@ public final class Console implements Monitored, AutoCloseable
             Reports.at(settings.venue.reports()).withShards(settings.venue.shardReports()) : settings.reports,
             overview));
         views.add(new ClusterView(overview, settings));
+        if (settings.notifier != null)
+        {
+            views.add(new NotifierView(settings.notifier));
+        }
         views.add(new DrillsView(settings));
         final AuditAdapters adapters = new AuditAdapters(settings, overview, audit, sessions::onAccessChanged);
         views.add(new AuditView(audit, adapters));

@@ -1,5 +1,6 @@
 package io.gavel.ops.console;
 
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
@@ -49,6 +50,10 @@ public final class ConsoleCommand extends ServerCommand
     @Mixin
     private ShardReportsOption shardReports;
 
+    @Option(names = "--notifier", paramLabel = "FILE",
+        description = "The notifier's settings. The console then shows its queues, and sends dead letters again.")
+    private Path notifier;
+
     @Option(names = "--session-idle", defaultValue = "30m", paramLabel = "DURATION",
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
     private Duration sessionIdle;
@@ -83,6 +88,7 @@ public final class ConsoleCommand extends ServerCommand
         settings.reports = reports != null || settings.venue.reports() == null ?
             shardReports.join(reports, Map.of(), output) :
             shardReports.join(Reports.at(settings.venue.reports()), settings.venue.shardReports(), output);
+        settings.notifier = notifier == null ? null : NotifierSettings.read(notifier);
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);
