@@ -159,3 +159,29 @@ tests:
           - {labels: '{alertname="GavelMoveUnfinished", venue="v"}', value: 1}
           - {labels: '{alertname="GavelShardRestored", venue="v/shard1"}', value: 1}
           - {labels: '{alertname="GavelShardDebts", venue="v/shard1"}', value: 1}
+  - name: the notifier and the price alerts of venue a fail; venue b has old dead letters, and a short takeover
+    interval: 1m
+    input_series:
+      - {series: 'gavel_notifier_dead_letters{venue="a", instance="a1", channel="email"}', values: 0+0x4 1+0x70}
+      - {series: 'gavel_notifier_dead_letters{venue="a", instance="a2", channel="email"}', values: 0+0x4 1+0x70}
+      - {series: 'gavel_notifier_dead_letters{venue="b", instance="b1", channel="email"}', values: 7+0x4 NaN 7 3+0x68}
+      - {series: 'gavel_notifier_overdue_seconds{venue="a", instance="a1", channel="email"}', values: 0+60x10}
+      - {series: 'gavel_notifier_overdue_seconds{venue="b", instance="b1", channel="email"}', values: 20+0x10}
+      - {series: 'gavel_notifier_database_up{venue="a", instance="a2"}', values: 1+0x4 0+0x5}
+      - {series: 'gavel_alerts_database_up{venue="a", instance="a1"}', values: 1+0x4 0+0x5}
+      - {series: 'gavel_alerts_database_up{venue="a", instance="a2"}', values: 1+0x4 0+0x5}
+      - {series: 'gavel_notifier_database_up{venue="b", instance="b1"}', values: 1+0x9 0}
+      - {series: 'gavel_alerts_parts{venue="a", instance="a1"}', values: 16+0x10}
+      - {series: 'gavel_alerts_parts{venue="a", instance="a2"}', values: 16+0x4 0+0x5}
+      - {series: 'gavel_alerts_parts{venue="b", instance="b1"}', values: 16+0x10}
+      - {series: 'gavel_alerts_parts{venue="b", instance="b2"}', values: 16+0x9 0}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: count by (alertname, venue) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="GavelNotifierDeadLetters", venue="a"}', value: 1}
+          - {labels: '{alertname="GavelNotifierLate", venue="a"}', value: 1}
+          - {labels: '{alertname="GavelNotifierDatabaseAway", venue="a"}', value: 2}
+          - {labels: '{alertname="GavelAlertsUnwatched", venue="a"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 70m, exp_samples: []}

@@ -272,6 +272,39 @@ groups:
           summary: The retail broker at {{ $labels.instance }} keeps something that it could not book.
           action: Read its incidents. Then book the notice, or release the amount.
 
+      # Processes that share a notifier's database show the same queues. The retail broker has queues of its own.
+      # Dead letters stay until they are sent again, so only new ones count.
+      - alert: GavelNotifierDeadLetters
+        expr: max by (venue, process, channel) (gavel_notifier_dead_letters - min_over_time(gavel_notifier_dead_letters[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The notifier of the {{ $labels.process }} has given up {{ $labels.channel }} messages in the last hour.
+          action: Read their errors in the console's view Notifier. Mend the cause, and send them again.
+
+      - alert: GavelNotifierLate
+        expr: max by (venue, process, channel) (gavel_notifier_overdue_seconds) > 300
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The notifier of the {{ $labels.process }} has {{ $labels.channel }} messages that are five minutes overdue.
+          action: Read its log. Mend the mail server, or raise the channel's rate. Nothing is lost while the queue has room.
+
+      - alert: GavelNotifierDatabaseAway
+        expr: gavel_notifier_database_up == 0 or gavel_alerts_database_up == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Process {{ $labels.instance }} cannot use the database of the notifier or the price alerts, so people are not told.
+          action: Read its log, and look at its disk or its database server.
+
+      - alert: GavelAlertsUnwatched
+        expr: sum by (venue) (gavel_alerts_parts) < 32
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No gateway of venue {{ $labels.venue }} watches the price alerts of some instruments.
+          action: Read the market data gateways' logs, and look at their database. The alerts trigger late, and miss no trade.
+
       # The processes of shard 1 of venue V have the label venue="V/shard1". These rules compare the shards of V.
       - alert: GavelShardRestored
         expr: max by (venue, shard) (gavel_shard_restored) == 1
