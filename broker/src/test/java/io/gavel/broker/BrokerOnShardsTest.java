@@ -261,6 +261,27 @@ class BrokerOnShardsTest
         firm.audit();
     }
 
+    @Test
+    void shouldNotBookABustAheadOfADividendJustAfterAnotherShardHasGone()
+    {
+        final Cables cables = openWithCables();
+        final long bob = firm.customer("1", 10);
+        firm.street.buy("AAPL", 5, "100.00").join();
+        firm.await(firm.place(bob, Firm.limit(Side.SELL, 5, "100")), Order.Status.FILLED);
+        firm.broker.withdraw(bob, firm.key(), "USD", Firm.number("500.5")).join();
+        cables.cut.add(1);
+        Firm.until(() -> !"trading".equals(firm.broker.venueStates().get(Firm.HOME)));
+
+        // Only the dividend gives bob the cash that the bust takes.
+        dividend("AAPL", "200");
+        Firm.accepted(firm.sandbox.operator().ledger().bustTrade(1, "AAPL"));
+        Firm.until(() -> firm.broker.venueStates().get(Firm.HOME).contains("only cancels"));
+        cables.cut.clear();
+
+        firm.awaitBalances(bob, "AAPL 10, USD 500.5");
+        firm.audit();
+    }
+
     private Cables openWithCables()
     {
         open(false);

@@ -7,6 +7,7 @@ import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Routing;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -103,8 +104,9 @@ final class Outage
                 new Routing(books, dealer::isTrading).routeDue();
             }
             final Executions executions = new Executions(books, venue);
-            return executions.canceling(isTrading ? 0 : Long.MAX_VALUE).stream()
-                .filter(childId -> !canceled.contains(childId))
+            final Set<Long> canceling = new LinkedHashSet<>(executions.canceling(isTrading ? 0 : Long.MAX_VALUE));
+            canceled.retainAll(canceling);
+            return canceling.stream().filter(childId -> !canceled.contains(childId))
                 .map(executions::child).map(executions::outgoing).toList();
         });
         for (final Executions.Outgoing outgoing : children)

@@ -189,7 +189,9 @@ final class Session implements AutoCloseable
     private boolean step(final boolean isConnected)
     {
         final List<Execution> drained = link.drain(REPORTS_MAX);
-        final boolean mayFollowAction = isConnected && drained.stream().anyMatch(CatchUp::mayFollowAction);
+        // The other shards go on while one is away. Their reports then wait for it, or come again over the next link.
+        final boolean mayFollowAction =
+            (isConnected || link.isSharded()) && drained.stream().anyMatch(CatchUp::mayFollowAction);
         if (mayFollowAction)
         {
             catchUp.run(drained);
