@@ -5,6 +5,7 @@ import io.gavel.broker.Broker;
 import io.gavel.broker.RefusedException;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.notifier.Notifier;
 
 import java.util.function.DoubleSupplier;
 
@@ -13,11 +14,14 @@ final class BrokerMetrics implements Monitored
 {
     private final Broker broker;
     private final WebServer web;
+    private final Notifier notifier;
 
-    BrokerMetrics(final Broker broker, final WebServer web)
+    /** The notifier is null where there is none. */
+    BrokerMetrics(final Broker broker, final WebServer web, final Notifier notifier)
     {
         this.broker = broker;
         this.web = web;
+        this.notifier = notifier;
     }
 
     @Override
@@ -30,6 +34,10 @@ final class BrokerMetrics implements Monitored
     public void register(final Meters meters)
     {
         web.register(meters);
+        if (notifier != null)
+        {
+            notifier.register(meters);
+        }
         meters.flag("gavel_broker_leader", "1 while this instance deals with the venues.", broker::isLeader);
         broker.venueStates().keySet().forEach(venue -> meters.flag("gavel_broker_venue_trading",
             "1 while this instance sends orders to a venue.", () -> "trading".equals(broker.venueStates().get(venue)),

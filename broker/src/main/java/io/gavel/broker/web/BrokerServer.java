@@ -6,6 +6,9 @@ import io.gavel.broker.Customer;
 import io.gavel.broker.Router;
 import io.gavel.broker.route.SmartRouter;
 import io.gavel.monitoring.MonitorServer;
+import io.gavel.notifier.Notifier;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -13,14 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 
-/** A broker with all around it: its router, REST, the page and the daily reconciliation. */
+/** A broker with all around it: its router, REST, the page, the notifier and the daily reconciliation. */
 public final class BrokerServer implements AutoCloseable
 {
     private ServerSocketChannel port;
     private SmartRouter router;
+    private Notifier notifier;
     private Broker broker;
+    private NotificationRelay relay;
     private Logons logons;
     private Reconciler reconciler;
     private List<Route> routes;
@@ -60,16 +64,32 @@ public final class BrokerServer implements AutoCloseable
     {
         // The port comes first: a start that fails must not take the venues' sessions from a broker that runs.
         port = Port.bind(settings);
+        notifier = settings.notifier == null ? null : Notifier.open(settings.notifier);
         router = settings.marketData.isEmpty() ? null : new SmartRouter(settings.marketData, System::nanoTime);
         broker = Broker.start(new BrokerSettings(
             settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock));
+        if (notifier != null)
+        {
+            notifier.api().offer(NotificationRelay.topics());
+            relay = new NotificationRelay(broker, notifier.outbox());
+        }
         logons = new Logons(broker, settings);
         reconciler = new Reconciler(broker, settings);
         routes = Stream.of(
-            new PublicRoutes(broker, settings.marketData.get(settings.venues.get(0).name())).routes(),
+            new PublicRoutes(broker, settings.marketData.get(settings.venues.get(0).name()), notifier != null).routes(),
+            notifier == null ? List.<Route>of() : new NotifierRoutes(notifier.api(), settings).routes(),
             new CustomerRoutes(broker, logons).routes(),
             new StaffRoutes(broker, logons, reconciler).routes()).flatMap(List::stream).toList();
         web = new WebServer(settings, port, logons, routes);
+        if (notifier != null)
+        {
+            // Only a mailbox does without one. Its links then lead to this instance.
+            if (settings.notifier.publicUrl().isEmpty())
+            {
+                settings.notifier.publicUrl(web.url());
+            }
+            notifier.start();
+        }
         if (settings.metricsPort != 0)
         {
             serveMetrics(new InetSocketAddress(settings.metricsHost, settings.metricsPort));
@@ -80,7 +100,7 @@ public final class BrokerServer implements AutoCloseable
     {
         try
         {
-            monitor = new MonitorServer(address, "broker", new BrokerMetrics(broker, web), Map.of());
+            monitor = new MonitorServer(address, "broker", new BrokerMetrics(broker, web, notifier), Map.of());
         }
         catch (final IOException e)
         {
@@ -128,7 +148,7 @@ public final class BrokerServer implements AutoCloseable
         if (!isClosed)
         {
             isClosed = true;
-            CloseHelper.closeAll(monitor, web, port, reconciler, logons, broker, router);
+            CloseHelper.closeAll(monitor, web, port, reconciler, logons, relay, notifier, broker, router);
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.gavel.broker.web;
 
 import io.gavel.broker.RefusedException;
+import io.gavel.gateway.republish.ApiException;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.HttpStatus;
+
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -55,6 +57,10 @@ final class Problem extends RuntimeException
         if (failure instanceof RefusedException refused)
         {
             return new Problem(status(refused.code()), refused.code().name(), refused.getMessage());
+        }
+        if (failure instanceof ApiException ofNotifier)
+        {
+            return new Problem(ofNotifier.httpStatus(), ofNotifier.code(), ofNotifier.getMessage());
         }
         if (failure instanceof HttpResponseException http)
         {

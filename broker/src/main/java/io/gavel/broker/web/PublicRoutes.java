@@ -31,16 +31,18 @@ final class PublicRoutes
     private final Map<String, CompletableFuture<Price>> prices = new ConcurrentHashMap<>();
     private final Broker broker;
     private final URI marketData;
+    private final boolean hasNotifier;
 
     /** The best bid and ask over all venues, as the home consolidates them. An empty side is null. */
     record Price(String symbol, String bid, String bidVenue, String ask, String askVenue)
     {
     }
 
-    PublicRoutes(final Broker broker, final URI marketData)
+    PublicRoutes(final Broker broker, final URI marketData, final boolean hasNotifier)
     {
         this.broker = broker;
         this.marketData = marketData;
+        this.hasNotifier = hasNotifier;
     }
 
     List<Route> routes()
@@ -60,7 +62,8 @@ final class PublicRoutes
         {
             throw Problem.unavailable("the broker waits for its database, or for its first answer of a venue");
         }
-        return Map.of("leader", broker.isLeader());
+        return hasNotifier ?
+            Map.of("leader", broker.isLeader(), "notifier", true) : Map.of("leader", broker.isLeader());
     }
 
     private CompletableFuture<Price> price(final String symbol)

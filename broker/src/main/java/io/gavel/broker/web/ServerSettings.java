@@ -1,6 +1,8 @@
 package io.gavel.broker.web;
 
 import io.gavel.broker.BrokerSettings;
+import io.gavel.notifier.NotifierSettings;
+
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,6 +25,8 @@ public final class ServerSettings
     /** What the staff's routes ask for. */
     public String staffSecret;
 
+    /** Tells customers by e-mail, push and webhooks; null for none. It needs a database of its own. */
+    public NotifierSettings notifier;
     public String host = "127.0.0.1";
     /** 0 for any that is free. */
     public int port;

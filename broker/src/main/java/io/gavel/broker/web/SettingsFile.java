@@ -2,7 +2,9 @@ package io.gavel.broker.web;
 
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.GavelClient;
+import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.ServedCertificate;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 
@@ -35,7 +37,7 @@ public final class SettingsFile
     private final Settings reader;
     private final Set<String> known = new TreeSet<>(List.of("database", "host", "port", "proxies",
         "password.iterations", "requests.per.second", "staff.secret.file", "tls.keystore", "tls.password.file",
-        "connections.per.address", "venues"));
+        "connections.per.address", "notifier", "venues"));
 
     private SettingsFile(final Path file) throws IOException
     {
@@ -63,6 +65,7 @@ public final class SettingsFile
         final ServerSettings settings = new ServerSettings();
         final String database = has("database") ? text("database") : "broker.db";
         settings.database = database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + file.resolveSibling(database);
+        settings.notifier = has("notifier") ? notifier(settings.database) : null;
         settings.host = has("host") ? text("host") : settings.host;
         settings.port = reader.number("port", PORT_DEFAULT, 0, PORT_MAX);
         settings.proxies = has("proxies") ? addresses("proxies") : Set.of();
@@ -128,6 +131,26 @@ public final class SettingsFile
     {
         final boolean isOfGateway = has(name + ".gateway") && !has(name + ".market.data");
         return url(name + (isOfGateway ? ".gateway" : ".market.data"));
+    }
+
+    private NotifierSettings notifier(final String ownDatabase)
+    {
+        final NotifierSettings notifier;
+        try
+        {
+            notifier = NotifierSettings.read(path("notifier"));
+        }
+        catch (final GatewayConfigurationException e)
+        {
+            throw wrong("notifier", e.getMessage());
+        }
+        final String own = ownDatabase.replaceFirst("^jdbc:sqlite:", "");
+        if (notifier.isPostgres() ? own.equals(notifier.database()) :
+            Path.of(own).toAbsolutePath().normalize().equals(Path.of(notifier.database()).normalize()))
+        {
+            throw wrong("notifier", "its database is the broker's: expected a file or a schema of its own");
+        }
+        return notifier;
     }
 
     private SSLContext tls() throws IOException

@@ -41,6 +41,13 @@ final class Throttle
         };
     }
 
+    /** For requests of any kind, at the rate of the settings. */
+    static Throttle ofRequests(final ServerSettings settings)
+    {
+        return new Throttle("requests", 10L * settings.requestsPerSecond,
+            Duration.ofSeconds(1).dividedBy(settings.requestsPerSecond), settings);
+    }
+
     /** Counts one, or refuses. */
     void take(final String name)
     {

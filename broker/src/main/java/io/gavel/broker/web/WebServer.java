@@ -4,11 +4,13 @@ import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.JavalinServer;
 import io.gavel.monitoring.Meters;
+import io.gavel.notifier.NotifierApi;
 import io.gavel.openapi.ApiPage;
 import io.gavel.openapi.ApiPageRoutes;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
+import io.javalin.http.Header;
 import io.javalin.http.HttpStatus;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
@@ -16,7 +18,7 @@ import org.eclipse.jetty.server.handler.EagerContentHandler;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,8 @@ final class WebServer implements AutoCloseable
     private static final int BODY_BYTES_MAX = 4_096;
     private static final String JSON = "application/json";
     private static final String PROBLEM = "application/problem+json";
+    // By default-src, a page may also start the notifier's service worker, and that may ask only this server.
+    private static final String POLICY = "default-src 'self'; img-src data:; frame-ancestors 'none'";
 
     private final JavalinServer server = new JavalinServer("broker-http", THREADS);
     private final ServerSettings settings;
@@ -42,8 +46,7 @@ final class WebServer implements AutoCloseable
     {
         this.settings = settings;
         this.logons = logons;
-        requests = new Throttle("requests", 10L * settings.requestsPerSecond,
-            Duration.ofSeconds(1).dividedBy(settings.requestsPerSecond), settings);
+        requests = Throttle.ofRequests(settings);
         server.start(config ->
         {
             // A request gets a thread once its body is there, so no thread waits for a slow client.
@@ -65,8 +68,7 @@ final class WebServer implements AutoCloseable
 
     private static void addFile(final JavalinConfig config, final String path, final String name, final String type)
     {
-        config.routes.get(path, context -> typed(context, type)
-            .header("Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'")
+        config.routes.get(path, context -> typed(context, type).header(Header.CONTENT_SECURITY_POLICY, POLICY)
             .result(WebServer.class.getResourceAsStream(name)));
     }
 
@@ -132,7 +134,15 @@ final class WebServer implements AutoCloseable
 
     private static void send(final Context context, final Object document)
     {
-        typed(context, JSON).result(Json.bytes(document));
+        if (document instanceof NotifierApi.Answer answer)
+        {
+            typed(context, answer.contentType()).header(Header.CONTENT_SECURITY_POLICY, POLICY).status(answer.status())
+                .result(answer.body().getBytes(StandardCharsets.UTF_8));
+        }
+        else
+        {
+            typed(context, JSON).result(Json.bytes(document));
+        }
     }
 
     private static void refuse(final Exception failure, final Context context)

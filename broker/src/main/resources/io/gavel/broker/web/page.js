@@ -3,11 +3,14 @@
 const REFRESH_MS = 1000;
 const TIMEOUT_MS = 30_000;
 const ROWS = 10;
+const PANEL = '/v1/notifier/panel.js';
 
 /** The `before` of each list that shows older rows. @type {Map<string, number>} */
 const cursors = new Map();
 /** What each list shows. An unchanged one is not rebuilt under a finger. @type {Map<string, string>} */
 const shown = new Map();
+/** Whether the broker has a notifier; undefined until it has said so. @type {boolean | undefined} */
+let hasNotifier;
 
 /** The broker's answer that it did not do something. Any other error leaves the outcome open. */
 class Refusal extends Error {}
@@ -116,9 +119,19 @@ async function refreshPrice() {
   }
 }
 
+/** Shows the notifier's panel, where the broker has one. The panel then refreshes itself. */
+async function offerNotifier() {
+  hasNotifier ??= Boolean((await api('GET', 'health')).notifier);
+  if (!hasNotifier) return;
+  const { mountNotifier } = await import(PANEL);
+  if (!element('channels').hidden) return;
+  element('channels').hidden = false;
+  mountNotifier(element('notifier'), (method, path, body) => api(method, path.slice('/v1/'.length), { body: JSON.stringify(body) }));
+}
+
 async function refresh() {
   try {
-    await Promise.all([refreshPrice(), ...Object.keys(lists).map(refreshList)]);
+    await Promise.all([refreshPrice(), offerNotifier(), ...Object.keys(lists).map(refreshList)]);
     element('trouble').textContent = '';
   } catch (error) {
     element('trouble').textContent = `This page is not up to date: ${reason(error)}`;

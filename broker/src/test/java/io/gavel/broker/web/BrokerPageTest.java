@@ -26,7 +26,11 @@ class BrokerPageTest extends BrowserFixture
     @Test
     void shouldLetACustomerTradeOnAPhone(@TempDir final Path directory) throws IOException
     {
-        try (ServedBroker broker = new ServedBroker(directory, settings -> settings.requestsPerSecond = 1_000))
+        try (ServedBroker broker = new ServedBroker(directory, settings ->
+        {
+            settings.requestsPerSecond = 1_000;
+            settings.notifier = BrokerNotifierTest.mailbox(directory.resolve("notifier.db").toString());
+        }))
         {
             final String token = broker.customer("carol", "10000");
             browser().executeCdpCommand("Emulation.setDeviceMetricsOverride",
@@ -38,6 +42,7 @@ class BrokerPageTest extends BrowserFixture
             submit("logon", Map.of("password", PASSWORD));
             awaitText("bid", "319.99");
             awaitText("ask", "320.01");
+            chooseMailForFills(broker);
 
             submit("ticket", Map.of("quantity", "1000", "price", "300"));
             awaitText("order-result", "Not placed: ");
@@ -67,6 +72,7 @@ class BrokerPageTest extends BrowserFixture
             awaitText("balances", "3 AAPL");
             awaitText("ledger", "-640.02 USD, trade");
             awaitText("notifications", "320.01");
+            awaitText("notifier", "Gavel: Bought 2 AAPL at 320.01 USD");
             assertEquals((long)PHONE_WIDTH, browser().executeScript("return document.documentElement.scrollWidth"));
             picture("broker", PHONE_WIDTH, 1024);
 
@@ -75,6 +81,24 @@ class BrokerPageTest extends BrowserFixture
             assertFalse(browser().getPageSource().contains("AAPL"));
             leavePage();
         }
+    }
+
+    private static void chooseMailForFills(final ServedBroker broker)
+    {
+        awaitText("notifier", "Deposits and withdrawals");
+        browser().findElement(By.cssSelector("#notifier [name=FILL][value=EMAIL]")).click();
+        browser().findElement(By.cssSelector("#notifier [type=email]")).sendKeys("carol@example.com\n");
+        awaitText("notifier", "Gavel: Confirm your address");
+
+        browser().get(broker.server.url() + attribute("#notifier a", "href"));
+        browser().findElement(By.tagName("button")).click();
+        until("Your address is confirmed.", () -> text("p"));
+        browser().get(broker.server.url());
+        awaitText("notifier", "carol@example.com is confirmed.");
+        // The page's policy lets the worker start. No test subscribes, as that would ask a real push service.
+        assertEquals(broker.server.url() + "/v1/notifier/", browser().executeAsyncScript("""
+            navigator.serviceWorker.register('/v1/notifier/worker.js').then(done => done.scope, String)
+                .then(arguments[0]);"""));
     }
 
     private static void loseTheNextOrdersAnswer()

@@ -1,13 +1,11 @@
 package io.gavel.broker.web;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.gavel.broker.BrokerSettings;
+import io.gavel.notifier.NotifierApi;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.sandbox.Access;
@@ -15,15 +13,17 @@ import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.SandboxGateways;
 import io.gavel.sandbox.Trader;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -32,7 +32,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.agrona.CloseHelper;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A broker on a sandbox venue with gateways and a reporter. Each answer is held against the OpenAPI document. */
 final class ServedBroker implements AutoCloseable
@@ -46,7 +48,7 @@ final class ServedBroker implements AutoCloseable
     final Reporter reporter;
     final OwnReports reports;
     final ServerSettings settings = new ServerSettings();
-    final BrokerServer server;
+    BrokerServer server;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicLong keys = new AtomicLong();
@@ -165,6 +167,11 @@ final class ServedBroker implements AutoCloseable
             .method(method, BodyPublishers.ofString(json)).header("Authorization", "Bearer " + token)
             .header(header, value).build(), BodyHandlers.ofString()).join();
         final Answer answer = new Answer(response.statusCode(), json(response.body()));
+        // Those routes have a document of their own.
+        if (NotifierApi.serves(target))
+        {
+            return answer;
+        }
         if (answer.status != 200)
         {
             assertFits(OPEN_API.at("/components/schemas/Problem"), answer.body);

@@ -54,6 +54,7 @@ class SettingsFileTest
     {
         Files.writeString(directory.resolve("secret"), STAFF_SECRET + "\r\n");
         Files.writeString(directory.resolve("short"), "short\n");
+        Files.writeString(directory.resolve("same"), "database=./broker.db");
     }
 
     private ServerSettings read(final String text) throws IOException
@@ -88,6 +89,9 @@ class SettingsFileTest
         connections.per.address=0       | connections.per.address: expected a whole number from 1
         HOME.password.file=none         | HOME.password.file: can't read
         staff.secret.file=short         | staff.secret.file: expected a file with 32
+        notifier=none                   | notifier: can't read
+        notifier=short                  | notifier:
+        notifier=same                   | notifier: its database is the broker's
         tls.password.file=secret        | tls.keystore: a value is missing
         """)
     void shouldNameTheKeyThatIsWrong(final String line, final String message)

@@ -333,9 +333,11 @@ class MonitoringTest
     private static void serveBroker(final int port) throws IOException
     {
         Files.writeString(dir.resolve("secret"), Secrets.random() + Secrets.random());
+        Files.writeString(dir.resolve("broker-notifier.properties"), "database=broker-notifier.db");
         final Path config = Files.writeString(dir.resolve("broker.properties"), """
             port=%d
             staff.secret.file=secret
+            notifier=broker-notifier.properties
             venues=HOME
             HOME.members=127.0.0.1:%d
             HOME.participant=broker

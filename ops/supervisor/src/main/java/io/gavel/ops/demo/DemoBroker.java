@@ -7,13 +7,14 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.trading.keys.NewKey;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.agrona.CloseHelper;
 
 /** The demo's retail broker, with one customer. It starts from a settings file, which a firm may copy. */
 final class DemoBroker implements AutoCloseable
@@ -39,7 +40,10 @@ final class DemoBroker implements AutoCloseable
     void start(final Map<String, LocalVenue> venues, final String... more) throws IOException, InterruptedException
     {
         Secrets.write(Secrets.directory(directory).resolve("staff.secret"), Secrets.random() + Secrets.random());
+        Files.writeString(directory.resolve("notifier.properties"),
+            "database=notifier.db\nname=Demo broker\nmailbox=EMAIL\npush.contact=mailto:demo@example.com\n");
         final StringBuilder settings = new StringBuilder("port=0\nstaff.secret.file=staff.secret\n")
+            .append("notifier=notifier.properties\n")
             .append("venues=").append(String.join(",", venues.keySet())).append('\n');
         for (final Map.Entry<String, LocalVenue> venue : venues.entrySet())
         {
