@@ -58,6 +58,12 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>event-stream</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>

@@ -9,6 +9,7 @@ import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.Role;
 import io.gavel.trading.ClientGateway;
@@ -73,6 +74,7 @@ class ShardedMarketDataTest
     private ClientGateway gateway;
     private Trader buyer;
     private Trader seller;
+    private String alertsUrl = "";
 
     @BeforeEach
     void start() throws IOException
@@ -102,7 +104,8 @@ class ShardedMarketDataTest
     private Gateway launch(final int id, final int port)
     {
         return Gateway.launch(new GatewayContext().events(new FollowedEvents(sandbox, id, "market data"))
-            .set(GatewayContext.DATA_DIR, directory.resolve("shard-" + id).toString())
+            .set(GatewayContext.DATA_DIR, directory.resolve("shard-" + id + "-" + alertsUrl.length()).toString())
+            .set(GatewayContext.ALERTS_URL, alertsUrl)
             .set(GatewayContext.USERS, directory.resolve("users").toString()).set(GatewayContext.ALERTS_MAX, "1000")
             .set(GatewayContext.REQUESTS_PER_SECOND, "0")
             .set(GatewayContext.HTTP_PORT, Integer.toString(port)).conclude());
@@ -401,6 +404,32 @@ class ShardedMarketDataTest
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> assertEquals(
             List.of("1", "2", "3"), values(get("/v1/alerts/triggers?ended=true"), "triggers", "alertId")));
         assertEquals(List.of("4"), values(get("/v1/alerts/triggers?after=1&limit=1"), "triggers", "alertId"));
+    }
+
+    @Test
+    void shouldDoTheSameWithAlertsOfAllShardsInOnePostgres() throws Exception
+    {
+        try (PostgresServer server = new PostgresServer())
+        {
+            System.setProperty("org.postgresql.pgpassfile", server.passwordFile().toString());
+            alertsUrl = server.urlWithoutPassword();
+            for (int id = 0; id < marketData.size(); id++)
+            {
+                final int port = URI.create(marketData.get(id).url()).getPort();
+                marketData.get(id).close();
+                marketData.set(id, launch(id, port));
+            }
+            shouldEndTheAlertsOfASymbolThatMovesAndTellTheirUser();
+
+            addAlert("BBB", "'price':'10.00'");
+            trade("BBB", 1, "10");
+            await().untilAsserted(() -> assertEquals(
+                List.of("1000000000001"), values(get("/v1/alerts/triggers?shard=1"), "triggers", "triggerId")));
+        }
+        finally
+        {
+            System.clearProperty("org.postgresql.pgpassfile");
+        }
     }
 
     private void addAlert(final String symbol, final String terms)
