@@ -6,6 +6,8 @@ import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.notifier.Notifier;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.trading.alpaca.AlpacaDialect;
 import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.fix.FixAcceptor;
@@ -13,6 +15,8 @@ import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.marketdata.MarketGateways;
+import io.gavel.trading.notices.NotifierRoutes;
+import io.gavel.trading.notices.TraderNotices;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.relay.SdkRelay;
 import io.gavel.trading.relay.ShardRelays;
@@ -42,6 +46,9 @@ public final class ClientGateway implements Monitored, AutoCloseable
     // Null without the first.
     private ShardRelays shardRelays;
     private final Path directory;
+    // Both are null without a notifier.
+    private final Notifier notifier;
+    private final TraderNotices notices;
     private volatile boolean isDraining;
 
     /** How a gateway runs. Logon, directory and master key have no default. */
@@ -76,14 +83,18 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public Integer sdkPort;
         /** Null to serve no reports. */
         public TraderReports reports;
+        /** The same for all gateways of a venue. Null for no notifications, and no alerts by API key. */
+        public NotifierSettings notifier;
         /** Null where the venue is a cluster. */
         public EmbeddedVenue embedded;
     }
 
     private ClientGateway(
         final Path directory, final VenueSession session, final FixAcceptor fix, final SdkRelay relay,
-        final WebServer server)
+        final WebServer server, final Notifier notifier, final TraderNotices notices)
     {
+        this.notifier = notifier;
+        this.notices = notices;
         this.relay = relay;
         this.fix = fix;
         this.directory = directory;
@@ -117,12 +128,31 @@ public final class ClientGateway implements Monitored, AutoCloseable
             FixAcceptor.inspect(settings.fix.directory);
         }
         settings.gatewayTokens = settings.masterKey.gatewayTokens();
-        final VenueSession session = new VenueSession(settings);
+        final Notifier notifier = settings.notifier == null ? null : Notifier.open(settings.notifier, settings.clock);
+        try
+        {
+            return serve(settings, new VenueSession(settings), notifier);
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            CloseHelper.close(notifier);
+            throw e;
+        }
+    }
+
+    private static ClientGateway serve(final Settings settings, final VenueSession session, final Notifier notifier)
+        throws IOException
+    {
         final TradingService service = session.service();
         FixAcceptor fix = null;
         SdkRelay relay = null;
+        TraderNotices notices = null;
         try
         {
+            if (notifier != null)
+            {
+                notices = new TraderNotices(notifier.start(), service.subscriptions(), settings.serves);
+            }
             final MarketGateways marketData =
                 service.listings().marketGateways(settings.marketData, settings.shardMarketData);
             if (settings.fix != null)
@@ -139,14 +169,16 @@ public final class ClientGateway implements Monitored, AutoCloseable
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 final List<Dialect> dialects = new ArrayList<>(List.of(
                     new TradingRoutes(service, requests, settings.reports), alpaca,
-                    new BinanceDialect(marketData, service, requests, alpaca::onStream)));
+                    new BinanceDialect(marketData, service, requests, alpaca::onStream),
+                    new NotifierRoutes(notifier, requests, marketData)));
                 if (settings.embedded != null)
                 {
                     dialects.addAll(settings.embedded.dialects(requests));
                 }
                 return dialects;
             });
-            final ClientGateway gateway = new ClientGateway(directory, session, fix, relay, server);
+            final ClientGateway gateway =
+                new ClientGateway(settings.directory, session, fix, relay, server, notifier, notices);
             if (relay != null)
             {
                 gateway.shardRelays = new ShardRelays(settings, relay.port());
@@ -157,7 +189,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
         }
         catch (final IOException | RuntimeException e)
         {
-            CloseHelper.closeAll(relay, fix, session);
+            CloseHelper.closeAll(relay, fix, notices, session);
             throw e;
         }
     }
@@ -178,6 +210,12 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public int sdkPort()
     {
         return relay == null ? 0 : relay.port();
+    }
+
+    /** Empty where it was started without one. */
+    public Optional<Notifier> notifier()
+    {
+        return Optional.ofNullable(notifier);
     }
 
     /** Completes once a newer build has locked this one out of shared records. The process should end then. */
@@ -204,7 +242,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public void closeExcept(final SocketAddress client)
     {
         server.closeExcept(client);
-        CloseHelper.closeAll(shardRelays, relay, fix, session);
+        CloseHelper.closeAll(shardRelays, relay, fix, notices, session);
     }
 
     /**
@@ -247,12 +285,16 @@ public final class ClientGateway implements Monitored, AutoCloseable
         {
             relay.register(meters);
         }
+        if (notifier != null)
+        {
+            notifier.register(meters);
+        }
         meters.disk(directory.toFile());
     }
 
     @Override
     public void close()
     {
-        CloseHelper.closeAll(shardRelays, relay, fix, server, session);
+        CloseHelper.closeAll(shardRelays, relay, fix, server, notices, notifier, session);
     }
 }

@@ -1,5 +1,6 @@
 package io.gavel.sandbox;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.AdminReport;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
@@ -8,6 +9,8 @@ import io.gavel.client.Report;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.notifier.NotifierApi;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.schema.Role;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.EmbeddedVenue;
@@ -16,16 +19,22 @@ import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.notices.TraderNotices;
 import io.gavel.trading.v1.TraderReports;
 import io.gavel.venue.ProcessDirectory;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,6 +50,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 
 /**
  * Both real gateways of a sandbox, on loopback: REST with its dialects, the WebSockets, the market page and FIX. They
@@ -58,6 +68,7 @@ public final class SandboxGateways implements AutoCloseable
     private final Settings settings;
     private final ProcessDirectory directory;
     private final Path fixDirectory;
+    private final Path notifierFile;
     // Of late answers. One that outlived the gateways would keep them in memory.
     private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
     // Of orders whose answer is on its way from the venue, and is to be lost or late.
@@ -84,6 +95,8 @@ public final class SandboxGateways implements AutoCloseable
         public Function<Requests, List<Dialect>> dialects = requests -> List.of();
         /** Serves {@code /v1/reports}; null for no reports. */
         public TraderReports reports;
+        /** Whether traders can set price alerts. Their store needs all the JVM flags of the launcher. */
+        public boolean hasAlerts;
     }
 
     private SandboxGateways(final Sandbox sandbox, final Settings settings) throws IOException
@@ -92,13 +105,10 @@ public final class SandboxGateways implements AutoCloseable
         this.settings = settings;
         directory = ProcessDirectory.create(Path.of(System.getProperty("java.io.tmpdir")), "gavel-sandbox-");
         fixDirectory = settings.fixDirectory == null ? directory.path().resolve("fix") : settings.fixDirectory;
+        notifierFile = directory.path().resolve("notifier.properties");
         try
         {
-            for (int id = 0; id < sandbox.shardCount(); id++)
-            {
-                marketData.add(launchMarketData(id));
-            }
-            trading = launchTrading();
+            trading = launchTrading(launchMarketData());
             sandbox.outcomes().courier(this::onOutcome);
             Waiting.until(
                 () -> marketData.stream().allMatch(Gateway::isReady) ? null : "the market data gateway to start");
@@ -133,17 +143,39 @@ public final class SandboxGateways implements AutoCloseable
         }
     }
 
+    /** Returns the port for the client gateway. Those that send mail must know it before that starts. */
+    private int launchMarketData() throws IOException
+    {
+        try (ServerSocket reserved =
+            settings.hasAlerts && settings.port == 0 ? new ServerSocket(0, 1, InetAddress.getLoopbackAddress()) : null)
+        {
+            final int port = reserved == null ? settings.port : reserved.getLocalPort();
+            // A test wants each message by itself, so there are no digests.
+            Files.write(notifierFile, List.of("database=notifier.db", "name=Gavel sandbox", "mailbox=EMAIL,PUSH",
+                "digest.seconds=0", "mail.rate=1000", "public.url=http://127.0.0.1:" + port));
+            for (int id = 0; id < sandbox.shardCount(); id++)
+            {
+                marketData.add(launchMarketData(id));
+            }
+            return port;
+        }
+    }
+
     private Gateway launchMarketData(final int shardId)
     {
-        return Gateway.launch(new GatewayContext()
+        final GatewayContext context = new GatewayContext()
             .events(new FollowedEvents(sandbox, shardId, "the market data gateway"))
             .set(GatewayContext.DATA_DIR, directory.path().resolve("market-data-" + shardId).toString())
             .set(GatewayContext.REQUESTS_PER_SECOND, "0")
-            .set(GatewayContext.MESSAGES_PER_SECOND, "0")
-            .conclude());
+            .set(GatewayContext.MESSAGES_PER_SECOND, "0");
+        if (settings.hasAlerts)
+        {
+            context.set(GatewayContext.NOTIFIER, notifierFile.toString()).set(GatewayContext.ALERTS_MAX, "10000");
+        }
+        return Gateway.launch(context.conclude());
     }
 
-    private ClientGateway launchTrading() throws IOException
+    private ClientGateway launchTrading(final int port) throws IOException
     {
         if (participant(PARTICIPANT).isEmpty())
         {
@@ -160,13 +192,16 @@ public final class SandboxGateways implements AutoCloseable
             gateway.shardMarketData.put(id, URI.create(marketData.get(id).url()));
         }
         gateway.reports = settings.reports;
-        gateway.port = settings.port;
+        gateway.port = port;
         gateway.requestsPerSecond = 0;
         gateway.idleTimeout = IDLE_TIMEOUT;
         gateway.fix = new FixAcceptor.Settings();
         gateway.fix.port = settings.fixPort;
         gateway.fix.directory = fixDirectory;
-        return ClientGateway.launch(gateway);
+        gateway.notifier = NotifierSettings.read(notifierFile);
+        final ClientGateway launched = ClientGateway.launch(gateway);
+        gateway.notifier.publicUrl(launched.url());
+        return launched;
     }
 
     private Optional<Participant> participant(final String name)
@@ -201,8 +236,7 @@ public final class SandboxGateways implements AutoCloseable
      */
     public synchronized Access access(final String trader)
     {
-        final int id = participant(trader).filter(each -> each.role() == Role.TRADER)
-            .orElseThrow(() -> new IllegalArgumentException("there is no trader '" + trader + "'")).participantId();
+        final int id = traderId(trader);
         final NewKey key = NewKey.guessable(trader, MASTER_KEY.sealingKey(), id);
         if (trading.service().keys().find(key.key().keyId()) == null)
         {
@@ -211,6 +245,30 @@ public final class SandboxGateways implements AutoCloseable
         }
         return new Access(url(), key.key().keyId(), key.secret(), URI.create(url()).getHost() + ":" + fixPort(),
             fixCompId(trader, id));
+    }
+
+    private int traderId(final String trader)
+    {
+        return participant(trader).filter(each -> each.role() == Role.TRADER)
+            .orElseThrow(() -> new IllegalArgumentException("there is no trader '" + trader + "'")).participantId();
+    }
+
+    /**
+     * The newest 100 e-mails and push messages that a trader has got, oldest first. They come a moment after their
+     * cause.
+     *
+     * @throws IllegalArgumentException where the venue has no such trader.
+     */
+    public List<Letter> mailbox(final String trader)
+    {
+        final String answer = trading.notifier().orElseThrow().api()
+            .answer(TraderNotices.person(traderId(trader)), "GET", NotifierApi.ROOT + "/mailbox", null, new byte[0])
+            .join().body();
+        final JsonNode letters =
+            TradingJson.read(answer.getBytes(StandardCharsets.UTF_8), JsonNode.class).get("messages");
+        return StreamSupport.stream(letters.spliterator(), false)
+            .map(each -> new Letter(each.get("channel").asText(), each.get("type").asText(),
+            each.get("subject").asText(), each.get("text").asText())).toList();
     }
 
     /** His name in upper case, or his number where that is no CompID or is taken. */

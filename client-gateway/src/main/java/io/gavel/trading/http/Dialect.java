@@ -8,12 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** One API on the server. It translates names, numbers and errors, and decides nothing. */
 public interface Dialect extends AutoCloseable
 {
     /** Whether a path is this dialect's, also where it has no route. */
     boolean serves(String path);
+
+    /** Whether a request for one of its paths is left to the market data gateway all the same. */
+    default boolean forwards(final String path, final UnaryOperator<String> headers)
+    {
+        return false;
+    }
 
     void addTo(RoutesConfig routes);
 

@@ -6,6 +6,7 @@ import io.gavel.trading.marketdata.MarketRequest;
 import io.gavel.trading.marketdata.ShardedQueries;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.Content;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -42,7 +44,7 @@ public class MarketDataProxy extends Handler.Wrapper
 
     private final MarketGateways gateways;
     private final ShardedQueries queries;
-    private final Predicate<String> isOwn;
+    private final BiPredicate<String, HttpFields> isOwn;
     private final Consumer<Request> admission;
     private final Forwarder forwarder = new Forwarder();
     private final StreamRelay relay = new StreamRelay();
@@ -56,10 +58,11 @@ public class MarketDataProxy extends Handler.Wrapper
      */
     public MarketDataProxy(final URI marketData, final Predicate<String> isOwn, final Consumer<Request> admission)
     {
-        this(MarketGateways.of(marketData), isOwn, admission);
+        this(MarketGateways.of(marketData), (path, headers) -> isOwn.test(path), admission);
     }
 
-    MarketDataProxy(final MarketGateways gateways, final Predicate<String> isOwn, final Consumer<Request> admission)
+    MarketDataProxy(
+        final MarketGateways gateways, final BiPredicate<String, HttpFields> isOwn, final Consumer<Request> admission)
     {
         MarketGateways.check(gateways.address(0));
         this.gateways = gateways;
@@ -82,7 +85,7 @@ public class MarketDataProxy extends Handler.Wrapper
     public boolean handle(final Request request, final Response response, final Callback callback) throws Exception
     {
         final String path = request.getHttpURI().getPath();
-        if (path != null && isOwn.test(path))
+        if (path != null && isOwn.test(path, request.getHeaders()))
         {
             return super.handle(request, response, callback);
         }

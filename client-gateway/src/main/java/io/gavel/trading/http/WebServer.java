@@ -229,7 +229,8 @@ public final class WebServer implements AutoCloseable
             return own;
         }
         marketData = new MarketDataProxy(gateways,
-            path -> dialects.stream().anyMatch(dialect -> dialect.serves(path)),
+            (path, headers) ->
+                dialects.stream().anyMatch(dialect -> dialect.serves(path) && !dialect.forwards(path, headers::get)),
             request -> limits.request(ClientLimits.client(requests.address(request))));
         marketData.setHandler(own);
         return marketData;

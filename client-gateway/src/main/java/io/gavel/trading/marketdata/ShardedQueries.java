@@ -9,6 +9,7 @@ import io.gavel.text.HttpBodies;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -121,6 +122,12 @@ public final class ShardedQueries
             .thenApply(Part::answer);
     }
 
+    /** Ends an alert at the gateway that has it. */
+    public CompletableFuture<ObjectNode> removeAlert(final MarketRequest request)
+    {
+        return ask(Math.max(0, shardOf(request)), request, HttpRequest.newBuilder().DELETE()).thenApply(Part::answer);
+    }
+
     /** It does not fail: the part says why there is no answer. */
     CompletableFuture<Part> ask(final int shardId, final MarketRequest request)
     {
@@ -153,7 +160,8 @@ public final class ShardedQueries
     {
         try
         {
-            final ObjectNode body = MAPPER.readValue(answer.body(), ObjectNode.class);
+            final ObjectNode body = answer.statusCode() == HttpURLConnection.HTTP_NO_CONTENT ?
+                MAPPER.createObjectNode() : MAPPER.readValue(answer.body(), ObjectNode.class);
             if (answer.statusCode() / 100 == 2)
             {
                 return new Part(shardId, body, null);

@@ -18,6 +18,7 @@ import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.CloseDayDecoder;
+import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
 import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DebtChangedDecoder;
@@ -82,6 +83,7 @@ final class RecordsWriter implements ProjectionWriter
     // The newest event with a row of each participant, and the newest that may have changed anybody's holdings.
     private final Long2LongHashMap lastSeqs = new Long2LongHashMap(0);
     private long sharedSeq;
+    private final Marks marks = new Marks();
     private final TypedEvents otherEvents = otherEvents();
     private LiveRows live = new LiveRows();
     // Of the present transaction, and of the one before it, which may not be committed yet.
@@ -291,7 +293,9 @@ final class RecordsWriter implements ProjectionWriter
             .on(new TradeBustedDecoder(), this::onBusted)
             .on(new TradeCorrectedDecoder(), this::onCorrected)
             .on(new TradeReversedDecoder(), this::onReversed)
-            .on(new ApiKeyAddedDecoder(), change -> onKeyChange(change.participantId()))
+            .on(new ApiKeyAddedDecoder(), this::onKeyAdded)
+            .on(new CommandReportDecoder(), marks::onCommand)
+            .on(new AdminReportDecoder(), marks::onAdminCommand)
             .on(new ApiKeyRevokedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new ApiKeyResealedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new ParticipantDisabledDecoder(), change -> onKeyChange(change.participantId()))
@@ -436,7 +440,9 @@ final class RecordsWriter implements ProjectionWriter
         final ExecutionBody body = 0 == report.matchId() ? before.then(terms, event) :
             afterTrade(before, MessageAdapter.report(report, null), event, catalog.instrument(report.instrumentId()));
         nextTerms = ExecutionBody.EMPTY;
-        addRow(Tables.id(eventSeq), report.participantId(), orderId, body.bytes());
+        // An order's first row must have the id that its body names.
+        final boolean isMarked = marks.isByOperator(report) && body.firstId() != Tables.id(eventSeq);
+        addRow(isMarked ? Tables.lastId(eventSeq) : Tables.id(eventSeq), report.participantId(), orderId, body.bytes());
     }
 
     private static boolean isReversal(final ExecType execType)
@@ -579,6 +585,12 @@ final class RecordsWriter implements ProjectionWriter
     private void onReversed(final TradeReversedDecoder event)
     {
         holdings.onReversed(event, reversal, catalog.instrument(event.instrumentId()));
+    }
+
+    private void onKeyAdded(final ApiKeyAddedDecoder event)
+    {
+        final boolean isMarked = marks.takeNewKey() || !hasShards;
+        addRow(isMarked ? Tables.lastId(eventSeq) : Tables.id(eventSeq), event.participantId(), 0, ExecutionBody.EMPTY);
     }
 
     private void onKeyChange(final int participantId)

@@ -41,6 +41,15 @@ record Row(long id, int participantId, long timeNs, long orderId, byte[] body)
         return 0 == body.length;
     }
 
+    /**
+     * Whether it is a new API key, or the cancel of an order by an operator, which its body does not tell. Such a row
+     * has its event's second id. Older builds read it as any other change of keys, or cancel.
+     */
+    boolean isMarked()
+    {
+        return id == Tables.lastId(eventSeq()) && !isMovement();
+    }
+
     boolean isMovement()
     {
         return 0 == orderId && !isKeyChange();

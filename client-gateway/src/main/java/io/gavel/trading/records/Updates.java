@@ -122,6 +122,16 @@ public final class Updates implements AutoCloseable
         void onFailure(Throwable failure);
     }
 
+    /** A listener that also hears what no {@link Update} tells, in the same order of events. */
+    public interface Watcher extends Listener
+    {
+        /** The participant has got an API key. The time is log time, in nanoseconds since 1970. */
+        void onNewKey(long eventSeq, long timeNs);
+
+        /** An operator has cancelled an order. {@link #onUpdates} does not get that report. */
+        void onCancelByOperator(Execution cancel);
+    }
+
     /** A listener's place in the updates. */
     public interface Subscription extends AutoCloseable
     {
@@ -317,6 +327,10 @@ public final class Updates implements AutoCloseable
         for (final Row row : rows)
         {
             seenIds.onRow(row);
+            if (row.isMarked())
+            {
+                subscribers.getOrDefault(row.participantId(), Set.of()).forEach(Subscriber::onMarkedRow);
+            }
             if (row.isKeyChange())
             {
                 onKeysChanged.accept(row.participantId());
@@ -426,6 +440,16 @@ public final class Updates implements AutoCloseable
             }
         }
 
+        /** Such rows are rare, so a watcher gets them only by pages. */
+        private void onMarkedRow()
+        {
+            if (listener instanceof Watcher && !isBehind)
+            {
+                afterSeq = Math.max(afterSeq, tailSeq);
+                fallBehind();
+            }
+        }
+
         private void fallBehind()
         {
             if (!isBehind)
@@ -464,9 +488,29 @@ public final class Updates implements AutoCloseable
             // It stops at the tail, so that the revocation of a key is known before anything that came after it.
             final long endSeq = Math.min(tailSeq, cutToWholeEvents(page, PAGE_ROWS));
             final boolean isWaiting = endSeq <= afterSeq && afterSeq < tailSeq;
-            deliver(page.rows().stream().filter(row -> !row.isKeyChange() && row.eventSeq() <= endSeq)
-                .map(reader::update).toList(), endSeq);
+            deliverRows(page.rows().stream().filter(row -> row.eventSeq() <= endSeq).toList(), endSeq);
             return !isWaiting;
+        }
+
+        private void deliverRows(final List<Row> rows, final long endSeq)
+        {
+            final List<Update> updates = new ArrayList<>();
+            for (final Row row : rows)
+            {
+                if (row.isMarked() && listener instanceof Watcher watcher)
+                {
+                    final Execution cancel = row.isKeyChange() ? null : (Execution)reader.update(row);
+                    deliver(List.copyOf(updates), row.eventSeq());
+                    updates.clear();
+                    call(null == cancel ? () -> watcher.onNewKey(row.eventSeq(), row.timeNs()) :
+                        () -> watcher.onCancelByOperator(cancel));
+                }
+                else if (!row.isKeyChange())
+                {
+                    updates.add(reader.update(row));
+                }
+            }
+            deliver(Collections.unmodifiableList(updates), endSeq);
         }
 
         private boolean isReady()
@@ -485,11 +529,19 @@ public final class Updates implements AutoCloseable
         private void deliver(final List<Update> updates, final long endSeq)
         {
             afterSeq = Math.max(afterSeq, endSeq);
+            if (!updates.isEmpty())
+            {
+                call(() -> listener.onUpdates(updates));
+            }
+        }
+
+        private void call(final Runnable ofListener)
+        {
             try
             {
-                if (!updates.isEmpty() && !isClosed.get())
+                if (!isClosed.get())
                 {
-                    listener.onUpdates(updates);
+                    ofListener.run();
                 }
             }
             catch (final RuntimeException e)

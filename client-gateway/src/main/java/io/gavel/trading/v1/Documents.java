@@ -10,15 +10,30 @@ import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.records.Terms;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
 /** The JSON objects of the API. What is absent is left out; numbers that may exceed 2^53 are text. */
-final class Documents
+public final class Documents
 {
     private Documents()
     {
+    }
+
+    /** The private stream's message about a report. */
+    public static Map<String, Object> message(final Execution execution)
+    {
+        return of("type", "execution", "seq", execution.eventId(), "execution", execution(execution),
+            "order", execution.order() == null ? null : order(execution.order()));
+    }
+
+    /** The private stream's message about the movements of one event. */
+    public static Map<String, Object> message(final List<Movement> movements)
+    {
+        return of("type", "transfer", "seq", movements.get(0).eventId(),
+            "transfers", movements.stream().map(Documents::transfer).toList());
     }
 
     static Map<String, Object> order(final OrderRecord order)

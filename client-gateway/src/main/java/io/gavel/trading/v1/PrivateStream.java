@@ -118,16 +118,13 @@ final class PrivateStream implements Consumer<String>, AccountListener
             seq = update.eventId();
             if (update instanceof Execution execution)
             {
-                peer.send(Documents.of("type", "execution", "seq", seq,
-                    "execution", Documents.execution(execution),
-                    "order", execution.order() == null ? null : Documents.order(execution.order())));
+                peer.send(Documents.message(execution));
             }
             else if (i == 0 || updates.get(i - 1).eventSeq() != update.eventSeq())
             {
                 // Both halves of a transfer are one message, so that no resume falls between them.
-                peer.send(Documents.of("type", "transfer", "seq", seq, "transfers",
-                    updates.stream().skip(i).takeWhile(half -> half.eventSeq() == update.eventSeq())
-                        .map(half -> Documents.transfer((Movement)half)).toList()));
+                peer.send(Documents.message(updates.stream().skip(i)
+                    .takeWhile(half -> half.eventSeq() == update.eventSeq()).map(Movement.class::cast).toList()));
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.gavel.trading.v1;
 
+import io.gavel.trading.marketdata.MarketGateways;
+import io.gavel.trading.notices.NotifierRoutes;
 import io.gavel.trading.service.OrderChange;
 import io.gavel.trading.service.OrderRequest;
 import org.junit.jupiter.api.Test;
@@ -7,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +30,10 @@ class OpenApiTest
                 method.getValue().path("parameters").findValuesAsText("$ref").toString()
                     .replace("#/components/parameters/", "") + method.getValue().has("security"))));
 
+        final List<String> ofAlerts = documented.stream().filter(route -> route.contains("/v1/alerts")).toList();
+        ofAlerts.forEach(documented::remove);
+        assertEquals(Set.copyOf(new NotifierRoutes(null, null, MarketGateways.of(null)).alertRoutes()),
+            ofAlerts.stream().map(route -> route.replaceFirst("\\[.*", "")).collect(Collectors.toSet()));
         assertEquals(documented, new TradingRoutes(null, null).routes().stream()
             .map(route -> route.method().name() + route.path() + route.parameters() + (route.needed() == null))
             .collect(Collectors.toCollection(TreeSet::new)));

@@ -2,7 +2,9 @@ package io.gavel.ops.clientgateway;
 
 import io.gavel.client.ConnectionListener;
 import io.gavel.client.transport.Gateways;
+import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.projection.Retention;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
@@ -78,6 +80,10 @@ public final class ClientGatewayServeCommand extends ServerCommand
 
     @Mixin
     private ShardReportsOption shardReports;
+
+    @Option(names = "--notifier", paramLabel = "FILE", description = "The notifier's settings, which the market " +
+        "data gateways have too. Traders can then choose notifications, and set alerts with their API keys.")
+    private Path notifier;
 
     @Option(names = "--replay-all",
         description = "Fill blank records with all events that the venue has, however long that takes (default: " +
@@ -164,6 +170,10 @@ public final class ClientGatewayServeCommand extends ServerCommand
         {
             throw new CommandFailure(Errors.describe(e), e);
         }
+        catch (final GatewayConfigurationException e)
+        {
+            throw output.wrongArgument(e.getMessage());
+        }
         return 0;
     }
 
@@ -206,6 +216,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
         final Reports ofVenue = shardReports.join(reports, Map.of(), output);
         settings.reports = ofVenue == null ? null : new OwnReports(ofVenue);
         settings.patience = patience;
+        settings.notifier = notifier == null ? null : NotifierSettings.read(notifier);
         server.applyTo(settings, data, output);
         applyGroups(settings);
         if (sdkPort != null)

@@ -54,6 +54,7 @@ final class SandboxServer implements AutoCloseable
         this.scenario = scenario;
         steering.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         settings.fixDirectory = directory.path().resolve("fix");
+        settings.hasAlerts = true;
         settings.dialects = requests -> List.of(new SandboxRoutes(this, requests, steering));
         try
         {

@@ -1,0 +1,194 @@
+package io.gavel.trading.notices;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.notifier.Notice;
+import io.gavel.notifier.Topic;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.Side;
+import io.gavel.trading.http.TradingJson;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.Movement;
+import io.gavel.trading.records.Update;
+import io.gavel.trading.v1.Documents;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Puts what has happened to a trader into words. A notice's data is the private stream's message. */
+final class Notices
+{
+    static final String PERSON_PREFIX = "trader:";
+
+    /** A notice, and the id of the event that it tells of. */
+    record OfEvent(long eventId, Notice notice)
+    {
+    }
+
+    private Notices()
+    {
+    }
+
+    /** As the notifier names a trader. */
+    static String person(final int participantId)
+    {
+        return PERSON_PREFIX + participantId;
+    }
+
+    /** At most one for each event. */
+    static List<OfEvent> of(final List<Update> updates)
+    {
+        final List<OfEvent> notices = new ArrayList<>();
+        for (int i = 0; i < updates.size(); i++)
+        {
+            final Update update = updates.get(i);
+            if (update instanceof Execution execution)
+            {
+                ofExecution(execution).ifPresent(notices::add);
+            }
+            else if (i == 0 || updates.get(i - 1).eventSeq() != update.eventSeq())
+            {
+                ofMovements(updates.stream().skip(i).takeWhile(each -> each.eventSeq() == update.eventSeq())
+                    .map(Movement.class::cast).toList()).ifPresent(notices::add);
+            }
+        }
+        return notices;
+    }
+
+    static OfEvent ofNewKey(final int participantId, final long eventId, final long timeNs)
+    {
+        return new OfEvent(eventId, new Notice(person(participantId), Topic.API_KEY, "api_key.added", cause(eventId),
+            Instant.EPOCH.plusNanos(timeNs), "You have a new API key: if you did not ask for it, revoke it at once.",
+            "{\"type\":\"key\",\"seq\":" + eventId + "}"));
+    }
+
+    static OfEvent ofOperatorsCancel(final Execution cancel)
+    {
+        return ofCancel(cancel, "was cancelled by the venue's operator");
+    }
+
+    private static Optional<OfEvent> ofExecution(final Execution execution)
+    {
+        final ExecutionReport report = execution.report();
+        final boolean isBuy = Side.BUY == report.side();
+        final String trade = isBuy ? "Your purchase of " : "Your sale of ";
+        return switch (report.execType())
+        {
+            case TRADE -> Optional.of(of(execution, Topic.FILL, "order.filled", (isBuy ? "You bought " : "You sold ") +
+                traded(report) +
+                (report.leavesQtyLots() > 0 ? ", with " + number(report.leavesQty()) + " still open" : "")));
+            case TRADE_CANCEL ->
+                Optional.of(of(execution, Topic.FILL, "trade.busted", trade + traded(report) + " was declared void"));
+            case TRADE_CORRECT -> Optional.of(of(execution, Topic.FILL, "trade.corrected",
+                trade + report.instrument().base().symbol() + " was corrected to " + traded(report)));
+            case CANCELED,
+                EXPIRED -> Optional.ofNullable(fate(report.cancelReason())).map(fate -> ofCancel(execution, fate));
+            default -> Optional.empty();
+        };
+    }
+
+    /** What became of an order; null where its owner has asked for that, or has it in his order's answer. */
+    private static String fate(final CancelReason reason)
+    {
+        return switch (reason)
+        {
+            case NONE, NULL_VAL, REQUESTED, MASS_CANCEL, IOC_REMAINDER, FOK_UNFILLABLE, MARKET_REMAINDER,
+                MIN_QTY_UNFILLABLE -> null;
+            case DAY_ENDED -> "expired at the end of the day";
+            case GTD_ENDED -> "expired at the time that you had set";
+            case AUCTION_ENDED -> "expired at the end of the auction";
+            case BALANCE_EXHAUSTED -> "was cancelled because your balance ran out";
+            case SELF_TRADE -> "was cancelled because it would have traded with your own order";
+            case VOLATILITY_PAUSE -> "was cancelled because trading paused after a sharp price move";
+            case KILL_SWITCH -> "was cancelled by a kill switch";
+            case DISCONNECTED -> "was cancelled because your connection ended";
+            case DEAD_MAN -> "was cancelled because your dead man's timer ran out";
+            case ACCOUNT_STATUS -> "was cancelled because its account was suspended or closed";
+            case DAY_LIMIT -> "was cancelled because you reached your limit for the day";
+            case NO_ROOM -> "was cancelled because the book had no room for its price";
+            case DELISTED -> "was cancelled because the instrument was delisted";
+            case TICK_OR_LOT_CHANGED -> "was cancelled because the instrument's tick or lot changed";
+            case CORPORATE_ACTION -> "was cancelled because of a corporate action";
+        };
+    }
+
+    private static OfEvent ofCancel(final Execution cancel, final String fate)
+    {
+        final ExecutionReport report = cancel.report();
+        // An order for an amount of money has no quantity.
+        return of(cancel, Topic.CANCEL, ExecType.EXPIRED == report.execType() ? "order.expired" : "order.cancelled",
+            (report.cumQtyLots() > 0 ? "The rest of your order to " : "Your order to ") +
+            (Side.BUY == report.side() ? "buy " : "sell ") +
+            (report.orderQtyLots() > 0 ? number(report.orderQty()) + " " : "") +
+            report.instrument().base()
+            .symbol() + (report.priceTicks() > 0 ? at(report, report.price()) : "") + " " + fate);
+    }
+
+    private static OfEvent of(final Execution execution, final Topic topic, final String type, final String text)
+    {
+        return of(execution, execution.report().timeNs(), topic, type, text, Documents.message(execution));
+    }
+
+    private static Optional<OfEvent> ofMovements(final List<Movement> movements)
+    {
+        final Movement first = movements.get(0);
+        final Map<String, Object> data = Documents.message(movements);
+        if (null != first.corporateAction())
+        {
+            return Optional.of(of(first, first.timeNs(), Topic.CORPORATE_ACTION, "corporate_action.booked",
+                switch (first.corporateAction())
+            {
+                    case SPLIT -> "A split ";
+                    case CASH_DIVIDEND -> "A dividend ";
+                    default -> "A corporate action ";
+                } + movements.stream().map(Notices::change).collect(Collectors.joining(" and ")), data));
+        }
+        return switch (first.kind())
+        {
+            case DEPOSIT -> Optional.of(
+                of(first, first.timeNs(), Topic.FUNDS, "funds.deposited", "A deposit " + change(first), data));
+            case WITHDRAWAL -> Optional.of(
+                of(first, first.timeNs(), Topic.FUNDS, "funds.withdrawn", "A withdrawal " + change(first), data));
+            case TRANSFER -> Optional.empty();
+        };
+    }
+
+    private static OfEvent of(final Update update, final long timeNs, final Topic topic, final String type,
+        final String text, final Map<String, Object> data)
+    {
+        return new OfEvent(update.eventId(), new Notice(person(update.participantId()), topic, type,
+            cause(update.eventId()), Instant.EPOCH.plusNanos(timeNs), text + ".", TradingJson.text(data)));
+    }
+
+    private static String cause(final long eventId)
+    {
+        return "event " + eventId;
+    }
+
+    private static String change(final Movement movement)
+    {
+        final String amount = number(movement.amount().abs()) + " " + movement.asset().symbol();
+        return (movement.amount().signum() < 0 ? "took " + amount + " from" : "added " + amount + " to") +
+            " your account " + movement.accountId();
+    }
+
+    private static String traded(final ExecutionReport report)
+    {
+        return number(report.lastQty()) + " " + report.instrument().base().symbol() + at(report, report.lastPx());
+    }
+
+    private static String at(final ExecutionReport report, final BigDecimal price)
+    {
+        return " at " + price.toPlainString() + " " + report.instrument().quote().symbol();
+    }
+
+    private static String number(final BigDecimal number)
+    {
+        return number.stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,222 @@
+package io.gavel.trading.notices;
+
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.notifier.Notifier;
+import io.gavel.notifier.NotifierApi;
+import io.gavel.notifier.Passes;
+import io.gavel.schema.KeyRights;
+import io.gavel.trading.http.Dialect;
+import io.gavel.trading.http.Errors;
+import io.gavel.trading.http.Requests;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.marketdata.MarketGateways;
+import io.gavel.trading.marketdata.MarketRequest;
+import io.gavel.trading.marketdata.ShardedQueries;
+import io.gavel.trading.v1.SignedRequests;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Serves {@code /v1/notifier} and {@code /v1/alerts} to requests that are signed as those of {@code /v1} are. A request
+ * for alerts goes on to the market data gateways with a pass, which names the trader.
+ */
+public final class NotifierRoutes implements Dialect
+{
+    private static final String ALERTS = ShardedQueries.ALERTS;
+    private static final String KEY_HEADER = "Gavel-Key";
+    private static final String BEARER = "Bearer ";
+    private static final String PAGE_POLICY = "default-src 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    private final Notifier notifier;
+    private final Requests requests;
+    private final SignedRequests signed;
+    private final ShardedQueries marketData;
+    private final List<AlertRoute> alertRoutes = List.of(
+        new AlertRoute(HandlerType.GET, ALERTS, 200, this::list),
+        new AlertRoute(HandlerType.POST, ALERTS, 201, this::add),
+        new AlertRoute(HandlerType.GET, ALERTS + "/triggers", 200, this::list),
+        new AlertRoute(HandlerType.POST, ALERTS + "/token", 200, this::token),
+        new AlertRoute(HandlerType.DELETE, ALERTS + "/{alertId}", 204, this::remove));
+
+    private record AlertCall(Context context, Key key, byte[] body)
+    {
+    }
+
+    private record AlertRoute(
+        HandlerType method, String path, int status, Function<AlertCall, CompletableFuture<?>> handler)
+    {
+    }
+
+    /** The notifier is null where the gateway has none. Signed requests are then refused. */
+    public NotifierRoutes(final Notifier notifier, final Requests requests, final MarketGateways gateways)
+    {
+        this.notifier = notifier;
+        this.requests = requests;
+        signed = new SignedRequests(requests);
+        marketData = new ShardedQueries(gateways);
+    }
+
+    /** Those for alerts, each as its method and its path. The notifier describes its own. */
+    public List<String> alertRoutes()
+    {
+        return alertRoutes.stream().map(route -> route.method.name() + route.path).toList();
+    }
+
+    @Override
+    public boolean serves(final String path)
+    {
+        return NotifierApi.serves(path) || ALERTS.equals(path) || path.startsWith(ALERTS + "/");
+    }
+
+    /** Users with a token are the market data gateway's. So is all that names no key, but for this notifier's paths. */
+    @Override
+    public boolean forwards(final String path, final UnaryOperator<String> headers)
+    {
+        return Objects.toString(headers.apply("Authorization"), "")
+            .regionMatches(true, 0, BEARER, 0, BEARER.length()) ||
+            null == headers.apply(KEY_HEADER) && (null == notifier || !NotifierApi.serves(path));
+    }
+
+    @Override
+    public String keyHeader()
+    {
+        return KEY_HEADER;
+    }
+
+    @Override
+    public void addTo(final RoutesConfig routes)
+    {
+        for (final HandlerType method : List.of(HandlerType.GET, HandlerType.HEAD, HandlerType.POST, HandlerType.PUT,
+            HandlerType.PATCH, HandlerType.DELETE))
+        {
+            routes.addHttpHandler(method, NotifierApi.ROOT, this::serveNotifier);
+            routes.addHttpHandler(method, NotifierApi.ROOT + "/*", this::serveNotifier);
+        }
+        alertRoutes.forEach(route -> routes.addHttpHandler(route.method, route.path, context ->
+        {
+            final byte[] body = requests.body(context);
+            requireNotifier();
+            final Key key = signed.check(context, body, KeyRights.READ);
+            if (HandlerType.POST != route.method && !Requests.isBlank(body))
+            {
+                throw ApiException.invalidParameter(
+                    "a " + route.method.name() + " has no body: put parameters in the query");
+            }
+            requests.answer(context.status(route.status), route.handler.apply(new AlertCall(context, key, body))
+                .exceptionally(NotifierRoutes::explain));
+        }));
+    }
+
+    private void requireNotifier()
+    {
+        if (null == notifier)
+        {
+            throw new ApiException(404, "NO_NOTIFIER",
+                "this gateway was started without --notifier, so an API key has no alerts and no notifications here");
+        }
+    }
+
+    private void serveNotifier(final Context context)
+    {
+        final byte[] body = requests.body(context);
+        final String method = context.req().getMethod();
+        final String path = context.req().getRequestURI();
+        requireNotifier();
+        String person = null;
+        if (!NotifierApi.isPublic(path))
+        {
+            final boolean isRead = "GET".equals(method) || "HEAD".equals(method);
+            person = Notices.person(
+                signed.check(context, body, isRead ? KeyRights.READ : KeyRights.TRADE).participantId());
+            requireNoQuery(context);
+        }
+        final CompletableFuture<NotifierApi.Answer> answered =
+            requests.patiently(notifier.api().answer(person, method, path, context.queryString(), body));
+        context.future(() -> answered.thenAccept(answer ->
+        {
+            if (answer.contentType().startsWith("text/html"))
+            {
+                context.header("Content-Security-Policy", PAGE_POLICY);
+            }
+            context.status(answer.status()).contentType(answer.contentType()).header("Cache-Control", "no-store")
+                .header("X-Content-Type-Options", "nosniff").result(answer.body().getBytes(StandardCharsets.UTF_8));
+        }));
+    }
+
+    private static void requireNoQuery(final Context context)
+    {
+        if (null != context.queryString() && !context.queryString().isEmpty())
+        {
+            throw ApiException.invalidParameter("this request has no parameters");
+        }
+    }
+
+    private CompletableFuture<?> list(final AlertCall call)
+    {
+        return marketData.get(withPass(call, call.context.path()));
+    }
+
+    private CompletableFuture<?> add(final AlertCall call)
+    {
+        requireNoQuery(call.context);
+        return marketData.addAlert(withPass(call, ALERTS), call.body);
+    }
+
+    private CompletableFuture<?> remove(final AlertCall call)
+    {
+        final String alertId = call.context.pathParam("alertId");
+        if (!alertId.matches("\\d{1,18}"))
+        {
+            throw new ApiException(
+                404, "UNKNOWN_ALERT", "you have no such alert: GET " + ALERTS + " lists those that you have");
+        }
+        return marketData.removeAlert(withPass(call, ALERTS + "/" + alertId)).thenApply(removed -> null);
+    }
+
+    private CompletableFuture<?> token(final AlertCall call)
+    {
+        requireNoQuery(call.context);
+        if (!Requests.isBlank(call.body))
+        {
+            throw ApiException.invalidParameter("this request has no body");
+        }
+        return CompletableFuture.completedFuture(Map.of("token", pass(call.key, Passes.Scope.STREAM)));
+    }
+
+    private MarketRequest withPass(final AlertCall call, final String path)
+    {
+        return MarketRequest.of(path + "?" + Objects.toString(call.context.queryString(), ""),
+            BEARER + pass(call.key, Passes.Scope.REQUEST));
+    }
+
+    private String pass(final Key key, final Passes.Scope scope)
+    {
+        return notifier.passes().issue(new Passes.Pass(Notices.person(key.participantId()), scope, key.keyId(),
+            null == key.expireTime() ? Long.MAX_VALUE : key.expireTime().toEpochMilli() - requests.clock().millis()));
+    }
+
+    // The trader's key is good, so a refused pass is not his fault.
+    private static <T> T explain(final Throwable failure)
+    {
+        final ApiException error = Errors.of(failure);
+        throw 401 != error.httpStatus() ? error : new ApiException(502, "ALERTS_NOT_SHARED",
+            "the market data gateway does not accept this gateway's word: the operator has to give both the same " +
+            "notifier");
+    }
+
+    @Override
+    public void refuse(final Context context, final ApiException error)
+    {
+        Dialect.super.refuse(
+            401 == error.httpStatus() ? context.header("WWW-Authenticate", "Gavel-Signature") : context, error);
+    }
+}
