@@ -107,6 +107,24 @@ class BrokerNotifierTest
     }
 
     @Test
+    void shouldStartAndTradeWhileTheNotifiersDatabaseIsAwayAndTellAfterwards() throws Exception
+    {
+        try (PostgresServer postgres = new PostgresServer())
+        {
+            open(postgres.newSchema(), settings -> { });
+            postgres.kill();
+
+            broker.fill(carol, 1);
+            restart(broker.settings.notifier);
+            broker.fill(carol, 2);
+            assertEquals(503, broker.call(carol, "GET", MAILBOX, "").status());
+            postgres.start();
+
+            awaitTold(List.of("Bought 1 AAPL at 320.01 USD", "Bought 2 AAPL at 320.01 USD"));
+        }
+    }
+
+    @Test
     void shouldTellNothingThatIsOlderThanTheNotifierAndGoOnWhereTheBooksHaveLostRows() throws IOException
     {
         open(directory.resolve("old.db").toString(), settings -> { });

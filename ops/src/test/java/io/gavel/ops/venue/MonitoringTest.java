@@ -113,6 +113,7 @@ class MonitoringTest
     {
         try (JvmVenue first = new JvmVenue(1); JvmVenue second = new JvmVenue(1))
         {
+            scrapeSharedAlerts(first);
             final Run added = Run.of("shard", "add", second.members().toString(), "--venue=" + first.venueFile());
             assertEquals(0, added.status(), added::toString);
             final int port = FreePorts.blocks(1);
@@ -123,6 +124,17 @@ class MonitoringTest
                 "node", soon().until(() -> get(first.members().nodes().get(0).statusPort(), "/metrics").body(),
                 page -> page.contains("gavel_shard_copies{")));
         }
+    }
+
+    // Nobody listens where it looks for PostgreSQL, but it has the metrics of shared alerts.
+    private static void scrapeSharedAlerts(final JvmVenue other) throws Exception
+    {
+        final int port = FreePorts.blocks(1);
+        final String database = "jdbc:postgresql://127.0.0.1:" + (port + 1) + "/gavel";
+        other.startGateway(Map.of(GatewayContext.METRICS_PORT, "" + port, GatewayContext.ALERTS_URL, database,
+            GatewayContext.NOTIFIER,
+            Files.writeString(dir.resolve("shared-notifier.properties"), "database=" + database).toString()));
+        OF_SHARDS.put("gateway", get(port, "/metrics").body());
     }
 
     @AfterAll
