@@ -1,21 +1,27 @@
-/** A user's alerts on prices: made, moved and deleted by REST, and told by the stream when a trade meets them. */
+/**
+ * Alerts on prices: made, moved and deleted by REST, and told by the stream when a trade meets them. They are those of
+ * the trader whose API key the page has, or else of the user whose token it has.
+ */
 
 import {formatNumber, timeOfDay} from './format.js';
-import {GatewayError, asUser} from './gateway.js';
+import {GatewayError, LineError, asUser, offersTrading} from './gateway.js';
 
 const KEY = 'gavel.key';
 const PATH = '/v1/alerts';
 const AT_ONCE = 1000;
 const FIRED_SHOWN = 5;
+const RETRY_MS = 3000;
 
 /** The panel of alerts. */
 export class Alerts
 {
     /**
-     * @param {Object<string, HTMLElement>} parts of the page: panel, toggle, hint, key, form, price, list.
+     * @param {Object<string, HTMLElement>} parts of the page: panel, toggle, hint, key, form, price, list, notify,
+     *     token.
      * @param {{ask: function(function()): Promise, send: function(Object), onFired: function(string, string),
-     *     onChange: function()}} listener answers a request, with null where it fails; sends a message on the stream; is
-     *     told of an alert that fired, and of every change to the list.
+     *     onChange: function(), onNotify: function(function, string[]=)}} listener answers a request, with null where
+     *     it fails; sends a message on the stream; is told of an alert that fired, and of every change to the list; shows
+     *     the owner's notifications.
      */
     constructor(parts, listener)
     {
@@ -24,6 +30,16 @@ export class Alerts
         this.market = null;
         this.all = [];
         this.fired = [];
+        // The requests of the trader's API key; null without one.
+        this.api = null;
+        this.prefersToken = false;
+        // Why the venue has no alerts for the API key, and why it has none just now; empty where it has.
+        this.refusal = '';
+        this.trouble = '';
+        this.isSubscribed = false;
+        // Counts the calls of follow, so that an older one's answers are dropped.
+        this.round = 0;
+        this.timer = 0;
         // The newest trigger's id of each shard.
         this.lastTriggerIds = new Map();
         parts.toggle.addEventListener('click', () => this.open(parts.panel.hidden));
@@ -38,19 +54,66 @@ export class Alerts
             event.preventDefault();
             this.signIn(parts.key.elements.key.value);
         });
+        parts.token.addEventListener('click', () => this.switchOwner());
+        parts.notify.addEventListener('click', () =>
+            listener.onNotify(this.owner(), this.isTrader() ? undefined : ['ALERT']));
     }
 
-    /** The user's key, which only this tab knows. */
+    /** The user's token, which only this tab knows. */
     key()
     {
         return sessionStorage.getItem(KEY);
     }
 
-    /** Takes a user's key, and shows that user's alerts. */
-    signIn(key)
+    isTrader()
+    {
+        return null !== this.api && '' === this.refusal && !this.prefersToken;
+    }
+
+    /** Makes requests as the owner of the alerts; null where there is none. */
+    owner()
+    {
+        const key = this.key();
+        return this.isTrader() ? this.api.send.bind(this.api) : null === key ? null : asUser.bind(null, key);
+    }
+
+    /** Takes a user's token. Unless it is preferred, an API key goes before it. */
+    signIn(key, isPreferred = true)
     {
         sessionStorage.setItem(KEY, key);
         this.parts.key.reset();
+        this.prefersToken = isPreferred;
+        this.begin();
+    }
+
+    switchOwner()
+    {
+        this.prefersToken = !this.prefersToken;
+        this.begin();
+        this.open(true);
+    }
+
+    /** Takes the requests of a trader's API key, or null. */
+    useApi(api)
+    {
+        const wasTrader = this.isTrader();
+        this.api = api;
+        this.refusal = '';
+        if (wasTrader || this.isTrader())
+        {
+            this.begin();
+        }
+        this.draw();
+    }
+
+    /** Keeps nothing of the owner before. */
+    begin()
+    {
+        if (this.isSubscribed)
+        {
+            this.listener.send({op: 'unsubscribe', channel: 'alerts'});
+        }
+        Object.assign(this, {all: [], fired: [], trouble: '', isSubscribed: false});
         this.lastTriggerIds.clear();
         this.follow();
     }
@@ -58,34 +121,84 @@ export class Alerts
     /** Asks for the alerts, and to be told of each that fires, those among them that fired while nobody listened. */
     async follow()
     {
-        if (null !== this.key())
+        const round = ++this.round;
+        clearTimeout(this.timer);
+        this.draw();
+        const token = this.isTrader() ? await this.traderToken(round) : this.key();
+        if (null === token || round !== this.round)
         {
-            const ids = [...this.lastTriggerIds.values()];
-            this.listener.send({
-                op: 'subscribe', channel: 'alerts', token: this.key(),
-                ...(0 === ids.length ? {} : {after: 1 === ids.length ? ids[0] : ids})
-            });
-            const answer = await this.request('GET', '?limit=' + AT_ONCE);
-            this.all = answer?.alerts ?? this.all;
+            return;
         }
+        const ids = [...this.lastTriggerIds.values()];
+        this.listener.send({
+            op: 'subscribe', channel: 'alerts', token,
+            ...(0 === ids.length ? {} : {after: 1 === ids.length ? ids[0] : ids})
+        });
+        this.isSubscribed = true;
+        this.trouble = '';
+        const answer = await this.request('GET', '?limit=' + AT_ONCE);
+        if (round === this.round)
+        {
+            this.all = answer?.alerts ?? this.all;
+            this.draw();
+        }
+    }
+
+    /** A token for one subscription; null where there is none. He has not asked for alerts, so only the panel says why. */
+    async traderToken(round)
+    {
+        const {api} = this;
+        try
+        {
+            // A venue may give out tokens and yet have no alerts.
+            await api.send('GET', PATH + '?limit=1');
+            return (await api.send('POST', PATH + '/token')).token;
+        }
+        catch (error)
+        {
+            if (!(error instanceof GatewayError || error instanceof LineError))
+            {
+                throw error;
+            }
+            const mayPass = error instanceof LineError || error.status >= 500;
+            if (round === this.round && mayPass)
+            {
+                this.followLater(error.message);
+            }
+            else if (round === this.round)
+            {
+                this.refusal = error.message;
+                this.begin();
+            }
+            return null;
+        }
+    }
+
+    /** Also where the stream ends a trader's subscription, as it does when he revokes any of his keys. */
+    followLater(trouble)
+    {
+        this.trouble = trouble;
+        clearTimeout(this.timer);
+        this.timer = setTimeout(() => this.follow(), RETRY_MS);
         this.draw();
     }
 
     request(method, path = '', body = null)
     {
-        return this.listener.ask(async () =>
+        const key = this.isTrader() ? null : this.key();
+        const owner = this.owner();
+        return owner && this.listener.ask(async () =>
         {
             try
             {
-                return await asUser(this.key(), method, PATH + path, body) ?? {};
+                return await owner(method, PATH + path, body) ?? {};
             }
             catch (error)
             {
-                if (error instanceof GatewayError && 401 === error.status)
+                if (error instanceof GatewayError && 401 === error.status && null !== key && key === this.key())
                 {
                     sessionStorage.removeItem(KEY);
-                    this.all = [];
-                    this.draw();
+                    this.begin();
                 }
                 throw error;
             }
@@ -96,13 +209,19 @@ export class Alerts
     {
         this.parts.panel.hidden = !isOpen;
         this.parts.toggle.setAttribute('aria-expanded', String(isOpen));
-        (isOpen ? null === this.key() ? this.parts.key.elements.key : this.parts.price : this.parts.toggle).focus();
+        (isOpen ? this.isKnown() ? this.parts.price : this.parts.key.elements.key : this.parts.toggle).focus();
+    }
+
+    /** Whether there is an owner to make alerts for. */
+    isKnown()
+    {
+        return null !== this.owner();
     }
 
     /** Whether a click on the chart makes an alert. */
     isMaking()
     {
-        return !this.parts.panel.hidden && null !== this.key();
+        return !this.parts.panel.hidden && this.isKnown();
     }
 
     /** Makes an alert at a price of the market that is shown, to the nearest tick. */
@@ -183,17 +302,30 @@ export class Alerts
     draw()
     {
         const here = this.here();
-        const isKnown = null !== this.key();
+        const isKnown = this.isKnown();
         this.parts.toggle.textContent = 'Alerts' + (here.length > 0 ? ' ' + here.length : '');
         this.parts.key.hidden = isKnown;
         this.parts.form.hidden = !isKnown;
-        this.parts.hint.textContent = isKnown ? 'Click the chart at a price, or type one. Drag a line to move it.' :
-            'Alerts are a user’s own. Which is your key?';
+        this.parts.hint.textContent = this.hint();
+        this.parts.notify.hidden = !isKnown;
+        this.parts.token.hidden = null === this.api || '' !== this.refusal;
+        this.parts.token.textContent = this.prefersToken ? 'Use the API key' : 'Use a token';
         this.parts.list.replaceChildren(
             ...here.map(alert => this.row(formatNumber(alert.price, this.market.decimals), alert)),
             ...this.fired.map(({symbol, price, timeNs}) =>
                 this.row(symbol + ' ' + price + ' · met ' + timeOfDay(timeNs).slice(0, 8))));
         this.listener.onChange();
+    }
+
+    hint()
+    {
+        if (this.isKnown())
+        {
+            return this.trouble ? `Not up to date: ${this.trouble}.` :
+                'Click the chart at a price, or type one. Drag a line to move it.';
+        }
+        return this.refusal ? `Enter a user’s token. Your API key can’t set alerts: ${this.refusal}.` :
+            'Enter a user’s token' + (offersTrading() && null === this.api ? ' here, or an API key under Trade.' : '.');
     }
 
     row(text, alert = null)

@@ -78,12 +78,12 @@ export async function fetchJson(path, timeoutMs, options = {})
     }
     if (429 === response.status)
     {
-        throw new LineError('too many requests: ' + path);
+        throw new LineError(body?.detail ?? 'too many requests: ' + path);
     }
     // A proxy says so where the gateway behind it is away.
     if (502 === response.status)
     {
-        throw new LineError('no gateway for ' + path);
+        throw new LineError(body?.detail ?? 'no gateway for ' + path);
     }
     if (!response.ok)
     {

@@ -6,6 +6,7 @@ import {Connection, Link} from './connection.js';
 import {formatNumber} from './format.js';
 import * as gateway from './gateway.js';
 import {Market} from './market.js';
+import {NotificationsDialog} from './notifications.js';
 import {panelsOf} from './panels.js';
 import {Toasts} from './toasts.js';
 import {Desk} from './trading/desk.js';
@@ -47,6 +48,7 @@ class MarketPage
         // An API key from the address, until there is a desk to take it.
         this.apiKey = null;
         this.toasts = new Toasts(byId('toasts'));
+        this.notifications = new NotificationsDialog();
         this.views = new Views(step => this.go(this.panels.symbols.neighbour(step)));
         this.panels = panelsOf({
             ask: request => this.ask(request),
@@ -54,7 +56,8 @@ class MarketPage
             onSelect: symbol => this.go(symbol),
             onVisible: (symbol, visible) => this.onVisible(symbol, visible),
             onInterval: () => this.subscribe(this.selected),
-            onFired: (title, text) => this.toasts.show(title, text, 'alert')
+            onFired: (title, text) => this.toasts.show(title, text, 'alert'),
+            onNotify: (request, topics) => this.notifications.open(request, topics)
         });
         this.connection = new Connection(
             (location.protocol === 'https:' ? 'wss://' : 'ws://') + location.host + '/v1/stream',
@@ -83,7 +86,7 @@ class MarketPage
         const {key, apiKey, secret} = address.takeKeys();
         if (key)
         {
-            this.panels.alerts.signIn(key);
+            this.panels.alerts.signIn(key, !(apiKey && secret));
         }
         if (apiKey && secret)
         {
@@ -145,7 +148,11 @@ class MarketPage
         {
             this.panels.status.takeAnswer();
         }
-        if ('error' === message.type)
+        if ('UNAUTHORIZED' === message.error && this.panels.alerts.isTrader())
+        {
+            this.panels.alerts.followLater(message.message);
+        }
+        else if ('error' === message.type)
         {
             this.onRefused(message.error, message.message);
         }

@@ -31,7 +31,7 @@ export function panelsOf(listener)
     const candles = new Candles(
         parts('candles', 'chart', 'legend', 'empty', 'intervals', 'indicators', 'values'), listener);
     const alerts = new Alerts(
-        parts('alerts', 'panel', 'toggle', 'hint', 'key', 'form', 'price', 'list'),
+        parts('alerts', 'panel', 'toggle', 'hint', 'key', 'form', 'price', 'list', 'notify', 'token'),
         {...listener, onChange: () => lines.draw()});
     const lines = new PriceLines(candles, document.getElementById('candles-chart'), alerts);
     return {

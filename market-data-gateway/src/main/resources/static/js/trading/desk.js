@@ -17,13 +17,13 @@ const byId = id => document.getElementById(id);
 export class Desk
 {
     /**
-     * @param {{markets: Map, panels: Object, views: Views, toasts: Toasts}} page
+     * @param {{markets: Map, panels: Object, views: Views, toasts: Toasts, notifications: NotificationsDialog}} page
      */
-    constructor({markets, panels, views, toasts})
+    constructor({markets, panels, views, toasts, notifications})
     {
         document.querySelectorAll('template.trading').forEach(template => template.replaceWith(template.content));
         document.body.dataset.trading = 'no-key';
-        Object.assign(this, {markets, panels, views, toasts});
+        Object.assign(this, {markets, panels, views, toasts, notifications});
         this.market = null;
         this.api = null;
         this.portfolio = null;
@@ -52,6 +52,7 @@ export class Desk
         });
         ['ticket-account', 'blotter-here'].forEach(id => byId(id).addEventListener('change', () => this.draw()));
         byId('blotter-cancel').addEventListener('click', () => this.askToCancelAll());
+        byId('notifications-open').addEventListener('click', () => this.notifications.open(this.api.send.bind(this.api)));
         byId('help-open').addEventListener('click', () => byId('help').showModal());
         document.querySelectorAll('dialog button:not(form button)')
             .forEach(button => button.addEventListener('click', () => button.closest('dialog').close()));
@@ -85,6 +86,9 @@ export class Desk
                 onKeyRefused: error => this.useKey(null, explain(error))
             });
         }
+        this.notifications.close();
+        byId('notifications-open').disabled = null === this.api;
+        this.panels.alerts.useApi(this.api);
         this.draw();
     }
 

@@ -24,6 +24,7 @@ final class Browser
     // Chromium without the user interface, which a whole browser draws even where it has no window. Debian's script
     // on the path does not exec it, so the driver could not end it.
     private static final File SHELL = new File("/usr/lib/chromium/chromium-headless-shell");
+    private static final File WHOLE = new File("/usr/lib/chromium/chromium");
     private static final List<String> BROWSERS = List.of("chromium", "chromium-browser", "google-chrome");
 
     private Browser()
@@ -50,12 +51,24 @@ final class Browser
      */
     static ChromeDriver start(final Path profile, final int width, final int height)
     {
+        return start(profile, width, height, false);
+    }
+
+    /** The same, or a whole browser. Only that shows notifications. It finds no host but this one. */
+    static ChromeDriver start(final Path profile, final int width, final int height, final boolean isWhole)
+    {
         Prerequisites.require(isInstalled(), MISSING);
         final LoggingPreferences logging = new LoggingPreferences();
         logging.enable(LogType.BROWSER, Level.ALL);
         final ChromeOptions options = new ChromeOptions();
-        options.setBinary(SHELL.canExecute() ? SHELL : binary().orElseThrow());
-        if (SHELL.canExecute())
+        final File preferred = isWhole ? WHOLE : SHELL;
+        options.setBinary(preferred.canExecute() ? preferred : binary().orElseThrow());
+        if (isWhole)
+        {
+            options.addArguments(
+                "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost");
+        }
+        else if (SHELL.canExecute())
         {
             options.setCapability("browserName", "chrome-headless-shell");
         }
@@ -67,7 +80,7 @@ final class Browser
             "--disable-extensions", "--disable-site-isolation-trials", "--disable-features=" + String.join(",",
                 "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "InitialWebUI", "WebUIReloadButton",
                 "PreloadTopChromeWebUI", "SpareRendererForSitePerProcess", "BackForwardCache", "RenderDocument",
-                "ProactivelySwapBrowsingInstance"),
+                "ProactivelySwapBrowsingInstance", "NativeNotifications", "SystemNotifications"),
             "--user-data-dir=" + profile, "--window-size=" + width + "," + height);
         // The driver's path is given, so that nothing looks for one to download.
         final ChromeDriverService service = new ChromeDriverService.Builder()

@@ -2,6 +2,7 @@ package io.gavel.gateway.page;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -12,6 +13,8 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogType;
 
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,10 +36,17 @@ public abstract class BrowserFixture
     private static Path profile;
     private static ChromeDriver browser;
 
-    @BeforeAll
-    protected static void startBrowser()
+    /** Marks a class that needs a whole browser, as notifications do. That takes longer to start. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface WholeBrowser
     {
-        browser = Browser.start(profile, 1440, 900);
+    }
+
+    @BeforeAll
+    protected static void startBrowser(final TestInfo test)
+    {
+        browser = Browser.start(
+            profile, 1440, 900, test.getTestClass().orElseThrow().isAnnotationPresent(WholeBrowser.class));
     }
 
     @AfterAll
@@ -70,6 +80,8 @@ public abstract class BrowserFixture
             List.of(), addresses.stream().filter(name -> !name.toString().startsWith(origin + "/")).toList());
         assertEquals(List.of(), browser.manage().logs().get(LogType.BROWSER).getAll().stream()
             .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
+            // That is how the page learns that a venue has no alerts for API keys.
+            .filter(entry -> !entry.getMessage().matches(".*/v1/alerts\\?limit=1 - .* status of 404 .*"))
             .map(Object::toString).collect(Collectors.toList()));
     }
 
