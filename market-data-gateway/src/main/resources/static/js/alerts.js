@@ -160,7 +160,7 @@ export class Alerts
             {
                 throw error;
             }
-            const mayPass = error instanceof LineError || error.status >= 500;
+            const mayPass = error instanceof LineError || error.status >= 500 && 'ALERTS_NOT_SHARED' !== error.code;
             if (round === this.round && mayPass)
             {
                 this.followLater(error.message);
@@ -174,7 +174,7 @@ export class Alerts
         }
     }
 
-    /** Also where the stream ends a trader's subscription, as it does when he revokes any of his keys. */
+    /** Also where the stream ends a trader's subscription, or refuses a token that came too late. */
     followLater(trouble)
     {
         this.trouble = trouble;

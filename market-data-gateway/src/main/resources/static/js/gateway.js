@@ -80,8 +80,8 @@ export async function fetchJson(path, timeoutMs, options = {})
     {
         throw new LineError(body?.detail ?? 'too many requests: ' + path);
     }
-    // A proxy says so where the gateway behind it is away.
-    if (502 === response.status)
+    // A proxy says so where the gateway behind it is away. One that is there, but has no alerts for API keys, is not.
+    if (502 === response.status && 'ALERTS_NOT_SHARED' !== body?.code)
     {
         throw new LineError(body?.detail ?? 'no gateway for ' + path);
     }

@@ -165,6 +165,12 @@ class ChartPageTest extends BrowserFixture
         rig.publish();
         until("AAPL at 325.10", () -> text(".toast strong"));
         until(true, () -> text("#alerts-list li").startsWith("AAPL 325.00 · met "));
+
+        click("#alerts-notify");
+        until(List.of("Topic", "Webhook", "Price alerts"), () -> texts(".notifier th"));
+        click(".notifier [name=ALERT]");
+        until("Saved.", () -> text(".notifier-choices [role=status]"));
+        assertEquals("The webhook needs a URL.", text(".notifier-choices .notifier-state"));
         assertNothingFromElsewhereAndNoError();
     }
 }

@@ -164,6 +164,16 @@ class TradingPageTest extends BrowserFixture
     }
 
     @Test
+    void shouldAskForAUsersTokenWhereTheVenueHasNoAlertsForApiKeys()
+    {
+        press("a");
+
+        until(true, () -> text("#alerts-hint").startsWith("Enter a user’s token. Your API key can’t set alerts"));
+        assertEquals(1, displayed("#alerts-key"));
+        assertEquals(List.of(), texts(".toast"));
+    }
+
+    @Test
     void shouldSayWhyAnOrderIsNotPlaced()
     {
         submit("LIMIT", "orderQty=1 price=99.001");
