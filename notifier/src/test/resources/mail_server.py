@@ -2,8 +2,8 @@
 
 Usage: mail_server.py PORT CERTIFICATE KEY
 
-The start of a recipient's address says how it is treated: "gone" gets 550, "busy" gets 451 twice, and a mail for
-"slow" is answered once a line comes on standard input. The server ends with its standard input.
+The start of a recipient's address says how it is treated: "gone" gets 550, "closing" 421, "busy" 451 twice, and a
+mail for "slow" is answered once a line comes on standard input. The server ends with its standard input.
 """
 import asyncio
 import collections
@@ -28,6 +28,8 @@ class Handler:
         self.attempts[address] += 1
         if address.startswith("gone") and not self.released.is_set():
             return "550 5.1.1 no such user"
+        if address.startswith("closing"):
+            return "421 4.7.0 closing"
         if address.startswith("busy") and self.attempts[address] <= 2:
             return "451 4.3.0 try again later"
         envelope.rcpt_tos.append(address)

@@ -127,7 +127,8 @@ final class Lane
         {
             return false;
         }
-        return store.run(sql -> !due(sql, nowMs, underWay.values(), 1).isEmpty() || nowMs >= leaseUntilMs && sql.number(
+        return store.run(
+            sql -> !due(sql, nowMs, underWay.values(), "LIMIT 1").isEmpty() || nowMs >= leaseUntilMs && sql.number(
             "SELECT 1 FROM notifier_messages WHERE channel = ? AND state = " + Message.SENDING + " LIMIT 1",
             channel.name()).isPresent());
     }
@@ -187,17 +188,16 @@ final class Lane
         return messages.stream().collect(Collectors.groupingBy(Message::person, HashMap::new, Collectors.counting()));
     }
 
-    private List<Message> due(final Transaction sql, final long nowMs, final Collection<Message> sent, final int max)
-        throws SQLException
+    private List<Message> due(
+        final Transaction sql, final long nowMs, final Collection<Message> sent, final String limit) throws SQLException
     {
         final List<String> busy =
             countByPerson(sent).entrySet().stream().filter(each -> each.getValue() >= OF_PERSON_MAX)
             .map(Map.Entry::getKey).toList();
-        return sql.list(Message::read, "SELECT " + Message.COLUMNS + " FROM notifier_messages WHERE channel = ? AND " +
-            "state = " +
-            Message.WAITING + " AND due_ms <= ?" +
-            (busy.isEmpty() ? "" : " AND person NOT IN (" + Transaction.marks(busy.size()) + ")") +
-            " ORDER BY due_ms, number LIMIT " + max + (1 == max ? "" : sql.skipLocked()),
+        return sql.list(Message::read, "SELECT " + Message.COLUMNS + " FROM notifier_messages " +
+            "WHERE channel = ? AND state = " + Message.WAITING + " AND due_ms <= ? " +
+            (busy.isEmpty() ? "" : "AND person NOT IN (" + Transaction.marks(busy.size()) + ") ") +
+            "ORDER BY due_ms, number " + limit,
             Stream.concat(Stream.of(channel.name(), nowMs), busy.stream()).toArray());
     }
 
@@ -205,14 +205,34 @@ final class Lane
         throws SQLException
     {
         final int room = room(nowMs, sent.size());
+        final List<Message> all = new ArrayList<>(sent);
+        boolean hasMore = true;
+        // One person's long queue may fill a page. The next page leaves him out.
+        while (hasMore && all.size() < sent.size() + room)
+        {
+            hasMore = claimPage(sql, nowMs, all, sent.size() + room - all.size());
+        }
+        final List<Message> claimed = all.subList(sent.size(), all.size());
+        final Map<String, Contacts> people = Contacts.of(sql, claimed.stream().map(Message::person));
+        return claimed.stream().map(each -> new Attempt(each, people.get(each.person()))).toList();
+    }
+
+    /**
+     * Adds to those that are under way. Returns whether it has claimed some, and passed over a person with too many.
+     */
+    private boolean claimPage(final Transaction sql, final long nowMs, final List<Message> sent, final int room)
+        throws SQLException
+    {
+        final Set<String> sentIds = sent.stream().map(Message::id).collect(Collectors.toSet());
         final Map<String, Long> ofPerson = countByPerson(sent);
         final Map<String, Long> digestsDueMs = new LinkedHashMap<>();
         final List<Message> claimed = new ArrayList<>();
-        for (final Message next : 0 == room ? List.<Message>of() : due(sql, nowMs, sent, Math.max(2, room)))
+        boolean hasPassedOver = false;
+        for (final Message next : due(sql, nowMs, sent, "LIMIT " + room + sql.skipLocked()))
         {
-            if (claimed.size() == room || underWay.containsKey(next.id()) && sent.contains(underWay.get(next.id())) ||
-                ofPerson.getOrDefault(next.person(), 0L) >= OF_PERSON_MAX)
+            if (sentIds.contains(next.id()) || ofPerson.getOrDefault(next.person(), 0L) >= OF_PERSON_MAX)
             {
+                hasPassedOver = true;
                 continue;
             }
             final long heldUntilMs = 0 == next.notices() || next.attempts() > 0 ? 0 :
@@ -233,8 +253,7 @@ final class Lane
         {
             queues.fold(sql, digest.getKey(), channel, digest.getValue());
         }
-        final Map<String, Contacts> people = Contacts.of(sql, claimed.stream().map(Message::person));
-        return claimed.stream().map(each -> new Attempt(each, people.get(each.person()))).toList();
+        return sent.addAll(claimed) && hasPassedOver;
     }
 
     /**

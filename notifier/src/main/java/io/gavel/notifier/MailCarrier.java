@@ -10,7 +10,6 @@ import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeUtility;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,7 +31,6 @@ final class MailCarrier implements Carrier
 {
     private static final Logger LOGGER = System.getLogger(MailCarrier.class.getName());
     private static final int CONNECTIONS = 4;
-    private static final int CLOSING = 421;
     private static final int ENCODED_WORD_CHARACTERS = 10;
 
     private final NotifierSettings settings;
@@ -88,26 +86,26 @@ final class MailCarrier implements Carrier
         }
     }
 
-    /** A server that refuses the sender, or is closing, would refuse each mail. */
+    /** A server that refuses the sender would refuse each mail. Any later refusal may be this mail's alone. */
     private static Verdict verdict(final MessagingException failure)
     {
         int code = 0;
         for (Throwable cause = failure; null != cause; cause = cause.getCause())
         {
-            if (cause instanceof SMTPSenderFailedException)
-            {
-                return Verdict.OUTAGE;
-            }
             if (cause instanceof SMTPSendFailedException refusal)
             {
-                code = refusal.getCommand().startsWith("MAIL") ? CLOSING : refusal.getReturnCode();
+                if (refusal.getCommand().startsWith("MAIL"))
+                {
+                    return Verdict.OUTAGE;
+                }
+                code = refusal.getReturnCode();
             }
             else if (cause instanceof SMTPAddressFailedException refusal)
             {
                 code = refusal.getReturnCode();
             }
         }
-        return CLOSING == code ? Verdict.OUTAGE : 5 == code / 100 ? Verdict.REFUSED : Verdict.RETRY;
+        return 5 == code / 100 ? Verdict.REFUSED : Verdict.RETRY;
     }
 
     private MimeMessage mime(final String id, final Mail mail) throws MessagingException

@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The one way in which Gavel tells people things. Any number of processes may open the same database. */
 public final class Notifier implements AutoCloseable
@@ -27,7 +30,7 @@ public final class Notifier implements AutoCloseable
     private final Outbox outbox;
     private final NotifierApi api;
     private final Passes passes;
-    private Post http;
+    private final List<Post> posts = new ArrayList<>();
 
     private Notifier(final NotifierSettings settings, final Clock clock)
     {
@@ -91,13 +94,25 @@ public final class Notifier implements AutoCloseable
     /** Has this process send messages too. */
     public Notifier start()
     {
-        return start(new Poster(settings.allowedNetworks()));
+        // One for each channel, as names that take long to resolve hold up all others of a poster.
+        return start(() -> new Poster(settings.allowedNetworks()));
     }
 
     /** The same with another way to webhooks and push services, which is closed with this. */
     public Notifier start(final Post post)
     {
-        http = post;
+        return start(() -> post);
+    }
+
+    private Post open(final Supplier<Post> opener)
+    {
+        final Post post = opener.get();
+        posts.add(post);
+        return post;
+    }
+
+    private Notifier start(final Supplier<Post> opener)
+    {
         final Map<Channel, Carrier> carriers = new EnumMap<>(Channel.class);
         for (final Channel channel : settings.channels())
         {
@@ -105,8 +120,8 @@ public final class Notifier implements AutoCloseable
                 channel, settings.mailbox().contains(channel) ? new Mailbox(store, queues, settings) : switch (channel)
             {
                 case EMAIL -> new MailCarrier(settings, clock);
-                case PUSH -> new PushCarrier(http, keys, settings);
-                case WEBHOOK -> new WebhookCarrier(http, keys, clock);
+                case PUSH -> new PushCarrier(open(opener), keys, settings);
+                case WEBHOOK -> new WebhookCarrier(open(opener), keys, clock);
             });
         }
         dispatcher.start(carriers, settings);
@@ -159,6 +174,8 @@ public final class Notifier implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(dispatcher, http, store);
+        CloseHelper.quietClose(dispatcher);
+        CloseHelper.quietCloseAll(posts.stream().distinct().toList());
+        store.close();
     }
 }

@@ -22,6 +22,12 @@ final class Tables
      */
     static long copy(final Transaction source, final Transaction target) throws SQLException
     {
+        final String secret = "SELECT secret FROM notifier_keys";
+        if (source.list(Tables::values, secret).equals(target.list(Tables::values, secret)))
+        {
+            // It was copied with another shard's alerts.
+            return 0;
+        }
         final String count = "SELECT COUNT(*) FROM notifier_people";
         final long people = source.number(count).orElseThrow();
         if (0 == target.number(count).orElseThrow())

@@ -205,6 +205,17 @@ class MailTest
     }
 
     @Test
+    void shouldNotLetOneRecipientHoldUpAllMail()
+    {
+        ask("closing");
+        await(() -> 1 == rig.notifier.outbox().store()
+            .run(sql -> sql.number("SELECT COUNT(*) FROM notifier_messages WHERE error LIKE '421%'")).orElseThrow());
+        ask("ann");
+
+        assertEquals(1, mails("ann", 1).size());
+    }
+
+    @Test
     void shouldHoldMailBackFromAWrongPasswordAndAWrongName() throws Exception
     {
         for (final String wrong : List.of("guess 127.0.0.1", "secret localhost"))

@@ -163,6 +163,22 @@ class QueuesTest
     }
 
     @Test
+    void shouldNotLetOnePersonsLongQueueGoFirstWhereHisServerIsQuick() throws Exception
+    {
+        try (NotifierRig rig = new NotifierRig(database("file")))
+        {
+            rig.hook("ann");
+            rig.hook("bob");
+            rig.notifier.outbox()
+                .post("both", rig.notifier.outbox().begin("both", 0), 1, IntStream.rangeClosed(0, 3_000)
+                .mapToObj(i -> NotifierRig.notice(i < 3_000 ? "bob" : "ann", Topic.FILL, "One")).toList());
+            await(() -> rig.posts.size() > Lane.OF_PERSON_MAX);
+
+            assertEquals("https://example.com/ann", rig.posts.get(Lane.OF_PERSON_MAX).url());
+        }
+    }
+
+    @Test
     void shouldRefuseWhileTheDatabaseIsAwayAndGoOnAfterwards() throws Exception
     {
         try (NotifierRig rig = new NotifierRig(database("postgres")))

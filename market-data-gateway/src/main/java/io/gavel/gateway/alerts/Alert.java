@@ -37,6 +37,11 @@ public record Alert(
             id, user, condition, pauseSeconds, timeNs + TimeUnit.SECONDS.toNanos(pauseSeconds), expiresNs, webhook);
     }
 
+    Alert withWebhook(final String url)
+    {
+        return new Alert(id, user, condition, pauseSeconds, pausedUntilNs, expiresNs, url);
+    }
+
     Alert withId(final long newId)
     {
         return new Alert(newId, user, condition, pauseSeconds, pausedUntilNs, expiresNs, webhook);

@@ -89,6 +89,18 @@ final class AlertBook
         }
     }
 
+    /**
+     * Gives all conditions back to the instruments that they were made for. Those that are still succeeded follow
+     * again.
+     */
+    void forgetSuccessors(final LongFunction<Condition> storedConditions)
+    {
+        final List<SortedPairs[]> taken =
+            successors.values().stream().map(each -> instruments.remove(each.instrumentId())).toList();
+        successors.clear();
+        taken.forEach(levels -> handOver(levels, storedConditions));
+    }
+
     private void handOver(final SortedPairs[] levels, final LongFunction<Condition> storedConditions)
     {
         final LongArrayList moved = new LongArrayList();

@@ -6,7 +6,6 @@ import net.openhft.chronicle.map.ChronicleMap;
 import org.agrona.collections.LongArrayList;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,11 +73,11 @@ final class AlertCopy implements AutoCloseable
         return new Armed(AlertStore.alert(id, buffer), after);
     }
 
-    /** Adds an alert, or replaces it. */
+    /** Adds an alert, or replaces it. Its webhook is left out, so that each alert is about as long. */
     void put(final Armed armed)
     {
         final Alert alert = armed.alert();
-        final byte[] value = AlertStore.bytes(alert);
+        final byte[] value = AlertStore.bytes(alert.withWebhook(""));
         forget(decode(alert.id(), alerts.put(alert.id(), ByteBuffer.allocate(PLACE_BYTES + value.length)
             .putLong(armed.after().timeNs()).putLong(armed.after().eventSeq()).put(value).array())));
         if (alert.pausedUntilNs() > 0)
@@ -102,6 +101,7 @@ final class AlertCopy implements AutoCloseable
         {
             book.remove(condition(armed.alert()), armed.alert().id());
             resumes.remove(armed.alert().pausedUntilNs(), armed.alert().id());
+            resumes.remove(armed.after().timeNs(), armed.alert().id());
         }
     }
 
@@ -131,31 +131,41 @@ final class AlertCopy implements AutoCloseable
         resumes.take(Long.MIN_VALUE, seen.place().timeNs(), Integer.MAX_VALUE, found);
         found.forEachOrderedLong(id -> book.add(conditions.apply(id), id));
 
-        // Parts are at different times, so the book may have alerts that are not yet awake for this trade.
-        final List<Alert> passedOver = new ArrayList<>();
         do
         {
             found.clear();
             book.take(seen.instrumentId(), seen.figures(), max - hits.size(), found);
-            found.forEachOrderedLong(id ->
-            {
-                final Armed armed = get(id);
-                final Alert alert = armed.alert();
-                final long timeNs = seen.place().timeNs();
-                if (seen.place().isAfter(armed.after()) && timeNs >= alert.pausedUntilNs() &&
-                    timeNs < alert.expiresNs())
-                {
-                    hits.add(apply(new Hit(armed, new Cause(instrument.listing(), seen.trade(), seen.eventSeq()))));
-                }
-                else if (timeNs < alert.expiresNs())
-                {
-                    passedOver.add(alert);
-                }
-            });
+            found.forEachOrderedLong(id -> onMet(get(id), seen, instrument, hits));
         }
         while (!found.isEmpty() && hits.size() < max);
-        passedOver.forEach(alert -> book.add(condition(alert), alert.id()));
         return hits.size() < max;
+    }
+
+    // Parts are at different times, so the book may have an alert that is not yet awake for this trade.
+    private void onMet(
+        final Armed armed, final SeenTrade seen, final Instruments.Instrument instrument, final List<Hit> hits)
+    {
+        final Alert alert = armed.alert();
+        if (seen.place().timeNs() < alert.pausedUntilNs())
+        {
+            resumes.add(alert.pausedUntilNs(), alert.id());
+        }
+        else if (!seen.place().isAfter(armed.after()))
+        {
+            resumes.add(armed.after().timeNs(), alert.id());
+        }
+        else if (seen.place().timeNs() < alert.expiresNs())
+        {
+            final Hit hit = new Hit(armed, new Cause(instrument.listing(), seen.trade(), seen.eventSeq()));
+            hits.add(hit);
+            apply(hit);
+        }
+    }
+
+    /** A restore may have lost instruments that had taken alerts over. */
+    void onRestore()
+    {
+        book.forgetSuccessors(id -> condition(get(id).alert()));
     }
 
     Hit apply(final Hit hit)

@@ -378,6 +378,8 @@ public final class AlertDesk implements Alerts, TradeListener
                 ", and event " + next.eventSeq() + " is newer: the venue was restored from a backup, or is another " +
                 "one. They look at its trades from here on");
             store.restartBehind(next.eventSeq() - 1);
+            book.forgetSuccessors(id -> store.alert(id).condition());
+            book.follow(next.instrument(), next.predecessors(), id -> store.alert(id).condition());
         }
         if (next.eventSeq() <= store.eventSeq())
         {

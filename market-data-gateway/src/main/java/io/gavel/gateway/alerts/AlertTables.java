@@ -11,7 +11,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +38,12 @@ record AlertTables(int shardId)
     }
 
     /** A change of an alert. It has the alert as it is now, or null where that is gone. */
-    record Change(long number, long alertId, Armed armed)
+    record Change(Stamp stamp, long alertId, Armed armed)
+    {
+    }
+
+    /** Names a change. The random value tells it from another that got its number after the database had lost it. */
+    record Stamp(long number, long value)
     {
     }
 
@@ -58,7 +66,7 @@ record AlertTables(int shardId)
                 "webhook TEXT NOT NULL, after_ns BIGINT NOT NULL, after_seq BIGINT NOT NULL)",
             "CREATE INDEX alerts_of_owner ON alerts (owner, id)",
             "CREATE INDEX alerts_expiring ON alerts (expires_ns) WHERE expires_ns < " + Alert.NEVER,
-            "CREATE TABLE alert_changes (number BIGINT PRIMARY KEY, alert_id BIGINT NOT NULL)",
+            "CREATE TABLE alert_changes (number BIGINT PRIMARY KEY, alert_id BIGINT NOT NULL, stamp BIGINT NOT NULL)",
             "CREATE TABLE alert_triggers (id BIGINT PRIMARY KEY, alert_id BIGINT NOT NULL, owner TEXT NOT NULL, " +
                 "time_ns BIGINT NOT NULL, state TEXT NOT NULL, attempts INTEGER NOT NULL, webhook TEXT NOT NULL, " +
                 "json TEXT NOT NULL, is_end BOOLEAN NOT NULL)",
@@ -111,13 +119,21 @@ record AlertTables(int shardId)
     }
 
     /** Ends a turn: logs the alerts that were changed, and stores the other numbers as they are now. */
-    void finish(final Transaction sql, final Head now, final Collection<Long> changedIds) throws SQLException
+    Stamp finish(final Transaction sql, final Head now, final Collection<Long> changedIds) throws SQLException
     {
-        sql.update("WITH logged AS (INSERT INTO alert_changes SELECT ? + place, id FROM unnest(?) WITH ORDINALITY AS " +
-            "changed (id, place)) " +
+        final Stamp last = new Stamp(now.change() + changedIds.size(), ThreadLocalRandom.current().nextLong());
+        sql.update("WITH logged AS (INSERT INTO alert_changes SELECT ? + place, id, ? " +
+            "FROM unnest(?) WITH ORDINALITY AS changed (id, place)) " +
             "UPDATE alert_shards SET alert_id = ?, trigger_id = ?, change = ?, alerts = ? WHERE shard = ?",
-            now.change(), array(changedIds),
-            now.alertId(), now.triggerId(), now.change() + changedIds.size(), now.alerts(), shardId);
+            now.change(), last.value(), array(changedIds), now.alertId(), now.triggerId(), last.number(), now.alerts(),
+            shardId);
+        return last;
+    }
+
+    /** That of a change; its value is 0 where there is none such. */
+    static Stamp stamp(final Transaction sql, final long number) throws SQLException
+    {
+        return new Stamp(number, sql.number("SELECT stamp FROM alert_changes WHERE number = ?", number).orElse(0));
     }
 
     private static long[] array(final Collection<Long> numbers)
@@ -201,29 +217,33 @@ record AlertTables(int shardId)
         if (!ids.isEmpty())
         {
             final Head head = lock(sql);
-            finishRemoving(sql, head, delete(sql, ids));
+            finishRemoving(sql, head, List.copyOf(delete(sql, ids).keySet()));
         }
     }
 
-    /** In a turn: returns the ids of those that were there. */
-    static List<Long> delete(final Transaction sql, final Collection<Long> ids) throws SQLException
+    /** In a turn: returns the webhooks of those that were there, by id. */
+    static Map<Long, String> delete(final Transaction sql, final Collection<Long> ids) throws SQLException
     {
-        return ids.isEmpty() ? List.of() :
-            sql.list(row -> row.getLong(1), "DELETE FROM alerts WHERE id = ANY (?) RETURNING id", (Object)array(ids));
+        return ids.isEmpty() ? Map.of() : webhooks(sql, "DELETE FROM alerts WHERE id = ANY (?)", (Object)array(ids));
     }
 
-    /**
-     * In a turn: pauses alerts until other times, and returns the ids of those that were still as the caller knew them.
-     */
-    static List<Long> pause(final Transaction sql, final List<Alert> known, final List<Long> untilNs)
+    /** In a turn: pauses alerts until other times. Returns the webhooks of those that were as the caller knew them. */
+    static Map<Long, String> pause(final Transaction sql, final List<Alert> known, final List<Long> untilNs)
         throws SQLException
     {
-        return known.isEmpty() ? List.of() : sql.list(row -> row.getLong(1), "UPDATE alerts SET paused_until_ns = " +
-            "until_ns " +
-            "FROM unnest(?, ?, ?) AS paused (alert_id, known_ns, until_ns) WHERE id = alert_id AND paused_until_ns = " +
-            "known_ns RETURNING id",
+        return known.isEmpty() ? Map.of() : webhooks(sql,
+            "UPDATE alerts SET paused_until_ns = until_ns " +
+            "FROM unnest(?, ?, ?) AS paused (alert_id, known_ns, until_ns) " +
+            "WHERE id = alert_id AND paused_until_ns = known_ns",
             known.stream().mapToLong(Alert::id).toArray(), known.stream().mapToLong(Alert::pausedUntilNs).toArray(),
             array(untilNs));
+    }
+
+    private static Map<Long, String> webhooks(final Transaction sql, final String change, final Object... values)
+        throws SQLException
+    {
+        return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)), change + " RETURNING id, webhook", values)
+            .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     List<Alert> alertsOf(final Transaction sql, final String user, final long afterId, final int max)
@@ -243,12 +263,11 @@ record AlertTables(int shardId)
 
     List<Change> changes(final Transaction sql, final long afterNumber, final int max) throws SQLException
     {
-        return sql.list(row ->
-            new Change(row.getLong("number"), row.getLong("alert_id"), null == row.getObject(1) ? null : armed(row)),
-            "SELECT " + ALERT + ", number, alert_id FROM (SELECT * FROM alert_changes WHERE number > ? AND number <= " +
-            "? ORDER BY number " +
-            "LIMIT ?) AS changes LEFT JOIN LATERAL (SELECT * FROM alerts WHERE id = alert_id LIMIT 1) AS alerts ON " +
-            "true ORDER BY number",
+        return sql.list(row -> new Change(new Stamp(row.getLong("number"), row.getLong("stamp")),
+            row.getLong("alert_id"), null == row.getObject(1) ? null : armed(row)),
+            "SELECT " + ALERT + ", number, stamp, alert_id " +
+            "FROM (SELECT * FROM alert_changes WHERE number > ? AND number <= ? ORDER BY number LIMIT ?) AS changes " +
+            "LEFT JOIN LATERAL (SELECT * FROM alerts WHERE id = alert_id LIMIT 1) AS alerts ON true ORDER BY number",
             afterNumber, lastId(), max);
     }
 

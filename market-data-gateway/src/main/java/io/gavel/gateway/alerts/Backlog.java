@@ -12,6 +12,7 @@ import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 
 import java.lang.System.Logger;
@@ -47,12 +48,14 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
     private final Long2LongHashMap outsideLastTicks = new Long2LongHashMap(0);
     private final List<Deque<SeenTrade>> parts =
         Stream.<Deque<SeenTrade>>generate(ArrayDeque::new).limit(Places.OUTSIDE + 1).toList();
+    private final Int2ObjectHashMap<Alerts.Place> lastQueued = new Int2ObjectHashMap<>();
     private final Alerts.Place[] done = new Alerts.Place[Places.OUTSIDE + 1];
     private Projection.Stream stream;
     private Checkpoint reached;
     private Alerts.Place lastTrade = Alerts.Place.NONE;
     private Alerts.Place lookedOutside = Alerts.Place.NONE;
     private long deliveredSeq;
+    private int restores;
     private long openNs = System.nanoTime();
     private FeedState state = FeedState.CATCHING_UP;
     private boolean wasLive;
@@ -92,6 +95,7 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
             lastTrade = Alerts.Place.NONE;
             parts.subList(0, Places.PARTS).forEach(part -> part.removeIf(seen -> seen.eventSeq() > deliveredSeq));
             instruments.forget(0);
+            restores++;
         }
         catch (final RuntimeException e)
         {
@@ -169,6 +173,7 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
         final int part = Places.partOf(instrumentId);
         if (lastTrade.isAfter(done[part]))
         {
+            lastQueued.put(instrumentId, lastTrade);
             parts.get(part).add(new SeenTrade(
                 instrumentId, trade, deliveredSeq, lastTrade, windows.figures(instrumentId, before, trade), null));
         }
@@ -198,6 +203,20 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
     public void onDay(final int instrumentId, final long date, final boolean isFinal)
     {
         // No condition looks at days.
+    }
+
+    /** How often it has lost events. */
+    int restores()
+    {
+        return restores;
+    }
+
+    /** Whether a trade of one of our venue's instruments may still wait. */
+    boolean hasTradeOf(final int instrumentId)
+    {
+        final Alerts.Place last = lastQueued.get(instrumentId);
+        final SeenTrade first = null == last ? null : parts.get(Places.partOf(instrumentId)).peek();
+        return null != first && !first.place().isAfter(last);
     }
 
     /** Oldest first. */

@@ -61,7 +61,7 @@ final class Matcher implements Agent
     private CompletableFuture<Origin> origin;
     private AlertCopy copy;
     private long loadedId;
-    private long loadedChange;
+    private AlertTables.Stamp loadedChange;
     private Backlog backlog;
     private Matching matching;
     private Leases leases;
@@ -214,12 +214,13 @@ final class Matcher implements Agent
         if (null != from || null == venue.streams())
         {
             final AlertTables.Head head = store.run(own::head).orElseThrow();
+            final AlertTables.Stamp stamp = store.run(sql -> AlertTables.stamp(sql, head.change()));
             position = null == from ? -1 : from.checkpoint().position();
             markedMinute = null == from ? 0 : from.minute();
             backlog = new Backlog(venue.streams(), from, instruments);
             copy = new AlertCopy(Math.max(alertsMax, head.alerts()));
             loadedId = own.baseId();
-            loadedChange = head.change();
+            loadedChange = stamp;
             tables = own;
         }
         return 1;

@@ -7,13 +7,13 @@ import io.gavel.notifier.Transaction;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Looks at the trades of this gateway's parts. One transaction stores their triggers, what those do to the alerts, the
@@ -22,6 +22,8 @@ import java.util.TreeSet;
 final class Matching
 {
     private static final int HITS_MAX = 2_000;
+    // Far below the lease.
+    private static final long ROUND_MAX_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int CHANGES_AT_ONCE = 10_000;
 
     private final AlertTables tables;
@@ -32,7 +34,11 @@ final class Matching
     // The alerts of instruments that have moved to other shards, by instrument.
     private final Map<Integer, Set<Long>> stranded = new HashMap<>();
     private Map<Integer, Cause> moves = Map.of();
-    private long changeNumber;
+    // The last change that the copy has from the database, and the last that this gateway has committed.
+    private AlertTables.Stamp read;
+    private AlertTables.Stamp written;
+    private int restores;
+    private long roundEndNs;
     private int firstPart;
 
     /** The changes that the copy would need next are deleted, or the database has gone back. */
@@ -46,13 +52,15 @@ final class Matching
         }
     }
 
-    /** Goes on with a copy that has all changes up to a number. */
-    Matching(final AlertTables tables, final AlertCopy copy, final long changeNumber, final Backlog backlog,
+    /** Goes on with a copy that has all changes up to one. */
+    Matching(final AlertTables tables, final AlertCopy copy, final AlertTables.Stamp read, final Backlog backlog,
         final Instruments instruments, final Outbox outbox)
     {
         this.tables = tables;
         this.copy = copy;
-        this.changeNumber = changeNumber;
+        this.read = read;
+        written = read;
+        restores = backlog.restores();
         this.backlog = backlog;
         this.instruments = instruments;
         this.outbox = outbox;
@@ -64,7 +72,8 @@ final class Matching
      */
     void check(final Transaction sql) throws SQLException
     {
-        if (tables.head(sql).filter(head -> head.change() >= changeNumber).isEmpty())
+        if (tables.head(sql).isEmpty() || !read.equals(AlertTables.stamp(sql, read.number())) ||
+            written.number() > read.number() && !written.equals(AlertTables.stamp(sql, written.number())))
         {
             throw new OutOfStepException();
         }
@@ -105,26 +114,33 @@ final class Matching
             return true;
         }
 
+        if (restores != backlog.restores())
+        {
+            restores = backlog.restores();
+            copy.onRestore();
+        }
         final List<Hit> hits = new ArrayList<>();
         final int[] looked = new int[Places.OUTSIDE + 1];
         final Map<Integer, Alerts.Place> places = new HashMap<>();
+        roundEndNs = System.nanoTime() + ROUND_MAX_NS;
         // In turns, so that one part's flood does not hold up the others.
         firstPart = (firstPart + 1) % looked.length;
-        for (int i = 0; i < looked.length; i++)
-        {
-            final int part = (firstPart + i) % looked.length;
-            if (leases.has(part))
-            {
-                looked[part] = look(part, hits, places);
-            }
-        }
-        endStranded(leases, hits);
-        final boolean isStored = storesPlaces || !hits.isEmpty();
         try
         {
-            store(sql, hits);
-            new Places(tables.shardId()).write(sql, isStored ? places : Map.of());
+            for (int i = 0; i < looked.length; i++)
+            {
+                final int part = (firstPart + i) % looked.length;
+                looked[part] = leases.has(part) ? look(part, hits, places) : 0;
+            }
+            endStranded(leases, hits);
+            if (!storesPlaces && hits.isEmpty())
+            {
+                places.clear();
+            }
+            final AlertTables.Stamp last = store(sql, hits);
+            new Places(tables.shardId()).write(sql, places);
             sql.connection().commit();
+            written = last;
         }
         catch (final SQLException | RuntimeException e)
         {
@@ -139,21 +155,21 @@ final class Matching
                 backlog.trades(part).remove();
             }
         }
-        if (isStored)
+        places.forEach(backlog::onStored);
+        if (!hits.isEmpty())
         {
-            places.forEach(backlog::onStored);
             outbox.wake();
         }
-        return hits.size() >= HITS_MAX;
+        return isOver(hits);
     }
 
     /** Returns false where there are more. */
     private boolean followChanges(final Transaction sql) throws SQLException
     {
-        final List<AlertTables.Change> changes = tables.changes(sql, changeNumber, CHANGES_AT_ONCE);
+        final List<AlertTables.Change> changes = tables.changes(sql, read.number(), CHANGES_AT_ONCE);
         for (final AlertTables.Change change : changes)
         {
-            if (change.number() != ++changeNumber)
+            if (change.stamp().number() != read.number() + 1)
             {
                 throw new OutOfStepException();
             }
@@ -167,6 +183,7 @@ final class Matching
                 copy.put(change.armed());
                 noteIfStranded(change.armed().alert());
             }
+            read = change.stamp();
         }
         return changes.size() < CHANGES_AT_ONCE;
     }
@@ -180,8 +197,8 @@ final class Matching
         {
             final Instruments.Instrument instrument =
                 null != seen.outside() ? seen.outside() : instruments.find(seen.instrumentId(), seen.eventSeq());
-            if (null == instrument || hits.size() >= HITS_MAX || Instruments.UNKNOWN != instrument &&
-                !copy.meet(seen, instrument, hits, HITS_MAX))
+            if (null == instrument || isOver(hits) || waitsForPredecessor(instrument) ||
+                Instruments.UNKNOWN != instrument && !copy.meet(seen, instrument, hits, HITS_MAX))
             {
                 break;
             }
@@ -203,6 +220,17 @@ final class Matching
         return looked;
     }
 
+    private boolean isOver(final List<Hit> hits)
+    {
+        return hits.size() >= HITS_MAX || System.nanoTime() - roundEndNs > 0;
+    }
+
+    /** A successor takes the alerts over, which must first have seen the trades before it, in whichever part. */
+    private boolean waitsForPredecessor(final Instruments.Instrument instrument)
+    {
+        return instrument.predecessors().stream().anyMatch(each -> backlog.hasTradeOf(each.instrumentId()));
+    }
+
     /** An instrument's alerts end once its last trade has been looked at. */
     private void endStranded(final Leases leases, final List<Hit> hits)
     {
@@ -210,8 +238,7 @@ final class Matching
         {
             final int part = Places.partOf(instrumentId);
             final Cause move = moves.get(instrumentId);
-            if (leases.has(part) && backlog.done(part).timeNs() >= move.timeNs() &&
-                backlog.trades(part).stream().noneMatch(seen -> seen.instrumentId() == instrumentId))
+            if (leases.has(part) && backlog.done(part).timeNs() >= move.timeNs() && !backlog.hasTradeOf(instrumentId))
             {
                 ids.stream().map(copy::get).filter(Objects::nonNull).limit(Math.max(0, HITS_MAX - hits.size())).toList()
                     .forEach(armed -> hits.add(copy.apply(new Hit(armed, move))));
@@ -219,12 +246,12 @@ final class Matching
         });
     }
 
-    /** The database decides: an alert that its user has just deleted does not trigger. */
-    private void store(final Transaction sql, final List<Hit> hits) throws SQLException
+    /** The database decides: an alert that its user has just deleted does not trigger. Returns the last change. */
+    private AlertTables.Stamp store(final Transaction sql, final List<Hit> hits) throws SQLException
     {
         if (hits.isEmpty())
         {
-            return;
+            return written;
         }
 
         final Map<Long, Alert> before = new LinkedHashMap<>();
@@ -236,23 +263,26 @@ final class Matching
         }
         final List<Alert> paused = before.values().stream().filter(alert -> null != after.get(alert.id())).toList();
         final AlertTables.Head head = tables.lock(sql);
-        final Set<Long> changed = new HashSet<>(
+        final Map<Long, String> changed = new HashMap<>(
             AlertTables.delete(sql, before.keySet().stream().filter(id -> null == after.get(id)).toList()));
         final long alerts = head.alerts() - changed.size();
-        changed.addAll(AlertTables.pause(
+        changed.putAll(AlertTables.pause(
             sql, paused, paused.stream().map(alert -> after.get(alert.id()).pausedUntilNs()).toList()));
 
         final List<Trigger> triggers = new ArrayList<>();
         for (final Hit hit : hits)
         {
-            if (changed.contains(hit.armed().alert().id()))
+            final String webhook = changed.get(hit.armed().alert().id());
+            if (null != webhook)
             {
-                triggers.add(hit.cause().trigger(head.triggerId() + triggers.size() + 1, hit.armed().alert()));
+                triggers.add(hit.cause()
+                    .trigger(head.triggerId() + triggers.size() + 1, hit.armed().alert().withWebhook(webhook)));
             }
         }
         AlertTables.insertTriggers(sql, triggers);
         outbox.add(sql, TriggerNotices.notices(triggers), TriggerNotices.calls(triggers));
-        tables.finish(sql,
-            new AlertTables.Head(head.alertId(), head.triggerId() + triggers.size(), head.change(), alerts), changed);
+        return changed.isEmpty() ? written : tables.finish(sql,
+            new AlertTables.Head(head.alertId(), head.triggerId() + triggers.size(), head.change(), alerts),
+            changed.keySet());
     }
 }

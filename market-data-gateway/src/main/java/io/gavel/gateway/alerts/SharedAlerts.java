@@ -225,11 +225,10 @@ public final class SharedAlerts implements Alerts, TradeListener
     @Override
     public CompletableFuture<Alert> add(final Alert wanted, final int shardId, final Place after)
     {
-        final boolean isOutside = OutsideMarkets.isOutside(wanted.condition().symbol());
         return matcher.moves().containsKey(wanted.condition().instrumentId()) ?
             failedFuture(Refusals.moved(wanted.condition())) :
             ask(true, (tables, sql) ->
-            tables.add(sql, wanted, isOutside ? new Place(after.timeNs(), -1) : after, alertsMax));
+            tables.add(sql, wanted, after, alertsMax));
     }
 
     @Override

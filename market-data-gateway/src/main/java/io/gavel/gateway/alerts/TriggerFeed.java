@@ -33,6 +33,7 @@ final class TriggerFeed implements AutoCloseable
     private AlertTables tables;
     // Invariant: each client has had its triggers up to this one.
     private long toldId;
+    private boolean hasFailed;
 
     TriggerFeed(final Store store)
     {
@@ -51,6 +52,7 @@ final class TriggerFeed implements AutoCloseable
         }
         catch (final RuntimeException e)
         {
+            hasFailed = true;
             // The store tells of its database.
             LOGGER.log(e instanceof DatabaseException ? Level.DEBUG : Level.ERROR,
                 "alerts: triggers behind " + toldId + " wait", e);
@@ -59,6 +61,12 @@ final class TriggerFeed implements AutoCloseable
 
     private void tell()
     {
+        if (hasFailed)
+        {
+            // A database that has lost commits gives their ids out again.
+            toldId = Math.min(toldId, store.run(tables::head).orElseThrow().triggerId());
+            hasFailed = false;
+        }
         List<Trigger> page;
         do
         {

@@ -148,10 +148,17 @@ final class AlertRoutes
                 final Market market = desk.market(symbol);
                 return alerts.alerts().add(new Alert(
                     0, user, condition(market.instrument(), kind, minutes, level), pauseSeconds, 0, expiresNs, webhook),
-                    desk.markets().shardId(), new Alerts.Place(market.timeNs(), market.eventSeq()));
+                    desk.markets().shardId(), after(market));
             })
             .thenCompose(Function.identity())
             .thenApplyAsync(AlertJson::alert, request.eventLoop());
+    }
+
+    /** Other venues' trades have the gateway's time, and no number that gateways agree on. */
+    private Alerts.Place after(final Market market)
+    {
+        return market.isOutside() ? new Alerts.Place(TimeUnit.MILLISECONDS.toNanos(republisher.clock().millis()), -1) :
+            new Alerts.Place(market.timeNs(), market.eventSeq());
     }
 
     private static Kind kind(final String name)

@@ -2,6 +2,7 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.alerts.Condition.Kind;
 import io.gavel.gateway.book.Trade;
+import io.gavel.venue.Listing;
 import org.agrona.collections.LongArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -38,6 +40,21 @@ class AlertBookTest
     void shouldMeetWhatAListOfAllConditionsMeetsAtLength()
     {
         compareWithAList(SEEDS);
+    }
+
+    @Test
+    void shouldGiveAlertsBackWhereARestoreHasLostASuccessor()
+    {
+        final AlertBook book = new AlertBook();
+        final Condition condition = TradeTape.at(Kind.AT_OR_ABOVE, 100);
+        final Listing share = TradeTape.SHARE;
+        book.add(condition, 7);
+        book.follow(new Listing(2, "AAPL", share.base(), share.quote(), share.tickSize(), 1), List.of(share),
+            id -> condition);
+        book.forgetSuccessors(id -> condition);
+
+        assertEquals(Set.of(), meet(book, List.of(), new Traded(2, 100, 1, 1)));
+        assertEquals(Set.of(7L), meet(book, List.of(), new Traded(1, 100, 1, 2)));
     }
 
     private void compareWithAList(final int seeds)

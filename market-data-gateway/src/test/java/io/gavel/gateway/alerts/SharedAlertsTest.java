@@ -3,6 +3,7 @@ package io.gavel.gateway.alerts;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.events.MemoryEvents;
 import io.gavel.gateway.EventEncoder;
+import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.GatewayContext;
@@ -268,6 +269,59 @@ class SharedAlertsTest
                 call(gateways.get(chosen), "DELETE", "/v1/alerts/" + model.remove(id).id(), "");
             }
         }
+    }
+
+    private void batch(final EventEncoder encoded)
+    {
+        batches.add(encoded.batch());
+    }
+
+    private static long addAt(final Gateway gateway, final String price, final int pauseSeconds) throws Exception
+    {
+        return call(gateway, "POST", "/v1/alerts", "{'symbol':'AAPL','condition':'AT_OR_ABOVE','price':'" + price +
+            "','pauseSeconds':" + pauseSeconds + "}").get("alertId").asLong();
+    }
+
+    /** Each successor is in the part before its predecessor's. */
+    @Test
+    void shouldLookAtAnInstrumentsLastTradesBeforeItsSuccessorTakesItsAlerts() throws Exception
+    {
+        batch(events.instrument(10, "AAPL", 1));
+        gateways.add(launch());
+        awaitReady(gateways.get(0), events.eventSeq());
+        addAt(gateways.get(0), "1.00", 1);
+        gateways.remove(0).close();
+        for (final int instrumentId : new int[]{10, 41, 72})
+        {
+            batch((10 == instrumentId ? events : events.delisted(instrumentId - 31).instrument(instrumentId, "AAPL", 1))
+                .added(instrumentId, instrumentId, Side.SELL, 100, 1)
+                .executed(instrumentId, instrumentId, Side.BUY, 100, 1, 0));
+            expected.add("1 at " + events.eventSeq());
+        }
+        gateways.add(launch());
+        awaitLookedAt();
+
+        assertEquals(expected.stream().sorted().toList(), triggers(gateways.get(0)));
+    }
+
+    @Test
+    void shouldLoadAgainWhereTheDatabaseHasGivenALostAlertsNumbersToAnother() throws Exception
+    {
+        batch(events.instrument(1, "AAPL", 1));
+        gateways.add(launch());
+        awaitReady(gateways.get(0), events.eventSeq());
+        addAt(gateways.get(0), "1.00", 0);
+        batch(events.added(1, 1, Side.SELL, 100, 1));
+        awaitLookedAt();
+        FrozenStores.execute(server.urlWithoutPassword(), "SET search_path = " + url.replaceFirst(".*=", ""),
+            "UPDATE alerts SET level = 200, text = '2.00'; UPDATE alert_changes SET stamp = 7");
+        server.cutOff();
+        batch(events.added(1, 2, Side.SELL, 200, 1));
+        awaitLookedAt();
+        batch(events.executed(1, 1, Side.BUY, 100, 1, 0).executed(1, 2, Side.BUY, 200, 1, 0));
+        awaitLookedAt();
+
+        assertEquals(List.of("1 at " + events.eventSeq()), triggers(gateways.get(0)));
     }
 
     @Test
