@@ -16,7 +16,9 @@ import io.gavel.trading.service.Subscriptions;
 import io.gavel.venue.Epochs;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 
 /**
  * Tells traders what the records have of them. A trader who has chosen a topic has a <em>cursor</em> in the notifier's
@@ -52,6 +55,8 @@ public final class TraderNotices implements AutoCloseable
         1, new DefaultThreadFactory("trader-notices", true), new ThreadPoolExecutor.DiscardPolicy());
     // The fields from here on are the thread's own.
     private final Map<Integer, Follower> followers = new HashMap<>();
+    // A restore of one shard gives new ids to the other shards' later events. Their times show which were told.
+    private final Map<Integer, Instant> toldBeforeRestore = new HashMap<>();
     private long polls;
     private long nextWarningNs = System.nanoTime();
 
@@ -156,6 +161,7 @@ public final class TraderNotices implements AutoCloseable
         private CompletableFuture<Updates.Subscription> subscription;
         // As last seen. Another gateway may have moved it since.
         private long cursor;
+        private Instant newestTold = Instant.EPOCH;
         private volatile Epochs epochs;
         private volatile Throwable failure;
         // Guarded by this. Invariant: it has the notices of all events behind the cursor, up to reachedId.
@@ -246,7 +252,11 @@ public final class TraderNotices implements AutoCloseable
             {
                 return;
             }
-            if (!(cause instanceof VenueRestoredException))
+            if (cause instanceof VenueRestoredException)
+            {
+                toldBeforeRestore.merge(participantId, newestTold, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            }
+            else
             {
                 store(movesQuietOne);
             }
@@ -285,11 +295,13 @@ public final class TraderNotices implements AutoCloseable
                 taken = List.copyOf(unstored);
                 toId = reachedId;
             }
+            final Instant toldUpTo = toldBeforeRestore.getOrDefault(participantId, Instant.EPOCH);
             while (cursor < toId && (movesQuietOne || !taken.isEmpty()))
             {
                 final long fromId = cursor;
                 final List<Notice> notices =
-                    taken.stream().filter(each -> each.eventId() > fromId).map(Notices.OfEvent::notice).toList();
+                    taken.stream().filter(each -> each.eventId() > fromId).map(Notices.OfEvent::notice)
+                    .filter(notice -> notice.time().isAfter(toldUpTo)).toList();
                 final OptionalLong now =
                     outbox.post(person, fromId, toId, notices) ? OptionalLong.of(toId) : outbox.cursor(person);
                 if (now.isEmpty())
@@ -299,6 +311,7 @@ public final class TraderNotices implements AutoCloseable
                 }
                 cursor = now.getAsLong();
             }
+            newestTold = taken.isEmpty() ? newestTold : taken.get(taken.size() - 1).notice().time();
             synchronized (this)
             {
                 unstored.subList(0, taken.size()).clear();
