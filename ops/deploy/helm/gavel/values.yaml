@@ -22,6 +22,11 @@ market:
   # A Secret with NAME.password for each of its participants. Without one, set their passwords afterwards.
   passwords: ""
 
+notifier:
+  # A Secret with notifier.properties, whose database must be PostgreSQL, and with the files that it names.
+  # Both gateways and the console get it. Without one, nobody is notified, and traders have no alerts.
+  secret: ""
+
 # Each process also takes nodeSelector, tolerations, priorityClassName and podAnnotations.
 nodes:
   # It can't change after the install.
@@ -70,6 +75,8 @@ marketData:
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}
+  # The JDBC URL of the PostgreSQL database in which the gateways share alerts. It must be the notifier's too.
+  alertsDatabase: ""
   settings: {}
   # Settings in which a further shard differs, by its id.
   shardSettings: {}

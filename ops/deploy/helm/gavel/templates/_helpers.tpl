@@ -26,10 +26,22 @@
 {{- ternary (get ($reporter.shardDatabases | default dict) (toString (last .))) $reporter.database (gt (last .) 0) }}
 {{- end }}
 
+{{/* Where a pod has the notifier's settings. Empty without a notifier. */}}
+{{- define "gavel.notifierFile" -}}
+{{ if (.Values.notifier).secret }}/etc/notifier/notifier.properties{{ end }}
+{{- end }}
+
 {{/* Takes the root and a shard's id. Gives the settings of its market data gateways as JSON. */}}
 {{- define "gavel.marketDataSettings" -}}
 {{- $values := (first .).Values.marketData }}
-{{- mergeOverwrite (deepCopy $values.settings) (get ($values.shardSettings | default dict) (toString (last .)) | default dict) | toJson }}
+{{- $settings := dict }}
+{{- with $values.alertsDatabase }}
+{{- $_ := set $settings "gavel.gateway.alerts.url" . }}
+{{- end }}
+{{- with include "gavel.notifierFile" (first .) }}
+{{- $_ := set $settings "gavel.gateway.notifier" . }}
+{{- end }}
+{{- mergeOverwrite $settings (deepCopy $values.settings) (get ($values.shardSettings | default dict) (toString (last .)) | default dict) | toJson }}
 {{- end }}
 
 {{/* Takes the root and further ports by name. Gives them as JSON, with those of the SDK: one for each shard. */}}
@@ -103,6 +115,7 @@ The template of a pod. It takes:
   env, secretEnv            variables, and their values or their keys in that Secret
   mounts                    directories, and the Secrets that they hold
   usesDatabase              whether it gets the passwords for PostgreSQL
+  usesNotifier              whether it gets the notifier's Secret if there is one, and then those passwords too
   ports                     by name. With one named metrics it is a server, which has probes.
   restartOn                 a text whose change replaces the pod
   spec                      further fields of the pod
@@ -116,7 +129,11 @@ The template of a pod. It takes:
 {{- with .values.heap }}
 {{- $_ := set $env "GAVEL_JAVA_OPTS" (print (ternary (print "-Xms" . " ") "" (hasSuffix "node" $.component)) "-Xmx" .) }}
 {{- end }}
-{{- if and .usesDatabase $root.Values.secrets.postgres }}
+{{- $hasNotifier := and .usesNotifier (include "gavel.notifierFile" $root) }}
+{{- if $hasNotifier }}
+{{- $_ := set $mounts "/etc/notifier" $root.Values.notifier.secret }}
+{{- end }}
+{{- if and (or .usesDatabase $hasNotifier) $root.Values.secrets.postgres }}
 {{- $_ := set $mounts "/etc/postgres" $root.Values.secrets.postgres }}
 {{- $_ := set $env "PGPASSFILE" "/etc/postgres/pgpass" }}
 {{- end -}}

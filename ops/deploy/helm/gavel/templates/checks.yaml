@@ -21,12 +21,16 @@
 {{- fail (printf "shards is %d, but the venue %s has more, and a shard can't be removed" $shards $name) }}
 {{- end }}
 {{- $used := dict }}
+{{- $gateways := .Values.marketData }}
 {{- range $id := until $shards }}
 {{- $database := include "gavel.database" (list $ $id) }}
 {{- if ne (empty $database) (empty $.Values.reporter.database) }}
 {{- fail (printf "each shard's reporter needs a database if one has: see reporter.shardDatabases.%d" $id) }}
 {{- end }}
 {{- $settings := include "gavel.marketDataSettings" (list $ $id) | fromJson }}
+{{- if and (get $settings "gavel.gateway.notifier") (not (get $settings "gavel.gateway.alerts.url")) (or $gateways.autoscaling.enabled (gt (int $gateways.replicas) 1)) }}
+{{- fail "with a notifier, several market data gateways must share their alerts: set marketData.alertsDatabase" }}
+{{- end }}
 {{- range compact (list $database (get $settings "gavel.gateway.history.url") (get $settings "gavel.gateway.itch.destinations")) }}
 {{- if ne (get $used . | default (toString $id)) (toString $id) }}
 {{- fail (printf "shards %s and %d can't share %s: see reporter.shardDatabases and marketData.shardSettings" (get $used .) $id .) }}

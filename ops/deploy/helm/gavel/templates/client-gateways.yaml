@@ -20,6 +20,9 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
 {{- if gt (len $values.groups) 1 }}
 {{- $args = concat $args (list "--groups" "/etc/gavel/groups.txt" "--groups-trust" "/etc/tls/ca.crt") }}
 {{- end }}
+{{- with include "gavel.notifierFile" $ }}
+{{- $args = concat $args (list "--notifier" .) }}
+{{- end }}
 {{- with .records }}
 {{- $args = concat $args (list "--records" .) }}
 {{- end }}
@@ -40,7 +43,7 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
   "secrets" (dict "gateway.password" "gateway.password" "master.key" "master.key")
   "optionalSecrets" (dict "master.key.previous" "master.key.previous")
   "mounts" (dict "/etc/tls" ($values.tlsSecret | default (print $name "-gateway-tls")))
-  "usesDatabase" (or .records $.Values.reporter.database)
+  "usesDatabase" (or .records $.Values.reporter.database) "usesNotifier" true
   "ports" (include "gavel.withSdkPorts" (list $ (dict "https" 8091 "fix" 9878 "metrics" 9102)) | fromJson)) }}
 ---
 # A FIX session is kept on the volume of one pod.

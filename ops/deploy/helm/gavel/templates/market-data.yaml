@@ -11,7 +11,8 @@
   "prefix" $prefix "files" (list "gateway.properties" "venue.properties")
   "restartOn" (toJson (list $settings $scaling.enabled $values.drainSeconds))
   "secretEnv" (dict "GAVEL_FOLLOWER_KEY" "follower.key")
-  "usesDatabase" (get $settings "gavel.gateway.history.url")
+  "usesDatabase" (or (get $settings "gavel.gateway.history.url") (get $settings "gavel.gateway.alerts.url"))
+  "usesNotifier" true
   "ports" (dict "http" 8080 "metrics" 9101)) }}
 ---
 {{ include "gavel.service" (dict "root" $ "component" $component "ports" (dict "http" 8080)) }}

@@ -10,8 +10,11 @@
 {{- if .Values.backup.enabled }}
 {{- $args = concat $args (list "--backup" (printf "http://%s-backup:9104" $name)) }}
 {{- end }}
+{{- with include "gavel.notifierFile" . }}
+{{- $args = concat $args (list "--notifier" .) }}
+{{- end }}
 ---
-{{ include "gavel.server" (merge (dict "component" "console" "values" .Values.console
+{{ include "gavel.server" (merge (dict "component" "console" "values" .Values.console "usesNotifier" true
   "args" (concat $args $metrics (list "9103") .Values.console.args) "restartOn" (include "gavel.venue" .)
   "mounts" (dict "/etc/tls" (.Values.console.tlsSecret | default (print $name "-console-tls")))
   "secretEnv" $follower "usesDatabase" $database "ports" (dict "https" 8070 "metrics" 9103)) $common) }}

@@ -127,6 +127,11 @@ class DemoTest
                 .header("Authorization", "Bearer " + page.getFragment().split("[=&]")[1]).build(),
             HttpResponse.BodyHandlers.ofString());
         assertEquals("{\"alerts\":[]}", alerts.body());
+        final HttpResponse<String> notifier = HttpClient.newHttpClient().send(
+            HttpRequest.newBuilder(alerts.request(), (name, value) -> true).uri(page.resolve("/v1/notifier")).build(),
+            HttpResponse.BodyHandlers.ofString());
+        assertTrue(notifier.body().contains("\"mailbox\":[\"EMAIL\"]") && notifier.body().contains("PUSH"),
+            notifier.body());
     }
 
     @Test

@@ -145,6 +145,25 @@ class ChartTest
         Run.parse(add.group(1).split(" "));
     }
 
+    @Test
+    void shouldGiveTheNotifierToBothGatewaysAndTheConsole() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects =
+            render("notifier.secret=mail", "marketData.alertsDatabase=" + DATABASE, "secrets.postgres=pgpass");
+        final String file = "/etc/notifier/notifier.properties";
+        final Path gateway = Files.writeString(dir.resolve("gateway.properties"),
+            objects.get("ConfigMap v-files").at("/data/gateway.properties").asText());
+
+        GatewayContext.load(gateway);
+        assertEquals(file, TextFile.properties(gateway).get(GatewayContext.NOTIFIER));
+        assertEquals(DATABASE, TextFile.properties(gateway).get("gavel.gateway.alerts.url"));
+        Stream.of("gateway-odd", "console").forEach(name -> assertTrue(arguments(objects, name).contains(file), name));
+        assertEquals(Stream.of("console", "gateway-even", "gateway-odd", "market-data")
+            .map(name -> "StatefulSet v-" + name).toList(),
+            objects.keySet().stream().filter(
+            name -> objects.get(name).findValuesAsText("secretName").containsAll(List.of("mail", "pgpass"))).toList());
+    }
+
     /** Of a StatefulSet's command, which must know them. */
     private static List<String> arguments(final Map<String, JsonNode> objects, final String name)
     {
@@ -227,6 +246,7 @@ class ChartTest
         "nodes.replicas=5 | replicas",
         "nodes.count=2 | count",
         "shards=17 | shards",
+        "notifier.secret=mail,marketData.replicas=2 | set marketData.alertsDatabase",
         "nodes.heap=4Gi | heap",
         "backup.shm=64Mi | shm",
         "nodes.settings.gavel\\.members=a:9000 | gavel.members",

@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.trading.groups.Group;
@@ -10,6 +11,7 @@ import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class InitCommandTest
@@ -139,6 +142,47 @@ class InitCommandTest
 
         assertEquals(line.strip(), "gavel.follower.key=" + printedKey(first));
         assertFalse(NodeContext.load(first).concludeSettings().toString().contains("follower.key"));
+    }
+
+    @Test
+    void shouldPassTheNotifierOnOnlyWhereAllMachinesCanShareIt() throws IOException
+    {
+        Run.of("init", folder.resolve("one").toString(), "--nodes", "1", "--port",
+            Integer.toString(FreePorts.blocks(10)));
+        final VenueFolder one = new VenueFolder(folder.resolve("one"));
+        final Path file = one.path().resolve(FolderNotifier.FILE_NAME);
+        assertEquals(one.data().resolve("notifier.db").toString(), NotifierSettings.read(file).database());
+        assertEquals(List.of("client-gateway", "console"), givenNotifier(one));
+        Files.delete(file);
+        assertEquals(List.of(), givenNotifier(one));
+
+        Run.of("init", folder.resolve("three").toString(), "--hosts=a,b,c");
+        final VenueFolder host = new VenueFolder(folder.resolve("three/b"));
+        final Path shared = host.path().resolve(FolderNotifier.FILE_NAME);
+        final String written = Files.readString(shared);
+        final List<String> advice = new ArrayList<>();
+        assertNull(FolderNotifier.usable(host, advice::add));
+        Files.writeString(shared, written + "database=notifier.db");
+        assertNull(FolderNotifier.usable(host, advice::add));
+        Files.writeString(shared, written.replace("#database", "database"));
+        assertTrue(NotifierSettings.read(FolderNotifier.usable(host, advice::add)).isPostgres());
+        assertEquals(2, advice.stream().filter(line -> line.contains("PostgreSQL")).count());
+    }
+
+    private static List<String> givenNotifier(final VenueFolder venue) throws IOException
+    {
+        final List<String> names = new ArrayList<>();
+        try (FolderVenue processes = new FolderVenue(venue, Assertions::fail))
+        {
+            for (final FolderProcess service : processes.services())
+            {
+                final List<String> arguments = Files.readAllLines(processes.process(service).config());
+                Run.parse(arguments.toArray(String[]::new));
+                arguments.stream().filter(word -> word.startsWith("--notifier="))
+                    .forEach(word -> names.add(service.name()));
+            }
+        }
+        return names;
     }
 
     @Test

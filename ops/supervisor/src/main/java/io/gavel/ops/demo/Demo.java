@@ -6,6 +6,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.history.History;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.console.Console;
@@ -115,6 +116,7 @@ final class Demo implements AutoCloseable
             }
         });
         prepare.accept(context.eachShard(prepare), 0);
+        context.withNotifier("name=Gavel demo", "mailbox=EMAIL", "push.contact=mailto:demo@example.com");
         final Demo demo = new Demo(seed, symbols, progress, userKey,
             LocalVenue.start(context.withFix().withReporter().startTimeout(START_TIMEOUT).progress(progress)), others);
         try
@@ -159,6 +161,7 @@ final class Demo implements AutoCloseable
         settings.supervisor = venue;
         settings.shardSupervisors = venue::shard;
         settings.follower = venue.follower();
+        settings.notifier = NotifierSettings.read(venue.notifierFile());
         console = new Console(settings);
     }
 

@@ -48,12 +48,14 @@ final class FolderShards implements AutoCloseable
         this.leaderTimeout = leaderTimeout;
         folders = machine.shards();
         final Path nodeOfMachine = machine.exists() ? machine.nodeFiles().stream().findFirst().orElse(null) : null;
+        // The machine's own part has given the advice.
+        final Path notifier = FolderNotifier.usable(machine, advice -> {});
         try
         {
             for (final Map.Entry<Integer, VenueFolder> shard : folders.entrySet())
             {
                 venues.put(shard.getKey(), new FolderVenue(
-                    shard.getValue(), nodeOfMachine, line -> progress.accept(of(shard.getKey(), line))));
+                    shard.getValue(), nodeOfMachine, notifier, line -> progress.accept(of(shard.getKey(), line))));
             }
         }
         catch (final IOException | RuntimeException e)

@@ -4,6 +4,7 @@ import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.config.Seat;
+import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
@@ -39,6 +40,7 @@ final class FolderVenue implements AutoCloseable
     private static final Duration REMINDER = Duration.ofSeconds(30);
 
     private final VenueFolder folder;
+    private final Path notifier;
     private volatile VenueFile file;
     // By the configurations of the nodes.
     private final Map<Path, Path> seatFiles = new LinkedHashMap<>();
@@ -51,12 +53,18 @@ final class FolderVenue implements AutoCloseable
     /** Reads and checks the folder's files, and starts nothing. */
     FolderVenue(final VenueFolder folder, final Consumer<String> progress) throws IOException
     {
-        this(folder, null, progress);
+        this(folder, null, FolderNotifier.usable(folder, progress), progress);
     }
 
-    /** The same, where a folder without nodes has the follower key from another node's configuration. */
-    FolderVenue(final VenueFolder folder, final Path otherNode, final Consumer<String> progress) throws IOException
+    /**
+     * The same, where a folder without nodes has the follower key from another node's configuration.
+     *
+     * @param notifier the machine's settings of the notifier; null for none.
+     */
+    FolderVenue(final VenueFolder folder, final Path otherNode, final Path notifier, final Consumer<String> progress)
+        throws IOException
     {
+        this.notifier = notifier;
         this.folder = folder;
         this.progress = progress;
         file = VenueFile.read(folder.venueFile());
@@ -154,7 +162,24 @@ final class FolderVenue implements AutoCloseable
         {
             command.addAll(service.shardCommands());
         }
+        if (notifier != null && service.option("--notifier") == null &&
+            (service.is(FolderProcess.CONSOLE) || service.is(FolderProcess.CLIENT_GATEWAY) &&
+            command.contains("serve")))
+        {
+            command.add("--notifier=" + notifier);
+        }
         return command;
+    }
+
+    // A system property takes the place of the key in the gateway's file.
+    private boolean lacksNotifier(final FolderProcess process) throws IOException
+    {
+        if (notifier == null || !process.is(FolderProcess.GATEWAY) || process.option("--config") == null)
+        {
+            return false;
+        }
+        final Path config = folder.path().resolve(process.option("--config"));
+        return Files.exists(config) && !TextFile.properties(config).containsKey(GatewayContext.NOTIFIER);
     }
 
     // A client gateway gets of each shard what it has of shard 0, unless the operator names the places himself.
@@ -186,7 +211,7 @@ final class FolderVenue implements AutoCloseable
     }
 
     private ChildProcess child(
-        final FolderProcess process, final String kind, final Path config, final Path nodeConfig)
+        final FolderProcess process, final String kind, final Path config, final Path nodeConfig) throws IOException
     {
         final NodePlacement placement = new NodePlacement();
         placement.directory = folder.path();
@@ -194,6 +219,10 @@ final class FolderVenue implements AutoCloseable
         {
             Optional.ofNullable(System.getProperty(property))
                 .ifPresent(value -> placement.jvmFlag("-D" + property + "=" + value));
+        }
+        if (lacksNotifier(process))
+        {
+            placement.jvmFlag("-D" + GatewayContext.NOTIFIER + "=" + notifier);
         }
         process.javaOptions().forEach(placement::jvmFlag);
         if (nodeConfig != null)

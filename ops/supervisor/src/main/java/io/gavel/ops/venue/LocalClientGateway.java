@@ -72,6 +72,10 @@ public final class LocalClientGateway
         {
             arguments.add("--reports=" + venue.reporter().data());
         }
+        if (context.notifierSettings != null)
+        {
+            arguments.add("--notifier=" + venue.notifierFile());
+        }
         arguments.addAll(shardOptions(venue));
         arguments.addAll(context.clientGatewayOptions);
         if (hasAuthority())

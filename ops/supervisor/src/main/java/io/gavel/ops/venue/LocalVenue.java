@@ -1,6 +1,8 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.ArchiveCredentials;
@@ -137,6 +139,14 @@ public final class LocalVenue implements Supervisor, AutoCloseable
 
     private void startChildren() throws IOException, InterruptedException
     {
+        if (context.notifierSettings != null)
+        {
+            final String address = hasClientGateway() ? clientGateway.url() : "http://" + gatewayUri.getAuthority();
+            Secrets.write(notifierFile(),
+                "database=notifier.db\npublic.url=" + address + "\n" + String.join("\n", context.notifierSettings));
+            // Further shards take it over.
+            context.gatewayProperty(GatewayContext.NOTIFIER, notifierFile().toString());
+        }
         startNodes();
         while (shards.size() < context.shards)
         {
@@ -539,6 +549,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public Path directory()
     {
         return directory;
+    }
+
+    /** The settings of the notifier, if it was started {@linkplain VenueContext#withNotifier with one}. */
+    public Path notifierFile()
+    {
+        return directory.resolve(FolderNotifier.FILE_NAME).toAbsolutePath();
     }
 
     /** The file by which commands find this venue: absolute path. */

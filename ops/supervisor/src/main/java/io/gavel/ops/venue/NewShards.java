@@ -38,7 +38,7 @@ final class NewShards
 
     private static final String REPORTS = "data/reporter";
     private static final Set<String> KEPT_GATEWAY_KEYS =
-        Set.of(GatewayContext.HISTORY_DAYS, GatewayContext.HISTORY_SIZE);
+        Set.of(GatewayContext.HISTORY_DAYS, GatewayContext.HISTORY_SIZE, GatewayContext.ALERTS_URL);
     private static final int SDK_PORTS = 2 * Members.PORTS_PER_NODE;
 
     private final Path directory;

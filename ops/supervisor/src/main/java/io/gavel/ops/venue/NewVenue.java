@@ -148,6 +148,7 @@ public final class NewVenue
         write(folder, machine, List.of());
         venueFile(machine, secrets.passwords()).write(folder.venueFile());
         writeMarket(folder);
+        FolderNotifier.write(folder, url(LOOPBACK, ports.clientGateway), true);
         return List.of(directory);
     }
 
@@ -170,6 +171,9 @@ public final class NewVenue
             write(new VenueFolder(directory.resolve(host)), new Machine(host, List.of(node), folders.size(),
                 isStandby ? standby : members, isStandby ? members : Members.NONE, isStandby ? Members.NONE : standby),
                 region);
+            FolderNotifier.write(new VenueFolder(directory.resolve(host)),
+                URI.create("https://" + hosts.get(0) + ":" + ports.clientGateway),
+                hosts.size() + standbyHosts.size() == 1);
             folders.add(directory.resolve(host));
         }
         final VenueFolder first = new VenueFolder(folders.get(0));

@@ -36,6 +36,8 @@ public final class VenueContext
     boolean withFix;
     boolean withAuthority;
     boolean withReporter;
+    // The lines of its settings; null where there is no notifier.
+    List<String> notifierSettings;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
     private Path aotCache = Jvm.launcherCache();
     int nodes = 3;
@@ -146,6 +148,13 @@ public final class VenueContext
     public VenueContext withReporter()
     {
         withReporter = true;
+        return this;
+    }
+
+    /** Gives all gateways one notifier, with settings beyond its database and address, such as "mailbox=EMAIL". */
+    public VenueContext withNotifier(final String... settings)
+    {
+        notifierSettings = List.of(settings);
         return this;
     }
 

@@ -160,6 +160,7 @@ public final class VenueHosts
         venue.write(folder, new NewVenue.Machine(host, List.of(node), connection, members, copiesFrom, Members.NONE),
             List.of(host));
         Files.writeString(folder.path().resolve(VenueFolder.CERTIFICATES), certificates);
+        FolderNotifier.copy(model, folder);
         NewShards.follow(folder, model);
         if (tunnels != null)
         {
