@@ -7,7 +7,7 @@ import io.javalin.http.HandlerType;
 import java.util.List;
 
 /** The notifier's routes, by which a customer chooses what he is told, and how. */
-class NotifierRoutes
+final class NotifierRoutes
 {
     private final NotifierApi api;
     private final Throttle strangers;

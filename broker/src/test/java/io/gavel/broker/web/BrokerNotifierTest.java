@@ -70,12 +70,21 @@ class BrokerNotifierTest
         broker.awaitStatus(carol, overtaken, "CANCELED");
         assertEquals(404, broker.call(carol, "GET", "/v1/notifier", "").status());
         restart(notifier);
-        restart(notifier);
         deposit(broker.server, 1);
 
         awaitTold(List.of(
             "Bought 2 AAPL at 320.01 USD", "Your order to buy has ended with 1 AAPL unfilled: corporate action",
             "A split of 2:1 made your 2 AAPL 4", "Deposited 1 USD"));
+
+        // The mailbox keeps one letter of each id, so only an empty one shows what comes again.
+        try (Notifier other = Notifier.open(notifier))
+        {
+            other.outbox().store()
+                .run(sql -> sql.update("DELETE FROM notifier_mailbox WHERE letter NOT LIKE '%Confirm%'"));
+        }
+        restart(notifier);
+        deposit(broker.server, 2);
+        awaitTold(List.of("Deposited 2 USD"));
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /**
  * The notifier's queues and dead letters. The console only puts a letter back into its queue, and a gateway sends it.
  */
-class NotifierView implements View
+final class NotifierView implements View
 {
     private static final int LETTERS_MAX = 200;
     private static final int WAIT_SECONDS = 3;
