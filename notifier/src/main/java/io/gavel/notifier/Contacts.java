@@ -83,8 +83,7 @@ final class Contacts
     {
         // The write locks the row.
         final Contacts contacts = sql.list(row -> parse(row.getString(1)), "INSERT INTO notifier_people VALUES (?, " +
-            "'{}') " +
-            "ON CONFLICT (person) DO UPDATE SET person = excluded.person RETURNING contacts", person).get(0);
+            "'{}') ON CONFLICT (person) DO UPDATE SET person = excluded.person RETURNING contacts", person).get(0);
         change.accept(contacts);
         sql.update("UPDATE notifier_people SET contacts = ? WHERE person = ?", JSON.valueToTree(contacts).toString(),
             person);

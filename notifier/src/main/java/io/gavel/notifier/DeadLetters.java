@@ -73,8 +73,7 @@ public final class DeadLetters
             counts.addAll(sql.list(
                 row -> new Count(channel, row.getLong(1), Math.max(0, nowMs - row.getLong(2)) / 1_000, row.getLong(3)),
                 "SELECT (SELECT COUNT(*)" + of + "<= " + Message.SENDING + "), COALESCE((SELECT MIN(due_ms)" + of +
-                "= " +
-                Message.WAITING + "), ?), (SELECT COUNT(*)" + of + "= " + Message.DEAD + ")",
+                "= " + Message.WAITING + "), ?), (SELECT COUNT(*)" + of + "= " + Message.DEAD + ")",
                 channel.name(), channel.name(), nowMs, channel.name()));
         }
         return counts;
@@ -95,10 +94,9 @@ public final class DeadLetters
     // With 0 notices it keeps its id, which a digest would not.
     private int revive(final String column, final String value)
     {
-        return store.run(sql -> sql.update("UPDATE notifier_messages SET state = " + Message.WAITING + ", attempts = " +
-            "0, due_ms = ?, " +
-            "notices = CASE WHEN type = ? THEN notices ELSE 0 END, has_news = CASE WHEN trigger_id > 0 THEN 1 ELSE 0 " +
-            "END " +
-            "WHERE " + column + " = ? AND state = " + Message.DEAD, clock.millis(), Message.DIGEST, value));
+        return store.run(sql -> sql.update("UPDATE notifier_messages SET state = " + Message.WAITING + ", " +
+            "attempts = 0, due_ms = ?, notices = CASE WHEN type = ? THEN notices ELSE 0 END, " +
+            "has_news = CASE WHEN trigger_id > 0 THEN 1 ELSE 0 END WHERE " + column + " = ? AND state = " +
+            Message.DEAD, clock.millis(), Message.DIGEST, value));
     }
 }

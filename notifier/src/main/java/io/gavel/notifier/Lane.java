@@ -166,10 +166,9 @@ final class Lane
     private boolean lease(final Transaction sql, final long nowMs, final boolean hadLease, final Set<String> own)
         throws SQLException
     {
-        if (0 == sql.update("INSERT INTO notifier_senders VALUES (?, ?, ?) ON CONFLICT (channel) DO UPDATE SET " +
-            "sender = excluded.sender, until_ms = excluded.until_ms WHERE notifier_senders.sender = excluded.sender " +
-            "OR " +
-            "notifier_senders.until_ms <= ?", channel.name(), sender, nowMs + LEASE_MS, nowMs))
+        if (0 == sql.update("INSERT INTO notifier_senders VALUES (?, ?, ?) ON CONFLICT (channel) DO UPDATE " +
+            "SET sender = excluded.sender, until_ms = excluded.until_ms WHERE notifier_senders.sender = " +
+            "excluded.sender OR notifier_senders.until_ms <= ?", channel.name(), sender, nowMs + LEASE_MS, nowMs))
         {
             return false;
         }
@@ -262,9 +261,9 @@ final class Lane
      */
     private long pace(final Transaction sql, final Message message, final long nowMs) throws SQLException
     {
-        final long[] pace = sql.list(row -> new long[]{row.getLong(1), row.getLong(2)}, "SELECT until_ms, sent FROM " +
-            "notifier_paces " +
-            "WHERE person = ? AND channel = ? AND until_ms > ?", message.person(), channel.name(), nowMs)
+        final long[] pace = sql.list(row -> new long[]{row.getLong(1), row.getLong(2)}, "SELECT until_ms, sent " +
+            "FROM notifier_paces WHERE person = ? AND channel = ? AND until_ms > ?", message.person(), channel.name(),
+            nowMs)
             .stream().findFirst().orElse(new long[]{nowMs + settings.digestMs(), 0});
         if (pace[1] >= BEFORE_DIGEST)
         {
@@ -314,8 +313,7 @@ final class Lane
         }
         sql.batch("DELETE FROM notifier_messages WHERE id = ?", deleted);
         sql.batch("UPDATE notifier_messages SET state = ?, attempts = ?, due_ms = CASE WHEN 1 = ? THEN due_ms ELSE ? " +
-            "END, " +
-            "error = ?, target = ?, has_news = ? WHERE id = ? AND attempts = ?", changed);
+            "END, error = ?, target = ?, has_news = ? WHERE id = ? AND attempts = ?", changed);
     }
 
     /** Drops subscriptions that are gone, lets e-mail take over from push, and returns the message's next state. */

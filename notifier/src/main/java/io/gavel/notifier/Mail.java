@@ -27,9 +27,8 @@ record Mail(String to, String subject, String text, String unsubscribeUrl)
             "?token=" + Texts.base64Url(message.person().getBytes(StandardCharsets.UTF_8)) + "." + address.token();
         final String unsubscribe = settings.publicUrl() + NotifierApi.UNSUBSCRIBE + query;
         final String text = isConfirmation ?
-            "Somebody has asked " + settings.name() + " to send notices to this address. If that was you, open this " +
-            "link " +
-            "within a day:\n\n" + settings.publicUrl() + NotifierApi.CONFIRM + query +
+            "Somebody has asked " + settings.name() + " to send notices to this address. If that was you, " +
+            "open this link within a day:\n\n" + settings.publicUrl() + NotifierApi.CONFIRM + query +
             "\n\nIf it was not, do nothing." :
             message.fullText() + "\n\n" + (Message.DIGEST.equals(message.type()) ? "Since " : "At ") +
             Instant.ofEpochSecond(message.timeMs() / 1_000);

@@ -72,9 +72,8 @@ public final class Notifier implements AutoCloseable
             if (!settings.isPostgres())
             {
                 notifier.close();
-                throw new GatewayConfigurationException("the notifier's database " + settings.database() + " cannot " +
-                    "be used (" +
-                    (e instanceof IOException ? e.toString() : Carrier.reason(e)) +
+                throw new GatewayConfigurationException("the notifier's database " + settings.database() +
+                    " cannot be used (" + (e instanceof IOException ? e.toString() : Carrier.reason(e)) +
                     "): name a file in a directory that can be written to", e);
             }
         }

@@ -62,7 +62,7 @@ public final class NotifierApi
     // By path, then by method.
     private final Map<String, Map<String, Function<Call, Answer>>> routes = new TreeMap<>();
     private volatile Set<Topic> topics = EnumSet.allOf(Topic.class);
-    private volatile BiConsumer<String, Set<Topic>> onChoices = (person, chosen) -> { };
+    private volatile BiConsumer<String, Set<Topic>> onChoices = (person, chosen) -> {};
 
     /** What the server sends back. It must not let a cache keep it. */
     public record Answer(int status, String contentType, String body)
@@ -285,11 +285,10 @@ public final class NotifierApi
     {
         final String name = Texts.html(settings.name());
         return new Answer(status, "text/html; charset=utf-8", "<!DOCTYPE html><html lang=\"en\"><meta " +
-            "charset=\"utf-8\">" +
-            "<meta name=\"viewport\" content=\"width=device-width\"><meta name=\"referrer\" content=\"same-origin\">" +
-            "<meta name=\"color-scheme\" content=\"light dark\"><title>" + name + "</title><h1>" + name + "</h1><p>" +
-            sentence + "</p>" +
-            (button.isEmpty() ? "" : "<form method=\"post\"><button>" + button + "</button></form>") + "</html>");
+            "charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\"><meta name=\"referrer\" " +
+            "content=\"same-origin\"><meta name=\"color-scheme\" content=\"light dark\"><title>" + name +
+            "</title><h1>" + name + "</h1><p>" + sentence + "</p>" + (button.isEmpty() ? "" : "<form " +
+            "method=\"post\"><button>" + button + "</button></form>") + "</html>");
     }
 
     private static String resource(final String name)

@@ -108,9 +108,8 @@ public final class NotifierSettings
             properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
         if (values.getOrDefault("database", "").toLowerCase(Locale.ROOT).contains("password="))
         {
-            throw new GatewayConfigurationException(file + ": database has a password, which others could read: put " +
-                "it into " +
-                "~/.pgpass, or into the file that the environment's PGPASSFILE names");
+            throw new GatewayConfigurationException(file + ": database has a password, which others could read: " +
+                "put it into ~/.pgpass, or into the file that the environment's PGPASSFILE names");
         }
         return new NotifierSettings(values, file.toAbsolutePath().getParent(), file.toString());
     }

@@ -152,9 +152,9 @@ public final class Outbox
     {
         return sql.list(
             row -> new AlertCall.Outcome(row.getString(1), row.getLong(2), Message.DELIVERED == row.getInt(3),
-            Message.DEAD == row.getInt(3), row.getInt(4)), "SELECT id, trigger_id, state, attempts FROM " +
-            "notifier_messages " +
-            "WHERE has_news = 1 AND trigger_id BETWEEN ? AND ? ORDER BY trigger_id LIMIT ?" + sql.skipLocked(),
+            Message.DEAD == row.getInt(3), row.getInt(4)), "SELECT id, trigger_id, state, attempts " +
+            "FROM notifier_messages WHERE has_news = 1 AND trigger_id BETWEEN ? AND ? ORDER BY trigger_id LIMIT ?" +
+            sql.skipLocked(),
             fromTriggerId, toTriggerId, max);
     }
 

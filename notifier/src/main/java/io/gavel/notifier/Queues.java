@@ -104,19 +104,16 @@ final class Queues
     private static void insert(final Transaction sql, final List<List<Object>> rows) throws SQLException
     {
         sql.batch("INSERT INTO notifier_messages (" + Message.COLUMNS + ", state, due_ms, number, error, has_news) " +
-            "VALUES (" +
-            Transaction.marks(rows.isEmpty() ? 0 : rows.get(0).size()) + ") ON CONFLICT DO NOTHING", rows);
+            "VALUES (" + Transaction.marks(rows.isEmpty() ? 0 : rows.get(0).size()) + ") ON CONFLICT DO NOTHING", rows);
     }
 
     /** Makes one digest of what waits for a person and has never been tried. */
     void fold(final Transaction sql, final String person, final Channel channel, final long dueMs) throws SQLException
     {
         final List<Message> parts = sql.list(row -> Map.entry(row.getLong("number"), Message.read(row)),
-            "DELETE FROM notifier_messages WHERE id IN (SELECT id FROM notifier_messages WHERE person = ? AND " +
-            "channel = ? " +
-            "AND state = " + Message.WAITING + " AND attempts = 0 AND notices > 0" + sql.skipLocked() + ") RETURNING " +
-            "number, " +
-            Message.COLUMNS, person, channel.name())
+            "DELETE FROM notifier_messages WHERE id IN (SELECT id FROM notifier_messages WHERE person = ? " +
+            "AND channel = ? AND state = " + Message.WAITING + " AND attempts = 0 AND notices > 0" + sql.skipLocked() +
+            ") RETURNING number, " + Message.COLUMNS, person, channel.name())
             .stream().sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue)
             .sorted(Comparator.comparingLong(Message::timeMs)
             .thenComparing(part -> !Message.DIGEST.equals(part.type()))).toList();
@@ -142,9 +139,9 @@ final class Queues
             waiting.put(count.channel(), count.waiting());
             if (count.dead() > DEAD_MAX)
             {
-                final int deleted = sql.update("DELETE FROM notifier_messages WHERE id IN (SELECT id FROM " +
-                    "notifier_messages WHERE " +
-                    "channel = ? AND state = " + Message.DEAD + " AND has_news = 0 ORDER BY due_ms, number LIMIT ?)",
+                final int deleted = sql.update("DELETE FROM notifier_messages WHERE id IN (SELECT id " +
+                    "FROM notifier_messages WHERE channel = ? AND state = " + Message.DEAD + " AND has_news = 0 " +
+                    "ORDER BY due_ms, number LIMIT ?)",
                     count.channel().name(), count.dead() - DEAD_MAX);
                 if (deleted > 0 && 0 == forgotten.getAndAdd(deleted))
                 {

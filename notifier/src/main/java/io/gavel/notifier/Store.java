@@ -159,10 +159,9 @@ public final class Store implements AutoCloseable
     {
         if (sql.isPostgres())
         {
-            sql.list(row -> 0, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = " +
-                "current_database() AND " +
-                "application_name = ? AND state = 'active' AND wait_event_type = 'Client' AND state_change < now() - " +
-                "INTERVAL '3 s'", NAME);
+            sql.list(row -> 0, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity " +
+                "WHERE datname = current_database() AND application_name = ? AND state = 'active' " +
+                "AND wait_event_type = 'Client' AND state_change < now() - INTERVAL '3 s'", NAME);
         }
     }
 

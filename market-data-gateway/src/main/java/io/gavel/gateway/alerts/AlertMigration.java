@@ -114,10 +114,9 @@ public final class AlertMigration
         tables.begin(sql);
         if (tables.lock(sql).alertId() > tables.baseId())
         {
-            throw new GatewayConfigurationException("the database has had alerts already, whose ids these would " +
-                "take: name an empty schema. " +
-                "If they are these, from a migration that was cut off at its end, create the file " + DONE_FILE +
-                " in the directory");
+            throw new GatewayConfigurationException("the database has had alerts already, " +
+                "whose ids these would take: name an empty schema. If they are these, " +
+                "from a migration that was cut off at its end, create the file " + DONE_FILE + " in the directory");
         }
         if (!new Leases(tables.shardId()).holders(sql).isEmpty())
         {

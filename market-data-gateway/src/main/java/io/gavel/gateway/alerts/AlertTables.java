@@ -56,14 +56,13 @@ record AlertTables(int shardId)
     static Schema schema(final String url)
     {
         return new Schema(new PostgresDatabase(url), "alerts", "alerts", "alert_shards", List.of(Migration.additive(
-            "CREATE TABLE alert_shards (shard INTEGER PRIMARY KEY, alert_id BIGINT NOT NULL, trigger_id BIGINT NOT " +
-            "NULL, " +
-                "change BIGINT NOT NULL, alerts BIGINT NOT NULL)",
+            "CREATE TABLE alert_shards (shard INTEGER PRIMARY KEY, alert_id BIGINT NOT NULL, " +
+            "trigger_id BIGINT NOT NULL, change BIGINT NOT NULL, alerts BIGINT NOT NULL)",
             "CREATE TABLE alerts (id BIGINT PRIMARY KEY, owner TEXT NOT NULL, instrument_id INTEGER NOT NULL, " +
-                "symbol TEXT NOT NULL, kind TEXT NOT NULL, minutes INTEGER NOT NULL, text TEXT NOT NULL, level " +
-                "BIGINT NOT NULL, " +
-                "pause_seconds INTEGER NOT NULL, paused_until_ns BIGINT NOT NULL, expires_ns BIGINT NOT NULL, " +
-                "webhook TEXT NOT NULL, after_ns BIGINT NOT NULL, after_seq BIGINT NOT NULL)",
+                "symbol TEXT NOT NULL, kind TEXT NOT NULL, minutes INTEGER NOT NULL, text TEXT NOT NULL, " +
+                "level BIGINT NOT NULL, pause_seconds INTEGER NOT NULL, paused_until_ns BIGINT NOT NULL, " +
+                "expires_ns BIGINT NOT NULL, webhook TEXT NOT NULL, after_ns BIGINT NOT NULL, " +
+                "after_seq BIGINT NOT NULL)",
             "CREATE INDEX alerts_of_owner ON alerts (owner, id)",
             "CREATE INDEX alerts_expiring ON alerts (expires_ns) WHERE expires_ns < " + Alert.NEVER,
             "CREATE TABLE alert_changes (number BIGINT PRIMARY KEY, alert_id BIGINT NOT NULL, stamp BIGINT NOT NULL)",
@@ -71,14 +70,11 @@ record AlertTables(int shardId)
                 "time_ns BIGINT NOT NULL, state TEXT NOT NULL, attempts INTEGER NOT NULL, webhook TEXT NOT NULL, " +
                 "json TEXT NOT NULL, is_end BOOLEAN NOT NULL)",
             "CREATE INDEX alert_triggers_of_owner ON alert_triggers (owner, id)",
-            "CREATE TABLE alert_places (shard INTEGER, part INTEGER, time_ns BIGINT NOT NULL, event_seq BIGINT NOT " +
-            "NULL, " +
-                "PRIMARY KEY (shard, part))",
-            "CREATE TABLE alert_marks (shard INTEGER, minute BIGINT, event_seq BIGINT NOT NULL, position BIGINT NOT " +
-            "NULL, " +
-                "time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL, last_ticks BIGINT[] NOT " +
-                "NULL, " +
-                "PRIMARY KEY (shard, minute))")));
+            "CREATE TABLE alert_places (shard INTEGER, part INTEGER, time_ns BIGINT NOT NULL, " +
+            "event_seq BIGINT NOT NULL, PRIMARY KEY (shard, part))",
+            "CREATE TABLE alert_marks (shard INTEGER, minute BIGINT, event_seq BIGINT NOT NULL, " +
+            "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL, " +
+            "last_ticks BIGINT[] NOT NULL, PRIMARY KEY (shard, minute))")));
     }
 
     /** The shard's ids are above this one. */
@@ -211,9 +207,8 @@ record AlertTables(int shardId)
     {
         final List<Long> ids =
             sql.list(row -> row.getLong(1), "SELECT id FROM alerts WHERE expires_ns < " + Alert.NEVER +
-            " AND expires_ns <= ? AND (instrument_id < 0) = ? AND id / " + ShardIds.PER_SHARD + " = ? ORDER BY " +
-            "expires_ns LIMIT " +
-            EXPIRIES_AT_ONCE, untilNs, areOutside, shardId);
+            " AND expires_ns <= ? AND (instrument_id < 0) = ? AND id / " + ShardIds.PER_SHARD + " = ? " +
+            "ORDER BY expires_ns LIMIT " + EXPIRIES_AT_ONCE, untilNs, areOutside, shardId);
         if (!ids.isEmpty())
         {
             final Head head = lock(sql);
@@ -295,11 +290,11 @@ record AlertTables(int shardId)
     void trim(final Transaction sql) throws SQLException
     {
         final Head head = head(sql).orElseThrow();
-        sql.update("DELETE FROM alert_changes WHERE number IN (SELECT number FROM alert_changes WHERE number BETWEEN " +
-            "? AND ? " +
-            "ORDER BY number LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(), head.change() - CHANGES_KEPT);
+        sql.update("DELETE FROM alert_changes WHERE number IN (SELECT number FROM alert_changes " +
+            "WHERE number BETWEEN ? AND ? ORDER BY number LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(),
+            head.change() - CHANGES_KEPT);
         sql.update("DELETE FROM alert_triggers WHERE id IN (SELECT id FROM alert_triggers WHERE id BETWEEN ? AND ? " +
-            "AND state <> 'PENDING' " +
-            "ORDER BY id LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(), head.triggerId() - AlertStore.TRIGGERS_MAX);
+            "AND state <> 'PENDING' ORDER BY id LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(),
+            head.triggerId() - AlertStore.TRIGGERS_MAX);
     }
 }

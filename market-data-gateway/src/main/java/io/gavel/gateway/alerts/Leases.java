@@ -43,9 +43,8 @@ final class Leases
     Map<Integer, Integer> holders(final Transaction sql) throws SQLException
     {
         return sql.list(row -> Map.entry(row.getInt(1) - firstKey, row.getInt(2)), "SELECT CAST(objid AS integer), " +
-            "COUNT(*) FROM pg_locks " +
-            "WHERE locktype = 'advisory' AND granted AND classid = CAST('alert_places' AS regclass) AND CAST(objid " +
-            "AS integer) BETWEEN ? AND ? " +
+            "COUNT(*) FROM pg_locks WHERE locktype = 'advisory' AND granted " +
+            "AND classid = CAST('alert_places' AS regclass) AND CAST(objid AS integer) BETWEEN ? AND ? " +
             "AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) GROUP BY 1", firstKey,
             firstKey + MEMBERS)
             .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

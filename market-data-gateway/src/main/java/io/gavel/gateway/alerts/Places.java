@@ -64,9 +64,8 @@ record Places(int shardId)
 
     void write(final Transaction sql, final Map<Integer, Alerts.Place> places) throws SQLException
     {
-        sql.batch("INSERT INTO alert_places VALUES (?, ?, ?, ?) ON CONFLICT (shard, part) DO UPDATE SET time_ns = " +
-            "excluded.time_ns, " +
-            "event_seq = excluded.event_seq", places.entrySet().stream().map(each ->
+        sql.batch("INSERT INTO alert_places VALUES (?, ?, ?, ?) ON CONFLICT (shard, part) DO UPDATE " +
+            "SET time_ns = excluded.time_ns, event_seq = excluded.event_seq", places.entrySet().stream().map(each ->
             List.of(shardId, each.getKey(), each.getValue().timeNs(), each.getValue().eventSeq())).toList());
     }
 
@@ -89,9 +88,8 @@ record Places(int shardId)
             }
             return new Mark(new Checkpoint(
                 row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)), lastTicks);
-        }, "SELECT " + COLUMNS + " FROM alert_marks WHERE shard = ? AND minute >= COALESCE((SELECT MAX(minute) FROM " +
-            "alert_marks " +
-            "WHERE shard = ? AND abs(time_ns) <= ?), 0) ORDER BY minute LIMIT 1", shardId, shardId,
+        }, "SELECT " + COLUMNS + " FROM alert_marks WHERE shard = ? AND minute >= COALESCE((SELECT MAX(minute) " +
+            "FROM alert_marks WHERE shard = ? AND abs(time_ns) <= ?), 0) ORDER BY minute LIMIT 1", shardId, shardId,
             reachedNs(read(sql)) - WINDOW_NS)
             .stream().findAny();
     }

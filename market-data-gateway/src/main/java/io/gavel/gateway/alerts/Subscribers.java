@@ -25,9 +25,9 @@ final class Subscribers
     {
         if (missed.size() > AlertDesk.MISSED_MAX)
         {
-            throw new ApiException(409, "TOO_MANY_MISSED", "more than " + AlertDesk.MISSED_MAX + " triggers came " +
-                "after " +
-                afterId + ": read them by GET /v1/alerts/triggers?after=" + afterId + ", and subscribe after the last");
+            throw new ApiException(409, "TOO_MANY_MISSED", "more than " + AlertDesk.MISSED_MAX +
+                " triggers came after " + afterId + ": read them by GET /v1/alerts/triggers?after=" + afterId + ", " +
+                "and subscribe after the last");
         }
         client.accept(TextFrame.of(AlertJson.subscribed(newestId)));
         missed.forEach(trigger -> client.accept(AlertJson.frame(trigger)));

@@ -55,7 +55,7 @@ final class TriggerNotices
 
     private static String text(final Trigger trigger)
     {
-        JsonNode fields;
+        final JsonNode fields;
         try
         {
             fields = JSON.readTree(trigger.json());

@@ -24,7 +24,7 @@ final class AlertSubscription
     private final Consumer<ApiException> onEnded;
     private String user;
     // Undoes what watches the API key of the subscription.
-    private Runnable unwatch = () -> { };
+    private Runnable unwatch = () -> {};
 
     AlertSubscription(final AlertAccess alerts, final Consumer<byte[]> client, final ScheduledExecutorService eventLoop,
         final Consumer<ApiException> onEnded)
@@ -98,7 +98,7 @@ final class AlertSubscription
         if (null != user)
         {
             unwatch.run();
-            unwatch = () -> { };
+            unwatch = () -> {};
             alerts.alerts().unsubscribe(user, client);
             user = null;
         }

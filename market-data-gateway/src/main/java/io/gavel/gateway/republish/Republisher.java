@@ -65,7 +65,7 @@ public final class Republisher implements EventListener, MarketListener
         new ManyToOneConcurrentArrayQueue<>(QUESTIONS_MAX);
     private final Sleeper sleeper = new Sleeper();
     private volatile FeedState state = FeedState.CATCHING_UP;
-    private EventListener tap = (templateId, buffer, offset, length, seq) -> { };
+    private EventListener tap = (templateId, buffer, offset, length, seq) -> {};
     private int node = -1;
     private long eventSeq;
     // The markets are those of a checkpoint, and no node has said yet that they are its own.

@@ -44,9 +44,8 @@ public final class AlertsCommand extends CommandGroup
         {
             if (!url.startsWith("jdbc:postgresql:") || url.toLowerCase(Locale.ROOT).contains("password="))
             {
-                throw new CommandFailure("--to: expected jdbc:postgresql://host/database?user=name. Put the password " +
-                    "into " +
-                    "~/.pgpass, or into the file that the environment's PGPASSFILE names");
+                throw new CommandFailure("--to: expected jdbc:postgresql://host/database?user=name. " +
+                    "Put the password into ~/.pgpass, or into the file that the environment's PGPASSFILE names");
             }
             if (!Files.isDirectory(directory))
             {
