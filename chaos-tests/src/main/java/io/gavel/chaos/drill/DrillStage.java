@@ -119,10 +119,15 @@ public final class DrillStage
     /** Records the longest time without any answer since the clock was started. The drill's bound holds for it. */
     public void recordPause(final String what)
     {
-        final Duration pause = Duration.ofNanos(load().clock().longestSilenceNs());
-        firstAnswers.add(pause);
-        allAnswers.add(pause);
-        result(what + ": the longest pause was " + DrillReport.seconds(pause));
+        recordTime(what + ": the longest pause was", Duration.ofNanos(load().clock().longestSilenceNs()));
+    }
+
+    /** Records a time that the drill has measured itself. The drill's bound holds for it. */
+    public void recordTime(final String what, final Duration time)
+    {
+        firstAnswers.add(time);
+        allAnswers.add(time);
+        result(what + " " + DrillReport.seconds(time));
     }
 
     /**

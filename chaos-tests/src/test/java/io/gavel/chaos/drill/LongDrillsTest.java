@@ -127,6 +127,13 @@ class LongDrillsTest
 
     @Test
     @Tag("long")
+    void shouldTriggerEachAlertOnceWhateverFails() throws InterruptedException
+    {
+        Drills.assertPass("alerts-failover");
+    }
+
+    @Test
+    @Tag("long")
     void shouldRejoinBesideManyFeeds() throws InterruptedException
     {
         Drills.assertPass("many-feeds");

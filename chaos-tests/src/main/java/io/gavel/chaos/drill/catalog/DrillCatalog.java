@@ -52,6 +52,7 @@ public final class DrillCatalog
         CertificateRenewal.drill(),
         OutageRetries.drill(),
         PausedWriter.drill(),
+        AlertsFailover.drill(),
         ReporterKill.drill(),
         ManyFeeds.drill(),
         ItchFeed.drill(),
