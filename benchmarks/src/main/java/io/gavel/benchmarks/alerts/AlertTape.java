@@ -4,6 +4,10 @@ import io.gavel.benchmarks.MadeEvents;
 import io.gavel.gateway.alerts.Condition;
 import io.gavel.gateway.alerts.Condition.Kind;
 
+import java.util.BitSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
 /**
  * Which alerts there are and what is traded, by numbers alone: the server's process makes both, and the clients'
  * process knows by the definition of each condition which alerts have to be triggered.
@@ -17,6 +21,20 @@ record AlertTape(int alerts, int symbols, int users)
     static String user(final int number)
     {
         return "u" + number;
+    }
+
+    /** Far away, and another for each alert. */
+    static long expiresNs(final long alertId)
+    {
+        return TimeUnit.DAYS.toNanos(100_000) + alertId;
+    }
+
+    /** The ids of the alerts that the first trades meet. */
+    BitSet met(final long trades)
+    {
+        final BitSet met = new BitSet();
+        IntStream.rangeClosed(1, alerts).filter(id -> isTriggered(id, trades)).forEach(met::set);
+        return met;
     }
 
     int owner(final long alertId)

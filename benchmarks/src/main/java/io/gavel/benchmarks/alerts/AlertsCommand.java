@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.ServerJvm;
 import io.gavel.benchmarks.load.Wires;
+import io.gavel.chaos.alerts.WebhookReceiver;
 import io.gavel.client.Report;
+import io.gavel.gateway.projection.PostgresServer;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
@@ -14,15 +17,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /** Measures what alerts cost, and how late users are told. */
 @Command(name = "alerts", description = "Alerts of many users: their memory, and the time from a trade to the client.")
 public final class AlertsCommand extends Benchmark
 {
+    static final Duration PATIENCE = Duration.ofMinutes(30);
+
     private static final int ALERTS_MAX = 50_000_000;
     private static final int SYMBOLS_MAX = 65_535;
     private static final int USERS_MAX = 15_000;
@@ -30,6 +41,10 @@ public final class AlertsCommand extends Benchmark
     private static final int RATE_MAX = 100_000;
     private static final int SECONDS_MAX = 3_600;
     private static final int WARM_UP_SECONDS = 10;
+    private static final int RATE_ON_FILES = 2_000;
+    private static final int RATE_ON_POSTGRES = 1_000;
+    // What is late is late, and not lost.
+    private static final Duration SILENCE = Duration.ofSeconds(10);
 
     @Option(names = "--alerts", defaultValue = "10000000", paramLabel = "COUNT",
         description = "Armed alerts (default: ${DEFAULT-VALUE}).")
@@ -43,9 +58,9 @@ public final class AlertsCommand extends Benchmark
         description = "Users, each with a WebSocket client (default: ${DEFAULT-VALUE}).")
     private int clients;
 
-    @Option(names = "--rate", defaultValue = "2000", paramLabel = "COUNT",
-        description = "Trades a second (default: ${DEFAULT-VALUE}).")
-    private int rate;
+    @Option(names = "--rate", paramLabel = "COUNT",
+        description = "Trades a second (default: " + RATE_ON_FILES + ", or " + RATE_ON_POSTGRES + " with --postgres).")
+    private Integer rate;
 
     @Option(names = "--seconds", defaultValue = "20", paramLabel = "COUNT",
         description = "Seconds that are measured (default: ${DEFAULT-VALUE}).")
@@ -55,38 +70,79 @@ public final class AlertsCommand extends Benchmark
         description = "Directory of the alerts' files (default: that of temporary files).")
     private Path directory;
 
+    @Option(names = "--postgres",
+        description = "Keep the alerts in a PostgreSQL server that it starts, and give each a webhook.")
+    private boolean isPostgres;
+
+    private final HandOver stream = new HandOver();
+    private final HandOver webhook = new HandOver();
+
     @Override
     protected void check()
     {
         output.checkRange("--alerts", alerts, 1, ALERTS_MAX);
         output.checkRange("--symbols", symbols, 1, SYMBOLS_MAX);
         output.checkRange("--clients", clients, Math.max(1, alerts / ALERTS_OF_USER_MAX), USERS_MAX);
+        rate = Objects.requireNonNullElse(rate, isPostgres ? RATE_ON_POSTGRES : RATE_ON_FILES);
         output.checkRange("--rate", rate, 1, RATE_MAX);
         output.checkRange("--seconds", seconds, 1, SECONDS_MAX);
+        if (isPostgres && null != directory)
+        {
+            throw output.wrongArgument("--dir is for alerts in files: leave it out with --postgres");
+        }
         directory = writable("--dir", directory);
     }
 
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
+        if (!isPostgres)
+        {
+            return measure(progress, List.of());
+        }
+        if (!PostgresServer.isInstalled())
+        {
+            throw new CommandFailure(PostgresServer.MISSING);
+        }
+        final Set<String> ids = new HashSet<>();
+        try (PostgresServer database = new PostgresServer(); WebhookReceiver receiver =
+            new WebhookReceiver((id, trigger) ->
+        {
+            // A webhook may be called again with the same id.
+            if (ids.add(id))
+            {
+                webhook.onTrigger(trigger, true);
+            }
+        }))
+        {
+            return measure(progress, List.of(AlertDatabase.prepare(database), receiver.url()));
+        }
+    }
+
+    private Report measure(final Progress progress, final List<String> urls) throws Exception
+    {
         final AlertTape tape = new AlertTape(alerts, symbols, clients);
         try (ProcessDirectory files = ProcessDirectory.create(directory, "gavel-alerts-");
             ServerJvm server = new ServerJvm(AlertsServer.class, 1_024 + alerts / 8_000 + "m", false,
-                List.of(files.path(), alerts, symbols, clients, rate)); Wires wires = new Wires())
-        {
-            final AlertClients all = new AlertClients(wires, tape);
+                Stream.concat(Stream.of(files.path(), alerts, symbols, clients, rate), urls.stream()).toList());
+            Wires wires = new Wires())
+            {
             progress.onProgress("arming", 0, 3);
-            final long startNs = System.nanoTime();
             final double bytesEach = Long.parseLong(server.readLine()) / (double)alerts;
-            final double armingSeconds = (System.nanoTime() - startNs) / 1e9;
+            final double armingSeconds = Long.parseLong(server.readLine()) / 1e9;
             final int port = Integer.parseInt(server.readLine());
+
             progress.onProgress("connecting", 1, 3);
-            all.connect(port);
+            new AlertClients(wires, tape, stream).connect(port, PATIENCE);
+
             progress.onProgress("trading", 2, 3);
             trade(server, wires, WARM_UP_SECONDS);
-            all.endWarmUp();
+            stream.endWarmUp();
+            webhook.endWarmUp();
             final long trades = trade(server, wires, seconds);
-            return report(tape, trades, bytesEach, armingSeconds, all.awaitSilence());
+            wires.serve(SILENCE);
+            wires.await("the last alert", PATIENCE, () -> stream.isSilentFor(SILENCE) && webhook.isSilentFor(SILENCE));
+            return report(tape.met(trades), trades, bytesEach, armingSeconds);
         }
     }
 
@@ -99,42 +155,53 @@ public final class AlertsCommand extends Benchmark
         return Long.parseLong(trades.get());
     }
 
-    private Report report(
-        final AlertTape tape,
-        final long trades,
-        final double bytesEach,
-        final double armingSeconds,
-        final AlertClients.Count count)
+    private Report report(final BitSet met, final long trades, final double bytesEach, final double armingSeconds)
     {
-        final BitSet lost = new BitSet();
-        final BitSet untimely = (BitSet)count.told().clone();
-        for (int id = 1; id <= alerts; id++)
+        final ObjectNode document =
+            Output.object().put("alerts", alerts).put("symbols", symbols).put("clients", clients)
+            .put("tradesPerSecond", rate).put("seconds", seconds).put("postgres", isPostgres)
+            .put("bytesEach", bytesEach)
+            .put("armingSeconds", armingSeconds);
+        final Table table =
+            new Table("HAND-OVER", ">TRIGGERS/S", ">P50 MS", ">P90 MS", ">P99 MS", ">P99.9 MS", ">MAX MS");
+        final List<String> wrong = new ArrayList<>();
+        final HandOver.Count streamed = stream.count(met, seconds);
+        add("stream", streamed, document, table, wrong);
+        String summary = String.format(
+            Locale.ROOT, "alerts: %d armed at %.0f bytes, p99 %s ms from trade to delivery, lost %d, twice %d",
+            alerts, bytesEach, ms(streamed.latencyNs(), 99), streamed.lost(), streamed.twice());
+        if (isPostgres)
         {
-            if (tape.isTriggered(id, trades))
-            {
-                lost.set(id, !count.told().get(id));
-                untimely.clear(id);
-            }
+            final HandOver.Count called = webhook.count(met, seconds);
+            add("webhook", called, document.putObject("webhook"), table, wrong);
+            summary += "; to the webhook p99 " + ms(called.latencyNs(), 99) + " ms, lost " + called.lost() +
+                ", twice " + called.twice();
         }
-        final long wrong = count.wrong() + untimely.cardinality();
+        return new Report(document, String.format(Locale.ROOT,
+            "%d alerts of %d users on %d symbols, %s in %.0f s; %d trades triggered %d of them, in the seconds " +
+            "that were measured %d%n%n%s%n%n%s", alerts, clients, symbols, isPostgres ? "loaded from PostgreSQL" :
+            "armed",
+            armingSeconds, trades, streamed.triggered(), streamed.latencyNs().getTotalCount(), table, summary),
+            wrong.isEmpty() ? null : String.join("; ", wrong));
+    }
+
+    private static void add(final String name, final HandOver.Count count, final ObjectNode document, final Table table,
+        final List<String> wrong)
+    {
         final Histogram latency = count.latencyNs();
-        final ObjectNode document = Output.object().put("alerts", alerts).put("symbols", symbols)
-            .put("clients", clients).put("tradesPerSecond", rate).put("seconds", seconds).put("bytesEach", bytesEach)
-            .put("armingSeconds", armingSeconds).put("triggered", count.told().cardinality())
-            .put("lost", lost.cardinality()).put("twice", count.twice()).put("wrong", wrong);
-        final Table table = new Table(">P50 MS", ">P90 MS", ">P99 MS", ">P99.9 MS", ">MAX MS");
-        table.row(ms(latency, 50), ms(latency, 90), ms(latency, 99), ms(latency, 99.9), ms(latency, 100));
+        table.row(name, Math.round(count.perSecond()), ms(latency, 50), ms(latency, 90), ms(latency, 99),
+            ms(latency, 99.9), ms(latency, 100));
+        document.put("triggered", count.triggered()).put("triggersPerSecond", count.perSecond())
+            .put("lost", count.lost())
+            .put("twice", count.twice()).put("wrong", count.wrong());
         document.putObject("latencyMs").put("p50", latency.getValueAtPercentile(50) / 1e6)
             .put("p99", latency.getValueAtPercentile(99) / 1e6).put("max", latency.getMaxValue() / 1e6);
-        final boolean isRight = lost.isEmpty() && 0 == count.twice() && 0 == wrong;
-        return new Report(document, String.format(Locale.ROOT,
-            "%d alerts of %d users on %d symbols, armed in %.0f s; %d trades triggered %d of them, in the seconds " +
-            "that were measured %d%n%n%s%n%n" +
-            "alerts: %d armed at %.0f bytes, p99 %s ms from trade to delivery, lost %d, twice %d",
-            alerts, clients, symbols, armingSeconds, trades, count.told().cardinality(), latency.getTotalCount(), table,
-            alerts, bytesEach, ms(latency, 99), lost.cardinality(), count.twice()),
-            isRight ? null : lost.cardinality() + " alerts were lost, " + count.twice() + " came twice, and " + wrong +
-            " came to the wrong user or without their condition");
+        if (!count.isRight())
+        {
+            wrong.add(name + ": " + count.lost() + " alerts were lost, " + count.twice() + " came twice, and " +
+                count.wrong() +
+                " came to the wrong user or without their condition");
+        }
     }
 
     private static String ms(final Histogram latencyNs, final double percentile)

@@ -5,12 +5,14 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Environment;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.ServerJvm;
+import io.gavel.benchmarks.load.Schedule;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.client.Report;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
+import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -67,7 +69,8 @@ public final class FanoutCommand extends Benchmark
     }
 
     /** What one side did. */
-    private record Stats(double updatesPerSecond, double p50Ms, double p99Ms, double cores, long memoryMib)
+    private record Stats(
+        double updatesPerSecond, double p50Ms, double p99Ms, Histogram changesNs, double cores, long memoryMib)
     {
     }
 
@@ -87,17 +90,21 @@ public final class FanoutCommand extends Benchmark
         final List<Stats> figures = new ArrayList<>();
         final ObjectNode document = Output.object().put("clients", clients).put("symbols", symbols)
             .put("symbolsEach", symbolsEach).put("changesPerSecond", rate).put("seconds", seconds);
-        final Table table = new Table("SERVER", ">UPDATES/S", ">P50 MS", ">P99 MS", ">CORES", ">MIB");
+        final Table table =
+            new Table("SERVER", ">UPDATES/S", ">P50 MS", ">P99 MS", ">EACH CHANGE P99", ">CORES", ">MIB");
         for (final Side side : Side.values())
         {
             progress.onProgress(side.text, side.ordinal(), Side.values().length);
             final Stats stats = measure(side);
             figures.add(stats);
+            final Double changeMs = Side.BROADCAST == side ? null : stats.changesNs.getValueAtPercentile(99) / 1e6;
             table.row(side.text, Math.round(stats.updatesPerSecond), Math.round(stats.p50Ms), Math.round(stats.p99Ms),
+                null == changeMs ? "-" : Math.round(changeMs),
                 String.format(Locale.ROOT, "%.2f", stats.cores), stats.memoryMib);
             document.putObject(side.name().toLowerCase(Locale.ROOT))
                 .put("updatesPerSecond", Math.round(stats.updatesPerSecond)).put("p50Ms", stats.p50Ms)
-                .put("p99Ms", stats.p99Ms).put("cores", stats.cores).put("memoryMib", stats.memoryMib);
+                .put("p99Ms", stats.p99Ms).put("eachChangeP99Ms", changeMs).put("cores", stats.cores)
+                .put("memoryMib", stats.memoryMib);
         }
         final Stats gateway = figures.get(Side.GATEWAY.ordinal());
         final Stats slow = figures.get(Side.SLOW.ordinal());
@@ -113,10 +120,12 @@ public final class FanoutCommand extends Benchmark
 
     private Stats measure(final Side side) throws IOException, InterruptedException
     {
-        try (ServerJvm server = start(side); Wires wires = new Wires())
+        // The server ends first, or it would log each connection that breaks.
+        try (Wires wires = new Wires(); ServerJvm server = start(side))
         {
-            final FanoutClients all = new FanoutClients(wires, symbols, symbolsEach);
             final int port = Integer.parseInt(server.readLine());
+            final FanoutClients all = new FanoutClients(wires, symbols, symbolsEach, Side.BROADCAST == side ? null :
+                new Schedule(Long.MAX_VALUE, 1e9 / ((long)symbols * rate), Long.parseLong(server.readLine())));
             final int slow = clients * side.slowPercent / 100;
             final int dead = clients * side.deadPercent / 100;
             all.connect(port, clients - slow - dead, FanoutClients.Manner.FAST);
@@ -133,7 +142,7 @@ public final class FanoutCommand extends Benchmark
                 throw new CommandFailure(side.text + ": no update came to any client");
             }
             return new Stats(count.updates() * 1e9 / wallNs, count.latencyNs().getValueAtPercentile(50) / 1e6,
-                count.latencyNs().getValueAtPercentile(99) / 1e6, cores,
+                count.latencyNs().getValueAtPercentile(99) / 1e6, count.changesNs(), cores,
                 Environment.mib("/proc/" + server.pid() + "/status", "VmRSS:"));
         }
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * The server's process: the gateway's stream over books that change all the time, or a bare broadcast. It says its port
- * on standard output, and ends with its standard input.
+ * on standard output, and the gateway also when its changes begin. It ends with its standard input.
  */
 public final class FanoutServer
 {
@@ -53,6 +53,7 @@ public final class FanoutServer
     {
         final MadeEvents events = new MadeEvents(republisher, symbols, PRICE_TICKS, true);
         final Schedule schedule = new Schedule(Long.MAX_VALUE, perSecond);
+        System.out.println(schedule.startNs());
         long count = 0;
         while (true)
         {

@@ -34,6 +34,7 @@ class FanoutCommandTest
             assertTrue(figures.path("updatesPerSecond").asLong() > 0, document::toString);
             assertTrue(figures.path("p50Ms").asDouble() <= figures.path("p99Ms").asDouble(), document::toString);
         }
+        assertTrue(document.at("/gateway/eachChangeP99Ms").asDouble() > 0, document::toString);
     }
 
     @Test

@@ -2,10 +2,14 @@ package io.gavel.gateway.projection;
 
 import io.gavel.cluster.TestCluster;
 import io.gavel.suite.Prerequisites;
+import org.agrona.IoUtil;
+import org.awaitility.Awaitility;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -18,8 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.agrona.IoUtil;
-import org.awaitility.Awaitility;
 
 /** The machine's own PostgreSQL server, where it has one, with a database in a temporary directory. */
 public final class PostgresServer implements AutoCloseable
@@ -55,6 +57,9 @@ public final class PostgresServer implements AutoCloseable
         // With SCRAM the driver would hash the password for each connection, which takes longer than most tests.
         run(command("initdb", "-D", data.toString(), "-U", "gavel", "-A", "password", "-E", "UTF8", "--no-locale",
             "--no-sync", "--pwfile=" + directory.resolve("password")));
+        // Not on the command line, so that ALTER SYSTEM can change them.
+        Files.writeString(
+            data.resolve("postgresql.conf"), "fsync = off\nshared_buffers = 16MB\n", StandardOpenOption.APPEND);
         port = TestCluster.freeMembers(1).nodes().get(0).basePort();
         start();
     }
@@ -122,8 +127,7 @@ public final class PostgresServer implements AutoCloseable
     {
         final int loggedBefore = Files.readString(log().toPath()).length();
         process = begin(command("postgres", "-D", data.toString(), "-p", Integer.toString(port), "-k", "",
-            "-c", "listen_addresses=127.0.0.1", "-c", "fsync=off", "-c", "shared_buffers=16MB",
-            "-c", "jit=off"));
+            "-c", "listen_addresses=127.0.0.1", "-c", "jit=off"));
         // Where the test's process is ended, so is the server.
         final Process started = process;
         Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
