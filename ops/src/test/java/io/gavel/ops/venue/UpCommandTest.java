@@ -107,6 +107,13 @@ class UpCommandTest
         assertTrue(log().contains("The venue is open."), log());
         assertFalse(Files.exists(new VenueFolder(folder).shard(1).firstPassword()));
 
+        for (final VenueFolder part : List.of(new VenueFolder(folder), new VenueFolder(folder).shard(1)))
+        {
+            assertTrue(NodeStatus.json(VenueFile.read(part.venueFile()).gateway().resolve("/v1/notifier/openapi.json"))
+                .isPresent());
+        }
+        assertTrue(Files.exists(folder.resolve("data/notifier.db")));
+
         // The market file lists it on shard 1, and alice's cash is on shard 0.
         assertTrue(ok("shard list").matches("(?s).*\\n *1 [^\\n]*BTC.*"), ok("shard list"));
         ok("order new BTC/USD sell 2 60000.0 --participant bob");
