@@ -134,11 +134,15 @@ class ToldOnceTest
         choose(gateway, "{\"FILL\":[\"WEBHOOK\"]}");
         sql("notifier.db",
             "CREATE TRIGGER away BEFORE UPDATE ON notifier_cursors BEGIN SELECT RAISE(ABORT, 'away'); END");
+        fill(9);
+        final long toldSeq = send(gateway, "GET", "/v1/executions", "").body().at("/executions/0/eventSeq").asLong();
         // More than a gateway holds in memory.
         IntStream.range(0, 700).forEach(each -> fill(1));
         assertEquals(200, send(gateway, "GET", "/v1/executions", "").status());
         assertEquals(List.of(), told());
-        sql("notifier.db", "DROP TRIGGER away");
+        // Another gateway has told the first fill.
+        sql("notifier.db", "BEGIN IMMEDIATE", "DROP TRIGGER away", "UPDATE notifier_cursors SET place = " + toldSeq,
+            "COMMIT");
         final List<Integer> fills = new ArrayList<>(Collections.nCopies(700, 1));
         awaitTold(fills);
 
