@@ -27,6 +27,10 @@ final class Audience
     final List<StreamHandler> clients = new CopyOnWriteArrayList<>();
     /** Whether others may come who are subscribed to the same. */
     boolean isShared;
+    /** Whether it is among those that are written to next. */
+    boolean hasTurn;
+    /** No topic of it has a later {@link Topic#part()}. */
+    int lastPart;
     private final List<Told> told = new ArrayList<>();
     private int bytes;
 
@@ -62,6 +66,10 @@ final class Audience
     /** Writes what it was told; returns to how many clients. */
     int flush()
     {
+        if (told.isEmpty())
+        {
+            return 0;
+        }
         ByteBuf frames = null;
         try
         {

@@ -2,9 +2,12 @@ package io.gavel.gateway.http;
 
 import io.gavel.gateway.republish.StreamClient;
 import io.gavel.gateway.republish.StreamFormat;
+import io.gavel.gateway.republish.StreamInterval;
 import io.gavel.gateway.republish.StreamLoop;
 import io.gavel.gateway.republish.Topic;
 import io.netty.channel.EventLoop;
+import org.agrona.concurrent.NanoClock;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import org.agrona.concurrent.NanoClock;
+import java.util.stream.Stream;
 
 /**
  * The clients of one event loop, and who of them is subscribed to what. What the feed's thread hands over at once is
@@ -54,6 +57,9 @@ final class Fanout implements StreamLoop
     // The audiences that have frames, and the tasks that wait for them. Each says how many clients it wrote to.
     private final Queue<IntSupplier> turns = new ArrayDeque<>();
     private final List<StreamHandler> written = new ArrayList<>();
+    // The audiences whose frames wait for a later step of their tick.
+    private final List<Audience> held = new ArrayList<>();
+    private int heldFromPart = Integer.MAX_VALUE;
     private boolean isWriteScheduled;
     // Since the last hand-over was written.
     private long clientWrites;
@@ -100,6 +106,33 @@ final class Fanout implements StreamLoop
         patientItems++;
     }
 
+    @Override
+    public void holdFrom(final int part)
+    {
+        batch.add(new Item(null, null, null, () -> release(part)));
+    }
+
+    /** Gives those held audiences their turns that have no topic from a part on. */
+    private void release(final int part)
+    {
+        heldFromPart = part;
+        held.stream().filter(audience -> audience.lastPart < part).forEach(this::addTurn);
+        held.removeIf(audience -> audience.lastPart < part);
+    }
+
+    private void addTurn(final Audience audience)
+    {
+        if (!audience.hasTurn)
+        {
+            audience.hasTurn = true;
+            turns.add(() ->
+            {
+                audience.hasTurn = false;
+                return audience.flush();
+            });
+        }
+    }
+
     private void addTurn(final Runnable task)
     {
         turns.add(() ->
@@ -123,12 +156,14 @@ final class Fanout implements StreamLoop
 
     private void endAll(final Consumer<StreamHandler> ending)
     {
+        holdFrom(Integer.MAX_VALUE);
         execute(() -> audiences.stream().flatMap(audience -> audience.clients.stream()).toList().forEach(ending));
     }
 
     @Override
     public void replace(final Topic topic, final StreamClient.Start next)
     {
+        holdFrom(Integer.MAX_VALUE);
         execute(() -> byTopic.getOrDefault(topic, Set.of()).stream().flatMap(audience -> audience.clients.stream())
             .toList().forEach(client -> client.replace(topic, next)));
     }
@@ -218,9 +253,15 @@ final class Fanout implements StreamLoop
 
     private void tell(final Audience audience, final Topic topic, final byte[] frame)
     {
-        if (audience.tell(topic, frame))
+        final boolean isFirst = audience.tell(topic, frame);
+        final boolean mayWait = null == topic || StreamInterval.DEFAULT_MS == topic.key().intervalMs();
+        if (!mayWait || audience.lastPart < heldFromPart)
         {
-            turns.add(audience::flush);
+            addTurn(audience);
+        }
+        else if (isFirst)
+        {
+            held.add(audience);
         }
     }
 
@@ -229,6 +270,10 @@ final class Fanout implements StreamLoop
         if (audiences.stream().anyMatch(audience -> !audience.isShared))
         {
             flushAudiences();
+            // Two that become one must have no frames that are held.
+            audiences.stream().filter(audience -> !audience.isShared)
+                .flatMap(audience -> Stream.of(audience, shared.getOrDefault(audience.interest(), audience))).toList()
+                .forEach(Audience::flush);
             audiences.stream().filter(audience -> !audience.isShared).toList().forEach(this::share);
         }
         final List<Audience> ofFormat = audiences.stream().filter(audience -> format == audience.format).toList();
@@ -263,6 +308,7 @@ final class Fanout implements StreamLoop
     /** Closes the connections of all clients, as they expect it of a WebSocket. */
     void close()
     {
+        release(Integer.MAX_VALUE);
         flushAudiences();
         flushClients();
         List.copyOf(audiences).forEach(audience -> audience.clients.forEach(StreamHandler::onShutdown));
@@ -339,6 +385,7 @@ final class Fanout implements StreamLoop
 
     private void listen(final Audience audience, final Topic topic)
     {
+        audience.lastPart = Math.max(audience.lastPart, topic.part());
         byTopic.computeIfAbsent(topic, of -> new LinkedHashSet<>()).add(audience);
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.gavel.gateway.alerts.AlertAccess;
+import io.gavel.gateway.http.SilenceHandler;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.Republisher;
@@ -174,6 +175,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void begin(final List<Start> starts)
     {
+        writeHeldFrames();
         final long added = starts.stream().filter(start -> !subscriptions.containsKey(name(start.topic()))).count();
         if (subscriptions.size() + added > limits.subscriptions())
         {
@@ -184,6 +186,15 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         else if (channel.isActive())
         {
             starts.forEach(this::begin);
+        }
+    }
+
+    /** Before its subscriptions change: frames that wait for the rest of their tick are older than what follows. */
+    private void writeHeldFrames()
+    {
+        if (null != audience)
+        {
+            audience.flush();
         }
     }
 
@@ -246,6 +257,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void end(final StreamChannel of, final List<String> symbols)
     {
+        writeHeldFrames();
         final List<String> names = symbols.isEmpty() ?
             subscriptions.values().stream().filter(topic -> of == topic.key().channel())
                 .map(StreamHandler::name).toList() :
@@ -411,6 +423,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void renew(final List<Start> starts)
     {
+        writeHeldFrames();
         isRenewing = false;
         for (final Start start : starts)
         {

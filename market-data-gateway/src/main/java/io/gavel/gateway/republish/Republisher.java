@@ -1,8 +1,8 @@
 package io.gavel.gateway.republish;
 
 import io.gavel.events.LostEvents;
-import io.gavel.gateway.book.InconsistentBookException;
 import io.gavel.gateway.book.CorporateActions;
+import io.gavel.gateway.book.InconsistentBookException;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.MarketListener;
 import io.gavel.gateway.book.Markets;
@@ -20,6 +20,7 @@ import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.LiveCandles;
 import io.gavel.gateway.history.OutsideHistory;
+import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MarketDataType;
 import io.gavel.venue.Sleeper;
@@ -51,6 +52,8 @@ public final class Republisher implements EventListener, MarketListener
     private static final int QUESTIONS_PER_DUTY_CYCLE = 64;
     private static final int OWN_SYMBOL_LENGTH_MAX = 16;
     private static final long LATE_TRADE_MAX_MS = 5_000;
+    // A heartbeat waits so long for a late tick, whose writes it then shares.
+    private static final long HEARTBEAT_DELAY_MAX_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Markets markets = new Markets(this);
@@ -128,7 +131,7 @@ public final class Republisher implements EventListener, MarketListener
         candles = new LiveCandles(history);
         this.outsideHistory = outsideHistory;
         outside = new OutsideMarkets(this, markets, listings, clock);
-        topics = new Topics(this::candles, outside, clock);
+        topics = new Topics(this::candles, outside, clock, sleeper);
     }
 
     /** Before the feed's thread begins: there is no venue of our own. It is live while an outside market is current. */
@@ -228,7 +231,7 @@ public final class Republisher implements EventListener, MarketListener
         }
         // Before the questions: a subscription begins with what was told last.
         int work = topics.tick(nowNs);
-        final boolean isNewSecond = nowNs - nextSecondNs >= 0;
+        final boolean isNewSecond = nowNs - nextSecondNs >= (topics.isBehind(nowNs) ? HEARTBEAT_DELAY_MAX_NS : 0);
         if (isNewSecond)
         {
             outsideHistory.onTime(outside.nextId());

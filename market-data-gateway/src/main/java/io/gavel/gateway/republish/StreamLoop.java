@@ -21,6 +21,16 @@ public interface StreamLoop
         execute(task);
     }
 
+    /**
+     * The frames of the default interval that follow are a step of a tick, and the topics from a {@link Topic#part()}
+     * on
+     * are still to come. A client that has one of those may wait, so that the whole tick is one write. The last step
+     * names {@link Integer#MAX_VALUE}.
+     */
+    default void holdFrom(final int part)
+    {
+    }
+
     /** Hands over what has come since the last time. */
     void flush();
 

@@ -2,6 +2,7 @@ package io.gavel.gateway.republish;
 
 import io.gavel.gateway.book.Market;
 import io.gavel.schema.MarketDataType;
+
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -25,6 +26,8 @@ public abstract class Topic
     final Market market;
     /** Which of the intervals it is told at. */
     final int pace;
+    /** Set once, by its {@link Pace}, before any loop has the topic. */
+    int part;
     private final Key key;
     private long epoch;
     final StreamMessages messages;
@@ -53,6 +56,12 @@ public abstract class Topic
     public final Key key()
     {
         return key;
+    }
+
+    /** Any thread: its place in a tick that is told in steps. See {@link StreamLoop#holdFrom}. */
+    public int part()
+    {
+        return part;
     }
 
     /** For a loop that was told of its end: whether its symbol has moved to another shard. */

@@ -5,6 +5,7 @@ import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.history.LiveCandles;
 import io.gavel.schema.MarketDataType;
+import io.gavel.venue.Sleeper;
 
 import java.time.Clock;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +27,7 @@ import java.util.function.Function;
 final class Topics
 {
     private static final int NEWEST_TRADES = 50;
+    private static final int DEFAULT_PACE = StreamInterval.ALL_MS.indexOf(StreamInterval.DEFAULT_MS);
     private static final long FORGOTTEN_AFTER_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final List<StreamLoop> loops = new ArrayList<>();
@@ -36,75 +37,14 @@ final class Topics
     private final TextFrame frame = new TextFrame();
     private final Function<Market, LiveCandles> candles;
     private final OutsideMarkets outside;
-    private long widenedIntervals;
+    private final Sleeper sleeper;
     // Another one for each topic, also of another run, as long as none begins more than a thousand in a millisecond.
     private long epoch;
 
-    /** The topics of one interval. */
-    private static final class Pace
+    Topics(final Function<Market, LiveCandles> candles, final OutsideMarkets outside, final Clock clock,
+        final Sleeper sleeper)
     {
-        private final long intervalNs;
-        private List<Topic> changed = new ArrayList<>();
-        private long toldNs = System.nanoTime();
-        private long dueNs = toldNs;
-        private boolean isHeld;
-        private long heldNs;
-        // How many loops have yet to write the last tick, and the one before it.
-        private AtomicInteger writingLast = new AtomicInteger();
-        private AtomicInteger writingBefore = new AtomicInteger();
-
-        private Pace(final int intervalMs)
-        {
-            intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
-        }
-
-        /**
-         * Whether it is time, or was some time ago where the loops cannot keep up: all wait equally long then. The last
-         * tick may still be under way, or the loops would stand idle while this one is encoded.
-         */
-        private boolean isDue(final long nowNs)
-        {
-            if (nowNs - dueNs < 0)
-            {
-                return false;
-            }
-            if (0 == writingBefore.get() || nowNs - toldNs >= StreamInterval.WIDENED_MAX * intervalNs)
-            {
-                return true;
-            }
-            heldNs = isHeld ? heldNs : nowNs;
-            isHeld = true;
-            return false;
-        }
-
-        /** Whether what is told now was held back for a tenth of the interval or more. */
-        private boolean isWidened(final long nowNs)
-        {
-            return isHeld && nowNs - heldNs >= intervalNs / 10;
-        }
-
-        private List<Topic> take(final long nowNs)
-        {
-            final List<Topic> taken = changed;
-            changed = new ArrayList<>();
-            isHeld = false;
-            toldNs = nowNs;
-            // Ticks stay where they were, however late this one is.
-            dueNs = StreamInterval.nextTickNs(nowNs, intervalNs);
-            return taken;
-        }
-
-        private void onTold(final List<StreamLoop> loops)
-        {
-            final AtomicInteger writing = new AtomicInteger(loops.size());
-            loops.forEach(loop -> loop.whenWritten(writing::decrementAndGet));
-            writingBefore = writingLast;
-            writingLast = writing;
-        }
-    }
-
-    Topics(final Function<Market, LiveCandles> candles, final OutsideMarkets outside, final Clock clock)
-    {
+        this.sleeper = sleeper;
         epoch = clock.millis() * 1_000;
         this.candles = candles;
         this.outside = outside;
@@ -123,11 +63,7 @@ final class Topics
 
     private void onChange(final Topic topic)
     {
-        if (!topic.isChanged)
-        {
-            topic.isChanged = true;
-            paces.get(topic.pace).changed.add(topic);
-        }
+        paces.get(topic.pace).onChange(topic);
     }
 
     /** A second has passed, which changes candles and averages also where nothing is traded. */
@@ -155,25 +91,29 @@ final class Topics
         int work = 0;
         for (final Pace pace : paces)
         {
-            if (!pace.changed.isEmpty() && pace.isDue(nowNs))
+            if (pace.isDue(nowNs))
             {
-                widenedIntervals += pace.isWidened(nowNs) ? 1 : 0;
-                for (final Topic topic : pace.take(nowNs))
+                for (final Topic topic : pace.step(nowNs, loops))
                 {
-                    topic.isChanged = false;
                     publish(topic, topic.change(MarketDataType.UPDATE));
                     work++;
                 }
-                pace.onTold(loops);
+                pace.onTold(loops, sleeper);
             }
         }
         return work;
     }
 
+    /** Whether a frame for all clients would cost writes of its own now, which the next tick's can save. */
+    boolean isBehind(final long nowNs)
+    {
+        return paces.get(DEFAULT_PACE).isBehind(nowNs);
+    }
+
     /** How many intervals were longer than asked for by a tenth or more, as the loops could not keep up. */
     long widenedIntervals()
     {
-        return widenedIntervals;
+        return paces.stream().mapToLong(Pace::widenedIntervals).sum();
     }
 
     /** Tells at once of something that happened, where somebody has asked for it. */
@@ -229,12 +169,17 @@ final class Topics
         }
     }
 
+    private void close(final Topic topic)
+    {
+        paces.get(topic.pace).remove(topic);
+        topic.close();
+    }
+
     private void replace(final Topic old, final Market successor)
     {
         final Topic.Key key = old.key();
         byKey.remove(key);
-        paces.get(old.pace).changed.remove(old);
-        old.close();
+        close(old);
         old.hasMoved = null != successor && successor.isElsewhere();
         final StreamClient.Start next = null == successor || old.hasMoved || StreamFormat.JSON != key.format() ? null :
             start(successor, key.format(), key.channel(), key.depth(), key.intervalMs(), -1, -1);
@@ -254,10 +199,9 @@ final class Topics
     /** Forgets all topics, as their markets are made anew, and ends their clients' connections. */
     void clear(final Consumer<StreamLoop> ending)
     {
-        byKey.values().forEach(Topic::close);
+        byKey.values().forEach(this::close);
         byKey.clear();
         byMarket.clear();
-        paces.forEach(pace -> pace.changed.clear());
         loops.forEach(ending);
     }
 
@@ -282,7 +226,7 @@ final class Topics
             {
                 topics.remove();
                 byMarket.get(topic.market).remove(topic);
-                topic.close();
+                close(topic);
             }
         }
     }
@@ -303,6 +247,7 @@ final class Topics
             StreamChannel.BOOK_L2 == channel ? depth : 0, channel.isConflated() ? intervalMs : 0), key ->
             {
                 final Topic made = make(market, key);
+                paces.get(made.pace).add(made);
                 byMarket.computeIfAbsent(market, of -> new ArrayList<>()).add(made);
                 return made;
             });

@@ -1,12 +1,9 @@
 package io.gavel.gateway.http;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -16,20 +13,31 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** Clients of the stream that ask too early, too much, or do not read; without a network. */
 @Timeout(120)
 class StreamHandlerTest
 {
+    // Three parts of a tick.
+    private static final int SYMBOLS = 3 * 256;
+    private static final String LAST_SYMBOL = "S" + (SYMBOLS - 1);
+    private static final int FIRST_ID = 100;
+
     private final EventEncoder events = new EventEncoder();
     private final Republisher republisher = new Republisher();
     private final StreamLimits limits = new StreamLimits(HttpSettings.plain("", 0).limits());
@@ -205,6 +213,122 @@ class StreamHandlerTest
         assertEquals(List.of("update", "update"), types(last));
         assertEquals(0, republisher.status().widenedIntervals());
         Stream.of(crowd).forEach(EmbeddedStream::finishAndReleaseAll);
+    }
+
+    @Test
+    void shouldTellALargeTickInStepsAndWriteEachClientOnce()
+    {
+        final EmbeddedStream[] crowd = crowdOfThreeParts();
+        final EmbeddedStream wide = subscribed("S0", LAST_SYMBOL);
+        Stream.of(crowd).forEach(EmbeddedStream::messages);
+
+        // The heartbeat comes with this tick, and costs no write either.
+        change(1);
+        nowNs += TimeUnit.SECONDS.toNanos(1);
+        step();
+        assertEquals(List.of(1, 0, 0, 0), writes(crowd[0], crowd[1], crowd[2], wide));
+        step();
+        assertEquals(List.of(1, 1, 0, 0), writes(crowd[0], crowd[1], crowd[2], wide));
+        change(2);
+        step();
+        assertEquals(List.of(1, 1, 1, 1), writes(crowd[0], crowd[1], crowd[2], wide));
+
+        // The last step has what changed after the tick began.
+        assertEquals(List.of("S0 999", LAST_SYMBOL + " 998"), bids(wide));
+    }
+
+    @Test
+    void shouldLetAHeartbeatWaitForTheEndOfALateTick()
+    {
+        final EmbeddedStream first = crowdOfThreeParts()[0];
+        nowNs -= Math.floorMod(nowNs, TimeUnit.SECONDS.toNanos(1));
+        tick(first);
+        first.messages();
+
+        change(1);
+        nowNs += TimeUnit.MILLISECONDS.toNanos(950);
+        step();
+        nowNs += TimeUnit.MILLISECONDS.toNanos(100);
+        step();
+        assertEquals(List.of(1), writes(first));
+
+        step();
+        step();
+        assertEquals(List.of(2), writes(first));
+    }
+
+    @Test
+    void shouldWriteHeldFramesBeforeANewSnapshot()
+    {
+        crowdOfThreeParts();
+        final EmbeddedStream wide = subscribed("S0", LAST_SYMBOL);
+
+        change(1);
+        wide.ask(StreamClient.subscribe("book.l1", "S0"));
+        step();
+
+        assertEquals(List.of("update", "snapshot"), types(wide));
+    }
+
+    @Test
+    void shouldHoldNoTradeBackForTheRestOfATick()
+    {
+        republisher.onStateChange(FeedState.LIVE, 0);
+        crowdOfThreeParts();
+        final EmbeddedStream wide = subscribed(LAST_SYMBOL).ask(StreamClient.subscribe("trades", "AAPL"));
+        tick(wide);
+        wide.messages();
+
+        change(1);
+        step();
+
+        assertEquals(List.of("trade"), afterTrade(wide, 1, 0));
+    }
+
+    private EmbeddedStream[] crowdOfThreeParts()
+    {
+        loop.freezeTime();
+        for (int i = 0; i < SYMBOLS; i++)
+        {
+            events.instrument(FIRST_ID + i, "S" + i, 1).added(FIRST_ID + i, FIRST_ID + i, Side.BUY, 100, 1_000);
+        }
+        publish();
+        return IntStream.range(0, 3).mapToObj(part -> subscribed(IntStream.range(0, SYMBOLS / 3)
+            .mapToObj(i -> "S" + (part * SYMBOLS / 3 + i)).toArray(String[]::new))).toArray(EmbeddedStream[]::new);
+    }
+
+    private EmbeddedStream subscribed(final String... symbols)
+    {
+        final EmbeddedStream client = connect().ask("{\"op\":\"subscribe\",\"channel\":\"book.l1\",\"symbols\":[\"" +
+            String.join("\",\"", symbols) + "\"]}");
+        tick(client);
+        tick(client);
+        assertEquals(1 + symbols.length, client.messages().size());
+        return client;
+    }
+
+    /** Takes so many lots from the bids of all these symbols. */
+    private void change(final int lots)
+    {
+        IntStream.range(0, SYMBOLS).forEach(i -> events.reduced(FIRST_ID + i, FIRST_ID + i, 1, 1_000 - lots));
+        publish();
+    }
+
+    private void step()
+    {
+        republisher.doWork(nowNs);
+        loop.runPendingTasks();
+    }
+
+    private static List<Integer> writes(final EmbeddedStream... clients)
+    {
+        return Stream.of(clients).map(client -> client.outboundMessages().size()).toList();
+    }
+
+    private static List<String> bids(final EmbeddedStream client)
+    {
+        return client.messages().stream().map(top -> top.get("symbol").asText() + " " + top.get("bidSize").asText())
+            .toList();
     }
 
     @Test
