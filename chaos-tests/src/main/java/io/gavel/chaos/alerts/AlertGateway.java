@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A market data gateway with alerts in PostgreSQL, as a process that keeps its port and its files over restarts. */
@@ -97,7 +98,7 @@ public final class AlertGateway implements AutoCloseable
     {
         try
         {
-            final java.util.regex.Matcher gauge = PARTS.matcher(HttpAnswer.get(metrics, REQUEST_TIMEOUT).body());
+            final Matcher gauge = PARTS.matcher(HttpAnswer.get(metrics, REQUEST_TIMEOUT).body());
             return gauge.find() ? Integer.parseInt(gauge.group(1)) : 0;
         }
         catch (final IOException e)

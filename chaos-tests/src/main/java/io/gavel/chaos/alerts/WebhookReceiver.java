@@ -18,7 +18,7 @@ public final class WebhookReceiver implements AutoCloseable
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), BACKLOG);
 
-    /** @param listener gets each call's id and its body, on one thread. A repeat has the id of the first call. */
+    /** The listener gets each call's id and its body, on one thread. A repeat has the id of the first call. */
     public WebhookReceiver(final BiConsumer<String, JsonNode> listener) throws IOException
     {
         server.createContext("/", exchange ->
