@@ -151,7 +151,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
         {
             if (notifier != null)
             {
-                notices = new TraderNotices(notifier.start(), service.subscriptions(), settings.serves);
+                notices = new TraderNotices(
+                    notifier.start(), service.subscriptions(), service.lookups(), settings.serves);
             }
             final MarketGateways marketData =
                 service.listings().marketGateways(settings.marketData, settings.shardMarketData);
@@ -170,7 +171,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
                 final List<Dialect> dialects = new ArrayList<>(List.of(
                     new TradingRoutes(service, requests, settings.reports), alpaca,
                     new BinanceDialect(marketData, service, requests, alpaca::onStream),
-                    new NotifierRoutes(notifier, requests, marketData)));
+                    new NotifierRoutes(notifier, requests, service.lookups(), marketData)));
                 if (settings.embedded != null)
                 {
                     dialects.addAll(settings.embedded.dialects(requests));

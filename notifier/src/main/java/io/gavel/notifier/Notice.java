@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * Something that a person is told on each channel that he has chosen for its topic.
  *
- * @param person   as its server names him, such as {@code trader:17}.
+ * @param person   as its server names him, such as {@code customer:17}.
  * @param type     for programs, such as {@code order.filled}.
  * @param cause    names what happened, and differs from each other cause of this person. Message ids are made of it.
  * @param text     one sentence for people.

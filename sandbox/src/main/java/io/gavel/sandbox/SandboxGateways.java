@@ -262,7 +262,8 @@ public final class SandboxGateways implements AutoCloseable
     public List<Letter> mailbox(final String trader)
     {
         final String answer = trading.notifier().orElseThrow().api()
-            .answer(TraderNotices.person(traderId(trader)), "GET", NotifierApi.ROOT + "/mailbox", null, new byte[0])
+            .answer(TraderNotices.person(traderId(trader), trader), "GET", NotifierApi.ROOT + "/mailbox", null,
+            new byte[0])
             .join().body();
         final JsonNode letters =
             TradingJson.read(answer.getBytes(StandardCharsets.UTF_8), JsonNode.class).get("messages");

@@ -25,23 +25,26 @@ final class Notices
 {
     static final String PERSON_PREFIX = "trader:";
 
+    private final String person;
+
     /** A notice, and the id of the event that it tells of. */
     record OfEvent(long eventId, Notice notice)
     {
     }
 
-    private Notices()
+    Notices(final String person)
     {
+        this.person = person;
     }
 
-    /** As the notifier names a trader. */
-    static String person(final int participantId)
+    /** As the notifier names a trader. With his name, since a restore that loses him gives his id to somebody else. */
+    static String person(final int participantId, final String name)
     {
-        return PERSON_PREFIX + participantId;
+        return PERSON_PREFIX + participantId + ":" + name;
     }
 
     /** At most one for each event. */
-    static List<OfEvent> of(final List<Update> updates)
+    List<OfEvent> of(final List<Update> updates)
     {
         final List<OfEvent> notices = new ArrayList<>();
         for (int i = 0; i < updates.size(); i++)
@@ -60,19 +63,19 @@ final class Notices
         return notices;
     }
 
-    static OfEvent ofNewKey(final int participantId, final long eventId, final long timeNs)
+    OfEvent ofNewKey(final long eventId, final long timeNs)
     {
-        return new OfEvent(eventId, new Notice(person(participantId), Topic.API_KEY, "api_key.added", cause(eventId),
+        return new OfEvent(eventId, new Notice(person, Topic.API_KEY, "api_key.added", cause(eventId),
             Instant.EPOCH.plusNanos(timeNs), "You have a new API key: if you did not ask for it, revoke it at once.",
             "{\"type\":\"key\",\"seq\":" + eventId + "}"));
     }
 
-    static OfEvent ofOperatorsCancel(final Execution cancel)
+    OfEvent ofOperatorsCancel(final Execution cancel)
     {
         return ofCancel(cancel, "was cancelled by the venue's operator");
     }
 
-    private static Optional<OfEvent> ofExecution(final Execution execution)
+    private Optional<OfEvent> ofExecution(final Execution execution)
     {
         final ExecutionReport report = execution.report();
         final boolean isBuy = Side.BUY == report.side();
@@ -117,7 +120,7 @@ final class Notices
         };
     }
 
-    private static OfEvent ofCancel(final Execution cancel, final String fate)
+    private OfEvent ofCancel(final Execution cancel, final String fate)
     {
         final ExecutionReport report = cancel.report();
         // An order for an amount of money has no quantity.
@@ -129,12 +132,12 @@ final class Notices
             .symbol() + (report.priceTicks() > 0 ? at(report, report.price()) : "") + " " + fate);
     }
 
-    private static OfEvent of(final Execution execution, final Topic topic, final String type, final String text)
+    private OfEvent of(final Execution execution, final Topic topic, final String type, final String text)
     {
         return of(execution, execution.report().timeNs(), topic, type, text, Documents.message(execution));
     }
 
-    private static Optional<OfEvent> ofMovements(final List<Movement> movements)
+    private Optional<OfEvent> ofMovements(final List<Movement> movements)
     {
         final Movement first = movements.get(0);
         final Map<String, Object> data = Documents.message(movements);
@@ -158,10 +161,10 @@ final class Notices
         };
     }
 
-    private static OfEvent of(final Update update, final long timeNs, final Topic topic, final String type,
+    private OfEvent of(final Update update, final long timeNs, final Topic topic, final String type,
         final String text, final Map<String, Object> data)
     {
-        return new OfEvent(update.eventId(), new Notice(person(update.participantId()), topic, type,
+        return new OfEvent(update.eventId(), new Notice(person, topic, type,
             cause(update.eventId()), Instant.EPOCH.plusNanos(timeNs), text + ".", TradingJson.text(data)));
     }
 

@@ -12,15 +12,18 @@ import io.gavel.trading.keys.Key;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.marketdata.MarketRequest;
 import io.gavel.trading.marketdata.ShardedQueries;
+import io.gavel.trading.service.Lookups;
 import io.gavel.trading.v1.SignedRequests;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -38,6 +41,9 @@ public final class NotifierRoutes implements Dialect
 
     private final Notifier notifier;
     private final Requests requests;
+    private final Lookups lookups;
+    // A key is the same object until it is revoked, or a restore loses it.
+    private final Map<Key, String> people = Collections.synchronizedMap(new WeakHashMap<>());
     private final SignedRequests signed;
     private final ShardedQueries marketData;
     private final List<AlertRoute> alertRoutes = List.of(
@@ -47,7 +53,7 @@ public final class NotifierRoutes implements Dialect
         new AlertRoute(HandlerType.POST, ALERTS + "/token", 200, this::token),
         new AlertRoute(HandlerType.DELETE, ALERTS + "/{alertId}", 204, this::remove));
 
-    private record AlertCall(Context context, Key key, byte[] body)
+    private record AlertCall(Context context, Key key, String person, byte[] body)
     {
     }
 
@@ -57,10 +63,12 @@ public final class NotifierRoutes implements Dialect
     }
 
     /** The notifier is null where the gateway has none. Signed requests are then refused. */
-    public NotifierRoutes(final Notifier notifier, final Requests requests, final MarketGateways gateways)
+    public NotifierRoutes(
+        final Notifier notifier, final Requests requests, final Lookups lookups, final MarketGateways gateways)
     {
         this.notifier = notifier;
         this.requests = requests;
+        this.lookups = lookups;
         signed = new SignedRequests(requests);
         marketData = new ShardedQueries(gateways);
     }
@@ -111,7 +119,8 @@ public final class NotifierRoutes implements Dialect
                 throw ApiException.invalidParameter(
                     "a " + route.method.name() + " has no body: put parameters in the query");
             }
-            requests.answer(context.status(route.status), route.handler.apply(new AlertCall(context, key, body))
+            requests.answer(context.status(route.status),
+                person(key).thenCompose(person -> route.handler.apply(new AlertCall(context, key, person, body)))
                 .exceptionally(NotifierRoutes::explain));
         }));
     }
@@ -131,16 +140,16 @@ public final class NotifierRoutes implements Dialect
         final String method = context.req().getMethod();
         final String path = context.req().getRequestURI();
         requireNotifier();
-        String person = null;
+        CompletableFuture<String> caller = CompletableFuture.completedFuture(null);
         if (!NotifierApi.isPublic(path))
         {
-            final boolean isRead = "GET".equals(method) || "HEAD".equals(method);
-            person = Notices.person(
-                signed.check(context, body, isRead ? KeyRights.READ : KeyRights.TRADE).participantId());
+            // Also to read, as the settings have the webhook's secret.
+            caller = person(signed.check(context, body, KeyRights.TRADE));
             requireNoQuery(context);
         }
+        final String query = context.queryString();
         final CompletableFuture<NotifierApi.Answer> answered =
-            requests.patiently(notifier.api().answer(person, method, path, context.queryString(), body));
+            requests.patiently(caller.thenCompose(person -> notifier.api().answer(person, method, path, query, body)));
         context.future(() -> answered.thenAccept(answer ->
         {
             if (answer.contentType().startsWith("text/html"))
@@ -150,6 +159,14 @@ public final class NotifierRoutes implements Dialect
             context.status(answer.status()).contentType(answer.contentType()).header("Cache-Control", "no-store")
                 .header("X-Content-Type-Options", "nosniff").result(answer.body().getBytes(StandardCharsets.UTF_8));
         }));
+    }
+
+    private CompletableFuture<String> person(final Key key)
+    {
+        final String known = people.get(key);
+        return null != known ? CompletableFuture.completedFuture(known) : lookups.identityNow(key.participantId())
+            .thenApply(identity ->
+            people.computeIfAbsent(key, same -> Notices.person(key.participantId(), identity.name())));
     }
 
     private static void requireNoQuery(final Context context)
@@ -189,18 +206,19 @@ public final class NotifierRoutes implements Dialect
         {
             throw ApiException.invalidParameter("this request has no body");
         }
-        return CompletableFuture.completedFuture(Map.of("token", pass(call.key, Passes.Scope.STREAM)));
+        return CompletableFuture.completedFuture(Map.of("token", pass(call, Passes.Scope.STREAM)));
     }
 
     private MarketRequest withPass(final AlertCall call, final String path)
     {
         return MarketRequest.of(path + "?" + Objects.toString(call.context.queryString(), ""),
-            BEARER + pass(call.key, Passes.Scope.REQUEST));
+            BEARER + pass(call, Passes.Scope.REQUEST));
     }
 
-    private String pass(final Key key, final Passes.Scope scope)
+    private String pass(final AlertCall call, final Passes.Scope scope)
     {
-        return notifier.passes().issue(new Passes.Pass(Notices.person(key.participantId()), scope, key.keyId(),
+        final Key key = call.key;
+        return notifier.passes().issue(new Passes.Pass(call.person, scope, key.keyId(),
             null == key.expireTime() ? Long.MAX_VALUE : key.expireTime().toEpochMilli() - requests.clock().millis()));
     }
 

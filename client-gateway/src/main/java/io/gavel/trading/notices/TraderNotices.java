@@ -12,6 +12,7 @@ import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.venue.Epochs;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -30,6 +31,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Tells traders what the records have of them. A trader who has chosen a topic has a <em>cursor</em> in the notifier's
@@ -50,30 +53,33 @@ public final class TraderNotices implements AutoCloseable
 
     private final Outbox outbox;
     private final Subscriptions subscriptions;
+    private final Lookups lookups;
     private final ParticipantSet served;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
         1, new DefaultThreadFactory("trader-notices", true), new ThreadPoolExecutor.DiscardPolicy());
     // The fields from here on are the thread's own.
-    private final Map<Integer, Follower> followers = new HashMap<>();
+    private final Map<String, Follower> followers = new HashMap<>();
     // A restore of one shard gives new ids to the other shards' later events. Their times show which were told.
-    private final Map<Integer, Instant> toldBeforeRestore = new HashMap<>();
+    private final Map<String, Instant> toldBeforeRestore = new HashMap<>();
     private long polls;
     private long nextWarningNs = System.nanoTime();
 
     /** Begins to follow those of the served traders who have chosen a topic, and who choose one later. */
-    public TraderNotices(final Notifier notifier, final Subscriptions subscriptions, final ParticipantSet served)
+    public TraderNotices(
+        final Notifier notifier, final Subscriptions subscriptions, final Lookups lookups, final ParticipantSet served)
     {
         outbox = notifier.outbox();
         this.subscriptions = subscriptions;
+        this.lookups = lookups;
         this.served = served;
         notifier.api().onChoices(this::onChoices);
         thread.scheduleWithFixedDelay(() -> attempt(this::poll), 0, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
     /** The name by which the notifier knows a trader. */
-    public static String person(final int participantId)
+    public static String person(final int participantId, final String name)
     {
-        return Notices.person(participantId);
+        return Notices.person(participantId, name);
     }
 
     private void onChoices(final String person, final Set<Topic> topics)
@@ -87,7 +93,7 @@ public final class TraderNotices implements AutoCloseable
         {
             final long newestSeq = subscriptions.eventSeq().join();
             final long cursor = outbox.begin(person, subscriptions.epochs().id(newestSeq));
-            thread.execute(() -> attempt(() -> follow(participantId(person), cursor)));
+            thread.execute(() -> attempt(() -> follow(person, cursor)));
         }
     }
 
@@ -99,7 +105,7 @@ public final class TraderNotices implements AutoCloseable
 
     private static int participantId(final String person)
     {
-        return Integer.parseInt(person.substring(Notices.PERSON_PREFIX.length()));
+        return Integer.parseInt(person.split(":")[1]);
     }
 
     private void poll()
@@ -108,7 +114,7 @@ public final class TraderNotices implements AutoCloseable
         final boolean movesQuietOnes = ++polls % POLLS_PER_QUIET_MOVE == 0;
         for (final Follower follower : List.copyOf(followers.values()))
         {
-            if (!cursors.containsKey(person(follower.participantId)))
+            if (!cursors.containsKey(follower.person))
             {
                 follower.end();
             }
@@ -117,14 +123,14 @@ public final class TraderNotices implements AutoCloseable
                 attempt(() -> follower.tend(movesQuietOnes));
             }
         }
-        cursors.forEach((person, cursor) -> follow(participantId(person), cursor));
+        cursors.forEach(this::follow);
     }
 
-    private void follow(final int participantId, final long cursor)
+    private void follow(final String person, final long cursor)
     {
-        if (served.has(participantId) && !followers.containsKey(participantId))
+        if (served.has(participantId(person)) && !followers.containsKey(person))
         {
-            new Follower(participantId, cursor).start(cursor);
+            new Follower(person, cursor).start(cursor);
         }
     }
 
@@ -158,6 +164,7 @@ public final class TraderNotices implements AutoCloseable
     {
         private final int participantId;
         private final String person;
+        private final Notices words;
         private CompletableFuture<Updates.Subscription> subscription;
         // As last seen. Another gateway may have moved it since.
         private long cursor;
@@ -168,24 +175,44 @@ public final class TraderNotices implements AutoCloseable
         private final List<Notices.OfEvent> unstored = new ArrayList<>();
         private long reachedId;
 
-        Follower(final int participantId, final long cursor)
+        Follower(final String person, final long cursor)
         {
-            this.participantId = participantId;
-            person = person(participantId);
+            this.person = person;
+            participantId = participantId(person);
+            words = new Notices(person);
             this.cursor = cursor;
         }
 
         /** Of an event that a restore has lost, it goes on behind the last that was kept. Later ids are higher. */
         void start(final long afterId)
         {
-            final Epochs known = subscriptions.epochs();
             add(afterId, List.of());
-            subscription = subscriptions.follow(participantId, known.id(known.seq(afterId)), this);
-            followers.put(participantId, this);
+            subscription = subscriptions.eventSeq().thenCompose(newest ->
+            {
+                final Epochs known = subscriptions.epochs();
+                final boolean isRestoredSince =
+                    !known.restores().isEmpty() && afterId < Epochs.id(known.current(), known.afterSeq());
+                return (isRestoredSince ? requireSameName() : completedFuture(null))
+                    .thenCompose(same -> subscriptions.follow(participantId, known.id(known.seq(afterId)), this));
+            });
+            followers.put(person, this);
             subscription.exceptionally(refusal ->
             {
                 onFailure(refusal instanceof CompletionException ? refusal.getCause() : refusal);
                 return null;
+            });
+        }
+
+        private CompletableFuture<Void> requireSameName()
+        {
+            return lookups.identityNow(participantId).thenAccept(identity ->
+            {
+                if (!person.equals(person(participantId, identity.name())))
+                {
+                    thread.execute(() -> attempt(() -> outbox.end(person)));
+                    throw new IllegalStateException(
+                        "a restore has lost " + person + ", and his id is another trader's");
+                }
             });
         }
 
@@ -198,19 +225,19 @@ public final class TraderNotices implements AutoCloseable
         @Override
         public void onUpdates(final List<Update> updates)
         {
-            add(updates.get(updates.size() - 1).eventId(), Notices.of(updates));
+            add(updates.get(updates.size() - 1).eventId(), words.of(updates));
         }
 
         @Override
         public void onNewKey(final long eventSeq, final long timeNs)
         {
-            add(epochs.id(eventSeq), List.of(Notices.ofNewKey(participantId, epochs.id(eventSeq), timeNs)));
+            add(epochs.id(eventSeq), List.of(words.ofNewKey(epochs.id(eventSeq), timeNs)));
         }
 
         @Override
         public void onCancelByOperator(final Execution cancel)
         {
-            add(cancel.eventId(), List.of(Notices.ofOperatorsCancel(cancel)));
+            add(cancel.eventId(), List.of(words.ofOperatorsCancel(cancel)));
         }
 
         private synchronized void add(final long eventId, final List<Notices.OfEvent> notices)
@@ -248,13 +275,13 @@ public final class TraderNotices implements AutoCloseable
         void tend(final boolean movesQuietOne)
         {
             final Throwable cause = failure;
-            if (followers.get(participantId) != this)
+            if (followers.get(person) != this)
             {
                 return;
             }
             if (cause instanceof VenueRestoredException)
             {
-                toldBeforeRestore.merge(participantId, newestTold, BinaryOperator.maxBy(Comparator.naturalOrder()));
+                toldBeforeRestore.merge(person, newestTold, BinaryOperator.maxBy(Comparator.naturalOrder()));
             }
             else
             {
@@ -281,7 +308,7 @@ public final class TraderNotices implements AutoCloseable
                     participantId + " gets no notices of them. The same may hold for others");
             }
             end();
-            final Follower next = new Follower(participantId, cursor);
+            final Follower next = new Follower(person, cursor);
             next.start(Math.max(cursor, keptId));
             next.store(true);
         }
@@ -295,7 +322,7 @@ public final class TraderNotices implements AutoCloseable
                 taken = List.copyOf(unstored);
                 toId = reachedId;
             }
-            final Instant toldUpTo = toldBeforeRestore.getOrDefault(participantId, Instant.EPOCH);
+            final Instant toldUpTo = toldBeforeRestore.getOrDefault(person, Instant.EPOCH);
             while (cursor < toId && (movesQuietOne || !taken.isEmpty()))
             {
                 final long fromId = cursor;
@@ -324,7 +351,7 @@ public final class TraderNotices implements AutoCloseable
 
         void end()
         {
-            followers.remove(participantId, this);
+            followers.remove(person, this);
             subscription.thenAccept(Updates.Subscription::close);
         }
     }

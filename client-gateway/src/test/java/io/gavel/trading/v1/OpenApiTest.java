@@ -32,7 +32,7 @@ class OpenApiTest
 
         final List<String> ofAlerts = documented.stream().filter(route -> route.contains("/v1/alerts")).toList();
         ofAlerts.forEach(documented::remove);
-        assertEquals(Set.copyOf(new NotifierRoutes(null, null, MarketGateways.of(null)).alertRoutes()),
+        assertEquals(Set.copyOf(new NotifierRoutes(null, null, null, MarketGateways.of(null)).alertRoutes()),
             ofAlerts.stream().map(route -> route.replaceFirst("\\[.*", "")).collect(Collectors.toSet()));
         assertEquals(documented, new TradingRoutes(null, null).routes().stream()
             .map(route -> route.method().name() + route.path() + route.parameters() + (route.needed() == null))

@@ -58,9 +58,9 @@ public final class KeySubscriptions
         }
         else if (ParticipantDisabledDecoder.TEMPLATE_ID == templateId)
         {
-            final String person = "trader:" + new ParticipantDisabledDecoder()
-                .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).participantId();
-            end(pass -> pass.person().equals(person));
+            final String prefix = "trader:" + new ParticipantDisabledDecoder()
+                .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).participantId() + ":";
+            end(pass -> pass.person().startsWith(prefix));
         }
     }
 

@@ -169,7 +169,7 @@ class NotificationsTest
             .isPresent());
 
         client = readOnly();
-        assertEquals("[]", ok("GET /v1/notifier").at("/choices/FILL").toString());
+        refused(403, "NOT_PERMITTED", send("GET /v1/notifier"));
         refused(403, "NOT_PERMITTED", send("PUT /v1/notifier/choices {}"));
         refused(403, "NOT_PERMITTED", send("DELETE /v1/notifier/email"));
         client = new SigningClient(gateways.url(), gateways.access("alice").apiKey(), "a wrong secret");

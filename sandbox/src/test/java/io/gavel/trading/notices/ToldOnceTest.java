@@ -213,6 +213,10 @@ class ToldOnceTest
         cluster.startAll();
         IntStream.of(2, 3, 4, 5).forEach(this::fill);
         awaitTold(List.of(1, 2, 3, 4, 5));
+        // The restore is to lose a trader, whose id is then the buyer's.
+        final String lost = TraderNotices.person(buyer.participantId(), "lost");
+        sql("notifier.db", "INSERT INTO notifier_people SELECT '" + lost + "', contacts FROM notifier_people",
+            "INSERT INTO notifier_cursors SELECT '" + lost + "', place FROM notifier_cursors");
 
         cluster.stopAll();
         IoUtil.delete(cluster.dataDir(0).toFile(), false);
@@ -223,6 +227,7 @@ class ToldOnceTest
         {
             fill(desk.onBehalfOf(buyer.participantId()), desk.onBehalfOf(seller.participantId()), 6);
         }
+        await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(lost).isEmpty());
         awaitTold(List.of(1, 2, 3, 4, 5, 6));
     }
 
