@@ -380,6 +380,41 @@ class SharedAlertsTest
         }
     }
 
+    /** With the events that the frozen database has had. */
+    private Gateway launchWithMailbox() throws IOException
+    {
+        batch(events.instrument(1, "AAPL", 1));
+        final Path notifier =
+            Files.writeString(directory.resolve("notifier.properties"), "mailbox=EMAIL,PUSH\ndatabase=" + url);
+        gateways.add(Gateway.launch(context(directory.resolve("data")).set(GatewayContext.NOTIFIER, notifier.toString())
+            .events(new MemoryEvents(batches)).conclude()));
+        awaitReady(gateways.get(0), events.eventSeq());
+        return gateways.get(0);
+    }
+
+    private void tradeAt(final long priceTicks)
+    {
+        batch(events.added(1, priceTicks, Side.SELL, priceTicks, 1)
+            .executed(1, priceTicks, Side.BUY, priceTicks, 1, 0));
+    }
+
+    @Test
+    @Tag("frozen")
+    void shouldGoOnWithTheFirstFormatOfAlertsAndNotifier() throws Exception
+    {
+        url = FrozenStores.load("alerts-format-1/alerts.sql", server).replaceFirst("&password=\\w+", "");
+        final Gateway gateway = launchWithMailbox();
+        assertEquals(
+            GatewayRig.parse(Files.readString(Path.of("src/test/resources/frozen/alerts-format-1/settings.json"))),
+            call(gateway, "GET", "/v1/notifier", ""));
+        tradeAt(100);
+        tradeAt(105);
+
+        await(() -> 7 == call(gateway, "GET", "/v1/notifier/mailbox", "").get("messages").size());
+        assertEquals(List.of("1 at 5", "1 at 7", "2 at 7"), triggers(gateway));
+        await(() -> call(gateway, "GET", "/v1/alerts/triggers", "").at("/triggers/0/attempts").asInt() > 1);
+    }
+
     /** Each gateway has its own id for another venue's market. One trade meets more alerts than a round stores. */
     @Test
     void shouldShareAlertsOnAnotherVenueAndBringBackHowWebhooksAnswer() throws Exception
