@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.gavel.gateway.alerts.AlertAccess;
-import io.gavel.gateway.http.SilenceHandler;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.Republisher;

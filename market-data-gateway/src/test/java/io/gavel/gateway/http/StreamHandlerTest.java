@@ -3,7 +3,6 @@ package io.gavel.gateway.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.feed.FeedState;
-import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.schema.MessageHeaderDecoder;
