@@ -1,6 +1,5 @@
 package io.gavel.notifier;
 
-import io.gavel.ops.watch.Verdict;
 import io.gavel.process.Threads;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;

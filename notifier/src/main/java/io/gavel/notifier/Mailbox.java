@@ -2,7 +2,6 @@ package io.gavel.notifier;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.ops.watch.Verdict;
 
 import java.sql.SQLException;
 import java.time.Instant;

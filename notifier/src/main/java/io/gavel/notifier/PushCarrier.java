@@ -2,7 +2,6 @@ package io.gavel.notifier;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.interaso.webpush.WebPush;
-import io.gavel.ops.watch.Verdict;
 import io.gavel.process.Threads;
 
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,5 @@
 package io.gavel.notifier;
 
-import io.gavel.ops.watch.Verdict;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Base64;

@@ -55,7 +55,7 @@ class BrokerNotifierTest
     @Test
     void shouldTellEachNotificationOnceThroughRestarts() throws IOException
     {
-        open(directory.resolve("notifier.db").toString(), settings -> { });
+        open(directory.resolve("notifier.db").toString(), settings -> {});
         broker.fill(carol, 2);
         final long withdrawn = rest("300");
         broker.call(carol, "DELETE", "/v1/orders/" + withdrawn, "").ok();
@@ -120,7 +120,7 @@ class BrokerNotifierTest
     {
         try (PostgresServer postgres = new PostgresServer())
         {
-            open(postgres.newSchema(), settings -> { });
+            open(postgres.newSchema(), settings -> {});
             postgres.kill();
 
             broker.fill(carol, 1);
@@ -136,7 +136,7 @@ class BrokerNotifierTest
     @Test
     void shouldTellNothingThatIsOlderThanTheNotifierAndGoOnWhereTheBooksHaveLostRows() throws IOException
     {
-        open(directory.resolve("old.db").toString(), settings -> { });
+        open(directory.resolve("old.db").toString(), settings -> {});
         deposit(broker.server, 1);
         // Carol has chosen before the broker first sees this notifier.
         final NotifierSettings notifier = mailbox(directory.resolve("new.db").toString());
@@ -166,7 +166,7 @@ class BrokerNotifierTest
     @Test
     void shouldRefuseTheNotifierOfAnotherBroker() throws IOException
     {
-        open(directory.resolve("notifier.db").toString(), settings -> { });
+        open(directory.resolve("notifier.db").toString(), settings -> {});
         broker.server.close();
         broker.settings.database = "jdbc:sqlite:" + directory.resolve("other.db");
 
