@@ -169,7 +169,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 final List<Dialect> dialects = new ArrayList<>(List.of(
-                    new TradingRoutes(service, requests, settings.reports), alpaca,
+                    new TradingRoutes(service, requests, settings.reports)
+                        .warningOf(() -> notifier == null ? "" : notifier.warning()), alpaca,
                     new BinanceDialect(marketData, service, requests, alpaca::onStream),
                     new NotifierRoutes(notifier, requests, service.lookups(), marketData)));
                 if (settings.embedded != null)

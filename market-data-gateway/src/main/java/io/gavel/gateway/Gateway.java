@@ -169,6 +169,7 @@ public final class Gateway implements Monitored, AutoCloseable
             republisher.add(listener);
             republisher.tap(alerts.users().subscriptions()::onEvent);
         }
+        Optional.ofNullable(alerts.desk()).ifPresent(desk -> republisher.tap(desk::onEvent));
         if (null != shared() && null != driver)
         {
             driver.feeds(shared().sleeper());

@@ -407,10 +407,10 @@ public final class GatewayContext
         final Notifier opened = Notifier.open(notifier);
         try
         {
-            opened.api().offer(Set.of(Topic.ALERT));
+            opened.start().api().offer(Set.of(Topic.ALERT));
             return new AlertAccess(Objects.requireNonNullElse(users, Users.none()).and(opened.passes()),
                 isShared ? new SharedAlerts(opened, alertsMax, republisher, venue) :
-                new AlertDesk(dataDir, alertsMax, opened), opened.start());
+                new AlertDesk(dataDir, alertsMax, opened), opened);
         }
         catch (final IOException e)
         {

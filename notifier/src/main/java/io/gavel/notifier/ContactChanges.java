@@ -131,7 +131,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     {
         require(Channel.PUSH);
         final String endpoint = text(only(body, "endpoint", "keys", "expirationTime"), "endpoint");
-        Poster.check("endpoint", endpoint, ENDPOINT_LENGTH_MAX);
+        Poster.check("endpoint", endpoint, ENDPOINT_LENGTH_MAX, settings.allowedNetworks());
         final JsonNode given = only(body.path("keys"), "p256dh", "auth");
         final Contacts.Browser browser =
             new Contacts.Browser(Message.idOf(endpoint).substring("msg_".length()), endpoint,
@@ -175,7 +175,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     Contacts setWebhook(final Transaction sql, final String person, final JsonNode body) throws SQLException
     {
         final String url = text(only(body, "url"), "url");
-        Poster.check("url", url, Poster.URL_LENGTH_MAX);
+        Poster.check("url", url, Poster.URL_LENGTH_MAX, settings.allowedNetworks());
         return Contacts.change(sql, person, contacts -> contacts.webhook = url);
     }
 

@@ -25,6 +25,7 @@ final class Dispatcher implements AutoCloseable
     private static final long REST_MS = 5;
     private static final long RETRY_MS = 500;
     private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long LATE_SECONDS = 30;
     private static final long CLOSE_MS = 2_000;
 
     private final Store store;
@@ -138,6 +139,14 @@ final class Dispatcher implements AutoCloseable
         meters.counter(
             "gavel_notifier_forgotten_total", "Dead letters that were deleted to make room.", queues::forgotten);
         meters.flag("gavel_notifier_database_up", "1 while the notifier's database works.", store::isUp);
+    }
+
+    String warning()
+    {
+        return !store.isUp() ? "the notifier's database does not answer" : counts.stream()
+            .filter(count -> count.overdueSeconds() >= LATE_SECONDS).findFirst()
+            .map(count -> "messages by " + count.channel() + " have been waiting for " + count.overdueSeconds() +
+            " seconds").orElse("");
     }
 
     private double count(final Channel channel, final ToDoubleFunction<DeadLetters.Count> figure)

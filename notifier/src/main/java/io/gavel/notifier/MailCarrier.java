@@ -68,7 +68,8 @@ final class MailCarrier implements Carrier
         }
         catch (final MessagingException e)
         {
-            return new Result(Verdict.OUTAGE, server.host() + ":" + server.port() + ": " + Carrier.reason(e));
+            return new Result(Verdict.OUTAGE, server.host() + ":" + server.port() + ": " + Carrier.reason(e) +
+                (Carrier.reason(e).contains("certification path") ? ": name its authority in mail.ca.file" : ""));
         }
 
         try

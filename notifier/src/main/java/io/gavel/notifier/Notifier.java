@@ -1,5 +1,6 @@
 package io.gavel.notifier;
 
+import io.gavel.format.SyncedFiles;
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.monitoring.Meters;
@@ -112,6 +113,12 @@ public final class Notifier implements AutoCloseable
 
     private Notifier start(final Supplier<Post> opener)
     {
+        if (!settings.isPostgres() && Files.exists(retiredMark()))
+        {
+            throw new GatewayConfigurationException("the notifier in " + settings.database() + " was migrated: set " +
+                "database in the " +
+                "notifier's file to PostgreSQL, or delete " + retiredMark() + " to go back");
+        }
         final Map<Channel, Carrier> carriers = new EnumMap<>(Channel.class);
         for (final Channel channel : settings.channels())
         {
@@ -162,6 +169,26 @@ public final class Notifier implements AutoCloseable
     public long copyTo(final Transaction target)
     {
         return store.run(source -> Tables.copy(source, target));
+    }
+
+    /** After a copy: no process may send from this notifier's file any more. */
+    public void retire() throws IOException
+    {
+        if (!settings.isPostgres())
+        {
+            SyncedFiles.replace(retiredMark(), new byte[0]);
+        }
+    }
+
+    private Path retiredMark()
+    {
+        return Path.of(settings.database() + ".migrated");
+    }
+
+    /** What an operator has to do something about, as a clause that anybody may read; empty for nothing. */
+    public String warning()
+    {
+        return dispatcher.warning();
     }
 
     /** Adds the metrics of the queues, which a process has once it sends. */

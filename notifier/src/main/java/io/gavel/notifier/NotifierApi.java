@@ -103,7 +103,8 @@ public final class NotifierApi
             page(404, "This link is no longer valid. Enter your address again for a new one.", ""));
         add("POST", UNSUBSCRIBE, call -> store.transact(sql -> changes.followLink(sql, call.token(), false)) ?
             page(200, "This address gets no more mail.", "") :
-            page(404, "This link is no longer valid. If mail still comes, use the link in the newest one.", ""));
+            page(404, "This link was used already, or its address was replaced. If mail still comes, use the link in " +
+            "the newest one.", ""));
         FILES.forEach((name, type) ->
             add("GET", ROOT + name, call -> new Answer(200, type, files.computeIfAbsent(name, NotifierApi::resource))));
     }

@@ -24,6 +24,7 @@ import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.io.IOException;
@@ -143,9 +144,29 @@ public final class Poster implements Post
         }
         catch (final IllegalArgumentException e)
         {
-            throw ApiException.invalidParameter(field + " is no address: " + e.getMessage());
+            throw ApiException.invalidParameter(
+                field + " is no address: " + e.getMessage() + "; expected https://HOST/PATH");
         }
         throw ApiException.invalidParameter(field + " '" + url + "': expected https://HOST/PATH, or http");
+    }
+
+    /** As {@link #check}, and refuses an address in numbers that no post would go to. */
+    static void check(final String field, final String url, final int lengthMax, final String allowedNetworks)
+    {
+        check(field, url, lengthMax);
+        final String host = URI.create(url).getHost();
+        final InetAddress numbers = NetUtil.createInetAddressFromIpAddressString(host);
+        if (null != numbers && !isAllowed(new InetSocketAddress(numbers, 0), rules(allowedNetworks)))
+        {
+            throw ApiException.invalidParameter(
+                field + ": " + host + " is a local or private address, which the operator has not allowed");
+        }
+    }
+
+    private static boolean isAllowed(final InetSocketAddress address, final List<IpSubnetFilterRule> allowed)
+    {
+        return OWN_NETWORKS.stream().noneMatch(network -> network.matches(address)) ||
+            allowed.stream().anyMatch(network -> network.matches(address));
     }
 
     private static boolean isTls(final URI uri)
@@ -180,8 +201,7 @@ public final class Poster implements Post
             for (final InetAddress each : InetAddress.getAllByName(uri.getHost()))
             {
                 final InetSocketAddress address = new InetSocketAddress(each, port(uri));
-                if (OWN_NETWORKS.stream().noneMatch(network -> network.matches(address)) ||
-                    allowed.stream().anyMatch(network -> network.matches(address)))
+                if (isAllowed(address, allowed))
                 {
                     return address;
                 }

@@ -193,6 +193,7 @@ class MailTest
             rig.advance(Duration.ofMinutes(1));
         }
         assertEquals(List.of(60L, 0L), List.of(rig.count(Channel.EMAIL).waiting(), rig.count(Channel.EMAIL).dead()));
+        await(() -> rig.notifier.warning().startsWith("messages by EMAIL have been waiting for 3"));
 
         startServer();
         await(() ->

@@ -56,6 +56,7 @@ class NotifierApiTest
         "PUT /email | {'address':'ann@example.com\\nBcc: eve@example.com'} | one e-mail address",
         "PUT /email | {'adress':'ann@example.com'} | field 'adress' is not known",
         "PUT /webhook | {'url':'file:///etc/passwd'} | expected https://HOST/PATH",
+        "PUT /webhook | {'url':'http://[::1]:8080/hook'} | local or private address",
         "POST /webhook/secret | {'keepOldSeconds':-1} | from 0 to 604800",
         "POST /push | {'endpoint':'ftp://example.com'," + KEYS + "} | endpoint 'ftp",
         "POST /push | {'endpoint':'https://example.com'} | p256dh is missing",

@@ -191,6 +191,7 @@ class QueuesTest
             server.kill();
             answer.complete(200);
             assertEquals("NOTIFIER_UNAVAILABLE", rig.refusal("ann", "GET", "", "").code());
+            await(() -> rig.notifier.warning().equals("the notifier's database does not answer"));
 
             server.start();
             rig.tell("ann", Topic.FILL, "Two");

@@ -66,7 +66,8 @@ final class Notices
     OfEvent ofNewKey(final long eventId, final long timeNs)
     {
         return new OfEvent(eventId, new Notice(person, Topic.API_KEY, "api_key.added", cause(eventId),
-            Instant.EPOCH.plusNanos(timeNs), "You have a new API key: if you did not ask for it, revoke it at once.",
+            Instant.EPOCH.plusNanos(timeNs),
+            "You have a new API key: if you did not ask for it, list your keys and revoke it at once.",
             "{\"type\":\"key\",\"seq\":" + eventId + "}"));
     }
 
@@ -108,13 +109,13 @@ final class Notices
             case BALANCE_EXHAUSTED -> "was cancelled because your balance ran out";
             case SELF_TRADE -> "was cancelled because it would have traded with your own order";
             case VOLATILITY_PAUSE -> "was cancelled because trading paused after a sharp price move";
-            case KILL_SWITCH -> "was cancelled by a kill switch";
+            case KILL_SWITCH -> "was cancelled by a kill switch, or because your access was turned off";
             case DISCONNECTED -> "was cancelled because your connection ended";
             case DEAD_MAN -> "was cancelled because your dead man's timer ran out";
             case ACCOUNT_STATUS -> "was cancelled because its account was suspended or closed";
             case DAY_LIMIT -> "was cancelled because you reached your limit for the day";
             case NO_ROOM -> "was cancelled because the book had no room for its price";
-            case DELISTED -> "was cancelled because the instrument was delisted";
+            case DELISTED -> "was cancelled because the instrument was delisted, or moved within the venue";
             case TICK_OR_LOT_CHANGED -> "was cancelled because the instrument's tick or lot changed";
             case CORPORATE_ACTION -> "was cancelled because of a corporate action";
         };

@@ -43,6 +43,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import static io.gavel.schema.KeyRights.READ;
 import static io.gavel.schema.KeyRights.TRADE;
@@ -60,6 +61,7 @@ public final class TradingRoutes implements Dialect
     private final Requests requests;
     private final SignedRequests signed;
     private final TraderReports reports;
+    private Supplier<String> notifierWarning = () -> "";
     private final List<Route> routes = new ArrayList<>();
 
     /**
@@ -280,12 +282,20 @@ public final class TradingRoutes implements Dialect
             error.httpStatus() == 401 ? context.header("WWW-Authenticate", "Gavel-Signature") : context, error);
     }
 
+    /** Before it serves: has the health say what is wrong with the notifier. */
+    public TradingRoutes warningOf(final Supplier<String> notifier)
+    {
+        notifierWarning = notifier;
+        return this;
+    }
+
     private CompletableFuture<Object> health(final long eventSeq)
     {
         return service.lookups().read(reader -> Documents.of(
             "eventSeq", eventSeq, "recordsEventSeq", service.lookups().recordsEventSeq(),
             "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened(),
-            "groupsProblem", requests.groupsProblem(), "certificateWarning", requests.certificateWarning()));
+            "groupsProblem", requests.groupsProblem(), "certificateWarning", requests.certificateWarning(),
+            "notifierWarning", notifierWarning.get()));
     }
 
     private CompletableFuture<?> place(final int participantId, final byte[] body)

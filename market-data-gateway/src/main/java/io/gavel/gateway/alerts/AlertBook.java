@@ -111,6 +111,12 @@ final class AlertBook
         moved.forEachOrderedLong(id -> add(storedConditions.apply(id), id));
     }
 
+    /** An instrument's windows begin anew. */
+    void onSplit(final int instrumentId)
+    {
+        windows.forget(instrumentId);
+    }
+
     /** Takes a trade in that conditions don't look at: it counts for the windows of those that look at later ones. */
     void onOldTrade(final int instrumentId, final Trade trade)
     {

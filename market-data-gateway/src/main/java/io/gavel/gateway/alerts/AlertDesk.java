@@ -10,9 +10,12 @@ import io.gavel.gateway.republish.TradeListener;
 import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
+import io.gavel.schema.InstrumentAdjustedDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongArrayList;
@@ -108,6 +111,10 @@ public final class AlertDesk implements Alerts, TradeListener
     {
     }
 
+    private record Split(int instrumentId, long eventSeq) implements News
+    {
+    }
+
     /** Instruments that have moved to other shards, by their ids. */
     private record Moves(Map<Integer, Listing> instruments, boolean areAll, long eventSeq, long timeNs) implements News
     {
@@ -154,6 +161,7 @@ public final class AlertDesk implements Alerts, TradeListener
         ownNotifier = isOwn ? notifier : null;
         try
         {
+            AlertMigration.noteNotifier(directory, notifier.settings());
             relay = new TriggerRelay(this, notifier.outbox(), directory);
             store = new AlertStore(directory, alertsMax, triggerRoom);
         }
@@ -328,6 +336,21 @@ public final class AlertDesk implements Alerts, TradeListener
         offer(new Moves(moved, areAll, eventSeq, markets.stream().mapToLong(Market::timeNs).max().orElse(0)));
     }
 
+    /** Feed's thread: looks at any event of the venue, for splits. */
+    public void onEvent(
+        final int templateId, final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
+    {
+        if (InstrumentAdjustedDecoder.TEMPLATE_ID == templateId)
+        {
+            final InstrumentAdjustedDecoder event =
+                new InstrumentAdjustedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            if (event.newShares() != event.oldShares())
+            {
+                offer(new Split(event.instrumentId(), eventSeq));
+            }
+        }
+    }
+
     private void offer(final News next)
     {
         while (!trades.offer(next) && !isClosed)
@@ -344,6 +367,10 @@ public final class AlertDesk implements Alerts, TradeListener
             if (next instanceof final PublicTrade trade)
             {
                 lookAt(trade);
+            }
+            else if (next instanceof Split split)
+            {
+                book.onSplit(split.instrumentId());
             }
             else
             {

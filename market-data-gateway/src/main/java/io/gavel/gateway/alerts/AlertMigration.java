@@ -15,6 +15,7 @@ import io.gavel.notifier.Transaction;
 import org.agrona.collections.LongArrayList;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 public final class AlertMigration
 {
     private static final String DONE_FILE = "alerts.migrated";
+    private static final String NOTIFIER_FILE = "alerts.notifier";
     private static final int AT_ONCE = 5_000;
 
     private final AlertStore files;
@@ -67,7 +69,7 @@ public final class AlertMigration
     /**
      * Migrates, and leaves the directory's files as a copy. The caller has locked the directory.
      *
-     * @param from the notifier that the gateway has had; null for the one in its directory.
+     * @param from the notifier that the gateway has had; null for the one that it has last run with.
      * @param url  of PostgreSQL.
      * @throws GatewayConfigurationException where there is nothing to migrate, or the database is in use.
      */
@@ -78,7 +80,7 @@ public final class AlertMigration
             throw new GatewayConfigurationException(directory +
                 (isDone(directory) ? " was migrated already" : " has no alerts: name a gateway's data directory"));
         }
-        final NotifierSettings old = null != from ? from : AlertDesk.ownNotifier(directory, Map.of());
+        final NotifierSettings old = null != from ? from : notedNotifier(directory);
         try (AlertStore files = new AlertStore(directory, AlertStore.roomOf(directory), AlertStore.TRIGGER_ROOM);
             Notifier source = Notifier.open(old);
             Notifier target = Notifier.open(NotifierSettings.of(Map.of("database", url)));
@@ -105,8 +107,39 @@ public final class AlertMigration
                 return new Result(migration.alerts, migration.triggerIds.size(), people);
             });
             SyncedFiles.replace(directory.resolve(DONE_FILE), new byte[0]);
+            source.retire();
             return result;
         }
+    }
+
+    /** Notes which notifier a gateway runs with, so that no migration leaves its people behind. */
+    static void noteNotifier(final Path directory, final NotifierSettings notifier) throws IOException
+    {
+        final Path file = directory.resolve(NOTIFIER_FILE);
+        if (notifier.database().equals(AlertDesk.ownNotifier(directory, Map.of()).database()))
+        {
+            Files.deleteIfExists(file);
+        }
+        else
+        {
+            SyncedFiles.replace(file, notifier.database().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static NotifierSettings notedNotifier(final Path directory) throws IOException
+    {
+        final Path file = directory.resolve(NOTIFIER_FILE);
+        if (Files.notExists(file))
+        {
+            return AlertDesk.ownNotifier(directory, Map.of());
+        }
+        final NotifierSettings noted = NotifierSettings.of(Map.of("database", Files.readString(file)));
+        if (!noted.isPostgres() && Files.notExists(Path.of(noted.database())))
+        {
+            throw new GatewayConfigurationException("the gateway's notifier was in " + noted.database() +
+                ", which is gone: name its file of settings by --notifier");
+        }
+        return noted;
     }
 
     private void begin(final Transaction sql) throws SQLException

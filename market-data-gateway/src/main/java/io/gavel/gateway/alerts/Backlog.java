@@ -9,6 +9,7 @@ import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.TradeReader;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.AssetRenamedDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -44,7 +45,9 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
     private final Instruments instruments;
     private final TradeReader reader = new TradeReader(this);
     private final TradeWindows windows = new TradeWindows();
-    private final Long2LongHashMap lastTicks = new Long2LongHashMap(0);
+    // What each instrument's last trade has left. Trades up to exactFrom only fill the windows.
+    private final Map<Integer, long[]> lastTrades = new HashMap<>();
+    private final Alerts.Place exactFrom;
     private final Long2LongHashMap outsideLastTicks = new Long2LongHashMap(0);
     private final List<Deque<SeenTrade>> parts =
         Stream.<Deque<SeenTrade>>generate(ArrayDeque::new).limit(Places.OUTSIDE + 1).toList();
@@ -62,14 +65,15 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
     private long movedNs = System.nanoTime();
 
     /** With null for the streams and the mark, it has other venues' trades alone. */
-    Backlog(final BiFunction<Checkpoint, EventListener, Projection.Stream> streams, final Places.Mark from,
+    Backlog(final BiFunction<Checkpoint, EventListener, Projection.Stream> streams, final Places.Start from,
         final Instruments instruments)
     {
         this.streams = streams;
         this.instruments = instruments;
-        reached = null == from ? Checkpoint.BEGINNING : from.checkpoint();
+        reached = null == from ? Checkpoint.BEGINNING : from.early().checkpoint();
         deliveredSeq = reached.eventSeq();
-        lastTicks.putAll(null == from ? Map.of() : from.lastTicks());
+        exactFrom = null == from ? Alerts.Place.NONE : from.exact().place();
+        lastTrades.putAll(null == from ? Map.of() : from.exact().lastTrades());
         Arrays.fill(done, Alerts.Place.NONE);
     }
 
@@ -169,17 +173,32 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
     public void onTrade(final int instrumentId, final Trade trade)
     {
         lastTrade = new Alerts.Place(trade.timeNs(), deliveredSeq);
-        final long before = lastTicks.put(instrumentId, trade.priceTicks());
+        if (!lastTrade.isAfter(exactFrom))
+        {
+            windows.onTrade(instrumentId, trade);
+            return;
+        }
+        final TradeWindows.Figures figures =
+            windows.figures(instrumentId, lastTrades.getOrDefault(instrumentId, TradeWindows.Figures.NO_TRADE), trade);
+        lastTrades.put(instrumentId, figures.after());
         final int part = Places.partOf(instrumentId);
         if (lastTrade.isAfter(done[part]))
         {
             lastQueued.put(instrumentId, lastTrade);
-            parts.get(part).add(new SeenTrade(
-                instrumentId, trade, deliveredSeq, lastTrade, windows.figures(instrumentId, before, trade), null));
+            parts.get(part).add(new SeenTrade(instrumentId, trade, deliveredSeq, lastTrade, figures, null));
         }
-        else
+    }
+
+    @Override
+    public void onAdjusted(final InstrumentAdjustedDecoder event)
+    {
+        if (event.newShares() != event.oldShares())
         {
-            windows.onTrade(instrumentId, trade);
+            windows.forget(event.instrumentId());
+            if (new Alerts.Place(event.timeNs(), deliveredSeq).isAfter(exactFrom))
+            {
+                lastTrades.computeIfPresent(event.instrumentId(), (id, last) -> TradeWindows.Figures.ofPrice(last[0]));
+            }
         }
     }
 
@@ -264,9 +283,9 @@ final class Backlog implements EventListener, TradeReader.Listener, AutoCloseabl
     /** A mark of where it is, if that is in a later minute than the given one. */
     Optional<Places.Mark> markAfter(final long minute)
     {
-        return reached.eventSeq() == deliveredSeq &&
+        return reached.eventSeq() == deliveredSeq && read().isAfter(exactFrom) &&
             TimeUnit.NANOSECONDS.toMinutes(Math.abs(reached.timeNs())) > minute ?
-            Optional.of(new Places.Mark(reached, new HashMap<>(lastTicks))) : Optional.empty();
+            Optional.of(new Places.Mark(reached, new HashMap<>(lastTrades))) : Optional.empty();
     }
 
     @Override

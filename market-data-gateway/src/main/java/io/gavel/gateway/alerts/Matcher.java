@@ -204,24 +204,25 @@ final class Matcher implements Agent
 
         final AlertTables own = new AlertTables(known.shardId());
         final Places places = new Places(known.shardId());
-        final Places.Mark from = store.transact(sql ->
+        final Places.Start from = store.transact(sql ->
         {
             own.begin(sql);
             own.lock(sql);
-            final Places.Mark stored = places.start(sql).orElse(null);
+            final Places.Start stored = places.start(sql).orElse(null);
             return null != stored || null == known.mark() ? stored : places.mark(sql, known.mark());
         });
         if (null != from || null == venue.streams())
         {
             final AlertTables.Head head = store.run(own::head).orElseThrow();
             final AlertTables.Stamp stamp = store.run(sql -> AlertTables.stamp(sql, head.change()));
-            position = null == from ? -1 : from.checkpoint().position();
-            markedMinute = null == from ? 0 : from.minute();
+            position = null == from ? -1 : from.early().checkpoint().position();
+            markedMinute = null == from ? 0 : from.exact().minute();
+            // Requests need not wait for the copy.
+            tables = own;
             backlog = new Backlog(venue.streams(), from, instruments);
             copy = new AlertCopy(Math.max(alertsMax, head.alerts()));
             loadedId = own.baseId();
             loadedChange = stamp;
-            tables = own;
         }
         return 1;
     }
@@ -316,7 +317,7 @@ final class Matcher implements Agent
         final Optional<Places.Mark> mark = backlog.isFit() ? backlog.markAfter(markedMinute) : Optional.empty();
         if (mark.isPresent())
         {
-            position = new Places(tables.shardId()).mark(sql, mark.get()).checkpoint().position();
+            position = new Places(tables.shardId()).mark(sql, mark.get()).early().checkpoint().position();
             connection.commit();
             markedMinute = mark.get().minute();
         }

@@ -1,9 +1,11 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.notifier.Transaction;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -12,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * How far a shard's alerts have looked at the trades. The instruments are in <em>parts</em>, each with a place of its
@@ -29,22 +31,46 @@ record Places(int shardId)
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(Collections.max(Condition.WINDOWS_MINUTES));
     private static final String COLUMNS = "event_seq, position, time_ns, venue_id, epoch, last_ticks";
 
-    /** A place in the events, with the price of each instrument's last trade up to there. */
-    record Mark(Checkpoint checkpoint, Map<Long, Long> lastTicks)
+    /**
+     * A place in the events, with each instrument's last trade up to there, as {@link TradeWindows.Figures#after()} has
+     * it.
+     */
+    record Mark(Checkpoint checkpoint, Map<Integer, long[]> lastTrades)
     {
         /** Of books that are at a checkpoint. Before the first event they may be ahead of it. */
         static Mark of(final Checkpoint checkpoint, final Markets markets)
         {
-            return new Mark(checkpoint,
-                markets.all().stream().filter(market -> checkpoint.eventSeq() > 0 && null != market.lastTrade())
-                .collect(Collectors.toMap(
-                market -> (long)market.instrument().instrumentId(), market -> market.lastTrade().priceTicks())));
+            final Map<Integer, long[]> lastTrades = new HashMap<>();
+            for (final Market market : markets.all())
+            {
+                if (checkpoint.eventSeq() > 0 && null != market.lastTrade())
+                {
+                    lastTrades.put(market.instrument().instrumentId(),
+                        TradeWindows.Figures.ofPrice(market.lastTrade().priceTicks()));
+                }
+            }
+            return new Mark(checkpoint, lastTrades);
+        }
+
+        Alerts.Place place()
+        {
+            return new Alerts.Place(Math.abs(checkpoint.timeNs()), checkpoint.eventSeq());
         }
 
         long minute()
         {
-            return TimeUnit.NANOSECONDS.toMinutes(Math.abs(checkpoint.timeNs()));
+            return TimeUnit.NANOSECONDS.toMinutes(place().timeNs());
         }
+    }
+
+    /**
+     * Where a gateway begins.
+     *
+     * @param exact the newest mark that all parts have passed.
+     * @param early a whole window before that. The trades from there on fill the windows.
+     */
+    record Start(Mark early, Mark exact)
+    {
     }
 
     static int partOf(final int instrumentId)
@@ -75,39 +101,48 @@ record Places(int shardId)
         return Collections.min(places.subList(0, PARTS)).timeNs();
     }
 
-    /** The newest mark from which a gateway has the whole window of each trade that is still to be looked at. */
-    Optional<Mark> start(final Transaction sql) throws SQLException
+    /** Empty before the first mark. */
+    Optional<Start> start(final Transaction sql) throws SQLException
     {
-        return sql.list(row ->
-        {
-            final Long[] pairs = (Long[])row.getArray(6).getArray();
-            final Map<Long, Long> lastTicks = new HashMap<>();
-            for (int i = 0; i < pairs.length; i += 2)
-            {
-                lastTicks.put(pairs[i], pairs[i + 1]);
-            }
-            return new Mark(new Checkpoint(
-                row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)), lastTicks);
-        }, "SELECT " + COLUMNS + " FROM alert_marks WHERE shard = ? AND minute >= COALESCE((SELECT MAX(minute) " +
-            "FROM alert_marks WHERE shard = ? AND abs(time_ns) <= ?), 0) ORDER BY minute LIMIT 1", shardId, shardId,
-            reachedNs(read(sql)) - WINDOW_NS)
-            .stream().findAny();
+        final Mark exact = markBefore(sql, reachedNs(read(sql)));
+        return null == exact ? Optional.empty() :
+            Optional.of(new Start(markBefore(sql, exact.place().timeNs() - WINDOW_NS), exact));
     }
 
-    /**
-     * Stores a mark unless its minute has one, deletes those that nobody begins with, and returns the first that is
-     * left.
-     */
-    Mark mark(final Transaction sql, final Mark mark) throws SQLException
+    /** The newest before a time, or else the oldest; null where there is none. */
+    private Mark markBefore(final Transaction sql, final long timeNs) throws SQLException
+    {
+        return sql.list(Places::mark, "SELECT " + COLUMNS + " FROM alert_marks WHERE shard = ? AND minute >= " +
+            "COALESCE((SELECT MAX(minute) FROM alert_marks WHERE shard = ? AND abs(time_ns) < ?), 0) " +
+            "ORDER BY minute LIMIT 1", shardId, shardId, timeNs).stream().findAny().orElse(null);
+    }
+
+    // The array has each instrument's id, followed by its figures.
+    private static Mark mark(final ResultSet row) throws SQLException
+    {
+        final long[] values = Stream.of((Long[])row.getArray(6).getArray()).mapToLong(Long::longValue).toArray();
+        final int length = 1 + TradeWindows.Figures.NO_TRADE.length;
+        final Map<Integer, long[]> lastTrades = new HashMap<>();
+        for (int i = 0; i < values.length; i += length)
+        {
+            lastTrades.put((int)values[i], Arrays.copyOfRange(values, i + 1, i + length));
+        }
+        return new Mark(
+            new Checkpoint(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)), lastTrades);
+    }
+
+    /** Stores a mark unless its minute has one, and deletes those that nobody begins with. */
+    Start mark(final Transaction sql, final Mark mark) throws SQLException
     {
         final Checkpoint at = mark.checkpoint();
-        sql.update("INSERT INTO alert_marks (shard, minute, " + COLUMNS +
-            ") VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-            shardId, mark.minute(), at.eventSeq(), at.position(), at.timeNs(), at.venueId(), at.epoch(),
-            mark.lastTicks().entrySet().stream().flatMapToLong(each -> LongStream.of(each.getKey(), each.getValue()))
-            .toArray());
-        final Mark start = start(sql).orElseThrow();
-        sql.update("DELETE FROM alert_marks WHERE shard = ? AND minute < ?", shardId, start.minute());
+        final long[] values = mark.lastTrades().entrySet().stream()
+            .flatMapToLong(each -> LongStream.concat(LongStream.of(each.getKey()), LongStream.of(each.getValue())))
+            .toArray();
+        sql.update("INSERT INTO alert_marks (shard, minute, " + COLUMNS + ") " +
+            "VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+            shardId, mark.minute(), at.eventSeq(), at.position(), at.timeNs(), at.venueId(), at.epoch(), values);
+        final Start start = start(sql).orElseThrow();
+        sql.update("DELETE FROM alert_marks WHERE shard = ? AND minute < ?", shardId, start.early().minute());
         return start;
     }
 }

@@ -26,34 +26,50 @@ final class TradeWindows
     /**
      * What conditions look at of a trade. A window is named by its place in {@link Condition#WINDOWS_MINUTES}.
      *
-     * @param lastTicks price of the trade before, 0 for none.
-     * @param values    three for each window.
+     * @param before the same as {@code after} for the trade before; {@link #NO_TRADE} for none.
+     * @param after  the price, and then each window's average.
      */
-    record Figures(long lastTicks, long priceTicks, long[] values)
+    record Figures(long[] before, long[] after, long[] moves)
     {
-        static final int LENGTH = 3 * Condition.WINDOWS_MINUTES.size();
-
-        private static final long[] NONE = new long[LENGTH];
+        static final long[] NO_TRADE = new long[1 + Condition.WINDOWS_MINUTES.size()];
 
         /** For an instrument without a condition that has a window. */
         static Figures ofPrices(final long lastTicks, final long priceTicks)
         {
-            return new Figures(lastTicks, priceTicks, NONE);
+            return new Figures(ofPrice(lastTicks), ofPrice(priceTicks), NO_TRADE);
+        }
+
+        /** A price without averages. */
+        static long[] ofPrice(final long ticks)
+        {
+            final long[] values = NO_TRADE.clone();
+            values[0] = ticks;
+            return values;
+        }
+
+        long lastTicks()
+        {
+            return before[0];
+        }
+
+        long priceTicks()
+        {
+            return after[0];
         }
 
         long averageBefore(final int window)
         {
-            return values[3 * window];
+            return before[1 + window];
         }
 
         long average(final int window)
         {
-            return values[3 * window + 1];
+            return after[1 + window];
         }
 
         long move(final int window)
         {
-            return values[3 * window + 2];
+            return moves[window];
         }
     }
 
@@ -168,18 +184,32 @@ final class TradeWindows
     /** Takes a trade in, and gives what conditions look at. */
     Figures figures(final int instrumentId, final long lastTicks, final Trade trade)
     {
-        final long[] values = new long[Figures.LENGTH];
+        final long[] before = Figures.ofPrice(lastTicks);
         for (int i = 0; i < Condition.WINDOWS_MINUTES.size(); i++)
         {
-            values[3 * i] = average(instrumentId, Condition.WINDOWS_MINUTES.get(i));
+            before[1 + i] = average(instrumentId, Condition.WINDOWS_MINUTES.get(i));
         }
+        return figures(instrumentId, before, trade);
+    }
+
+    /** The same where the caller has {@link Figures#after()} of the trade before, whose window may not be here. */
+    Figures figures(final int instrumentId, final long[] before, final Trade trade)
+    {
         onTrade(instrumentId, trade);
-        for (int i = 0; i < Condition.WINDOWS_MINUTES.size(); i++)
+        final long[] after = Figures.ofPrice(trade.priceTicks());
+        final long[] moves = new long[Condition.WINDOWS_MINUTES.size()];
+        for (int i = 0; i < moves.length; i++)
         {
-            values[3 * i + 1] = average(instrumentId, Condition.WINDOWS_MINUTES.get(i));
-            values[3 * i + 2] = move(instrumentId, Condition.WINDOWS_MINUTES.get(i), trade.priceTicks());
+            after[1 + i] = average(instrumentId, Condition.WINDOWS_MINUTES.get(i));
+            moves[i] = move(instrumentId, Condition.WINDOWS_MINUTES.get(i), trade.priceTicks());
         }
-        return new Figures(lastTicks, trade.priceTicks(), values);
+        return new Figures(before, after, moves);
+    }
+
+    /** After a split, earlier prices say nothing about later ones. */
+    void forget(final int instrumentId)
+    {
+        windows.remove(instrumentId);
     }
 
     void onTrade(final int instrumentId, final Trade trade)

@@ -24,6 +24,7 @@ import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MarketDataType;
 import io.gavel.venue.Sleeper;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 import java.lang.System.Logger;
@@ -67,7 +68,7 @@ public final class Republisher implements EventListener, MarketListener
         new ManyToOneConcurrentArrayQueue<>(QUESTIONS_MAX);
     private final Sleeper sleeper = new Sleeper();
     private volatile FeedState state = FeedState.CATCHING_UP;
-    private EventListener tap = (templateId, buffer, offset, length, seq) -> {};
+    private EventListener[] taps = {};
     private int node = -1;
     private long eventSeq;
     // The markets are those of a checkpoint, and no node has said yet that they are its own.
@@ -190,7 +191,7 @@ public final class Republisher implements EventListener, MarketListener
     /** Has someone who gets all events as they are, private ones too; before the feed's thread begins. */
     public void tap(final EventListener listener)
     {
-        tap = listener;
+        taps = ArrayUtil.add(taps, listener);
     }
 
     /** Has clients of the stream; before the feed's thread begins. */
@@ -316,7 +317,10 @@ public final class Republisher implements EventListener, MarketListener
         final int templateId, final DirectBuffer buffer, final int offset, final int length, final long seq)
     {
         eventSeq = seq;
-        tap.onEvent(templateId, buffer, offset, length, seq);
+        for (final EventListener tap : taps)
+        {
+            tap.onEvent(templateId, buffer, offset, length, seq);
+        }
         candles.onEvent(templateId, buffer, offset, seq);
         try
         {

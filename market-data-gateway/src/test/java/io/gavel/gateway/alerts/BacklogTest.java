@@ -22,6 +22,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class BacklogTest
 {
+    private static final Places.Mark FIRST =
+        new Places.Mark(Checkpoint.BEGINNING, Map.of(1, TradeWindows.Figures.ofPrice(99)));
+
     private final EventEncoder events = new EventEncoder();
     private final AtomicReference<LostEvents> restore = new AtomicReference<>();
     private final List<byte[]> batches = new ArrayList<>();
@@ -42,7 +45,7 @@ class BacklogTest
             }
             return batches.size();
         }
-    }).apply(from, listener), new Places.Mark(Checkpoint.BEGINNING, Map.of(1L, 99L)),
+    }).apply(from, listener), new Places.Start(FIRST, FIRST),
         new Instruments(new Republisher()));
 
     private void trade(final EventEncoder venue, final long priceTicks)
@@ -76,6 +79,33 @@ class BacklogTest
 
         assertEquals(1, read().size());
         assertEquals(2, backlog.trades(1).element().eventSeq());
+    }
+
+    /** The window of the trade before reaches back further than a gateway reads at its start. */
+    @Test
+    void shouldKnowTheAverageOfATradeThatWasLongAgo()
+    {
+        trade(events, 100);
+        trade(events, 200);
+        read();
+        final Places.Mark exact = backlog.markAfter(0).orElseThrow();
+        trade(events.at(EventEncoder.FIRST_TIME_NS + TimeUnit.HOURS.toNanos(1)), 300);
+        final Backlog started = new Backlog(
+            new MemoryEvents(batches), new Places.Start(new Places.Mark(new Checkpoint(1, 1), Map.of()), exact), null);
+        IntStream.range(0, 3).forEach(i -> started.poll());
+
+        assertEquals(List.of(150L * Condition.PARTS_OF_TICK),
+            started.trades(1).stream().map(seen -> seen.figures().averageBefore(2)).toList());
+    }
+
+    @Test
+    void shouldSeeNoMoveInASplit()
+    {
+        trade(events, 150);
+        trade(events.adjusted(1, 100, 3, 2), 100);
+        read();
+
+        assertEquals(0, backlog.trades(1).getLast().figures().move(2));
     }
 
     @Test

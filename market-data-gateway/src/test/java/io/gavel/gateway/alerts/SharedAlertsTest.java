@@ -359,6 +359,25 @@ class SharedAlertsTest
         }
     }
 
+    @Test
+    void shouldMigrateTheNotifierThatTheGatewayHasRunWithAndLetNobodySendFromIt() throws Exception
+    {
+        final Path data = directory.resolve("data");
+        final Path notifier = Files.writeString(directory.resolve("notifier.properties"), "database=shared.db");
+        try (Gateway gateway = Gateway.launch(context(data).set(GatewayContext.ALERTS_URL, "")
+            .set(GatewayContext.NOTIFIER, notifier.toString()).events(new MemoryEvents(batches)).conclude()))
+        {
+            call(gateway, "PUT", "/v1/notifier/choices", "{'ALERT':['WEBHOOK']}");
+            call(gateway, "GET", "/v1/alerts", "");
+        }
+
+        assertEquals(new AlertMigration.Result(0, 0, 1), Gateway.migrateAlerts(data, null, url));
+        try (Notifier old = Notifier.open(NotifierSettings.read(notifier)))
+        {
+            assertRefused("was migrated", old::start);
+        }
+    }
+
     private static void assertRefused(final String expected, final org.junit.jupiter.api.function.Executable action)
     {
         final String message = assertThrows(GatewayConfigurationException.class, action).getMessage();

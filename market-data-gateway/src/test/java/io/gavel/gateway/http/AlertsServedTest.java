@@ -1,20 +1,22 @@
 package io.gavel.gateway.http;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.GatewayRig;
 import io.gavel.schema.Side;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @Timeout(300)
 @Tag("slow")
@@ -74,6 +76,23 @@ class AlertsServedTest
             final JsonNode kept = GatewayRig.parse(
                 send(rig, "GET", "/v1/alerts/triggers", GatewayRig.TOKEN, "").body()).get("triggers").get(0);
             assertEquals("NO_WEBHOOK", kept.get("webhook").asText(), kept.toString());
+        }
+    }
+
+    @Test
+    void shouldNotTakeASplitForAMove() throws IOException
+    {
+        try (GatewayRig rig = new GatewayRig(directory))
+        {
+            rig.events().instrument(7, "AAPL", 1).added(7, 1, Side.SELL, 150, 1).executed(7, 1, Side.BUY, 150, 1, 0);
+            rig.publish();
+            add(rig, "{\"symbol\":\"AAPL\",\"condition\":\"MOVES\",\"percent\":\"10\",\"minutes\":5}");
+            rig.events().adjusted(7, 100, 3, 2).added(7, 2, Side.SELL, 100, 1).executed(7, 2, Side.BUY, 100, 1, 0)
+                .added(7, 3, Side.SELL, 110, 1).executed(7, 3, Side.BUY, 110, 1, 0);
+            rig.publish();
+
+            assertEquals(List.of("1.10"), GatewayRig.parse(
+                send(rig, "GET", "/v1/alerts/triggers", GatewayRig.TOKEN, "").body()).findValuesAsText("tradePrice"));
         }
     }
 

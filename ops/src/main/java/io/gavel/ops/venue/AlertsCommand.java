@@ -36,7 +36,7 @@ public final class AlertsCommand extends CommandGroup
         private String url;
 
         @Option(names = "--notifier", paramLabel = "FILE", description =
-            "The notifier's file that the gateway has had so far, if any.")
+            "The notifier's file of settings (default: the notifier that the gateway last ran with).")
         private Path notifier;
 
         @Override
@@ -60,7 +60,7 @@ public final class AlertsCommand extends CommandGroup
                     "migrated alerts: " + result.alerts() + ", triggers: " + result.triggers() +
                     ", people's contacts: " + result.people() +
                     System.lineSeparator() + "Now set " + GatewayContext.ALERTS_URL +
-                    " at each gateway, and start them.");
+                    " at each gateway, and database in the notifier's file if you have one.");
                 return 0;
             }
             catch (final IOException | GatewayConfigurationException | DatabaseException e)

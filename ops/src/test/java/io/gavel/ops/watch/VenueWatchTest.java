@@ -218,6 +218,13 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldWarnOfANotifierThatCannotSend()
+    {
+        clientGateway.put("notifierWarning", "the notifier's database does not answer");
+        assertVerdict(0, Level.WARNING, "Notifications are late.");
+    }
+
+    @Test
     void shouldWarnOfACertificateThatEnds()
     {
         clientGateway.put("certificateWarning", "the certificate ends at 2030-01-01T00:00:00Z");

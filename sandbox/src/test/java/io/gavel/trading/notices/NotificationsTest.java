@@ -114,10 +114,12 @@ class NotificationsTest
         expect("corporate_action.booked: A split added 10100 AAPL to" + account + ".");
 
         ok("DELETE /v1/keys/" + ok("POST /v1/keys {'rights':'READ'}").get("keyId").asText());
-        expect("api_key.added: You have a new API key: if you did not ask for it, revoke it at once.");
+        expect("api_key.added: You have a new API key: if you did not ask for it, list your keys and revoke it at " +
+            "once.");
         alice.buy("MSFT", 7, "90").join();
         done(operator.risk().kill(Scope.PARTICIPANT, alice.participantId()));
-        expect("order.cancelled: Your order to buy 7 MSFT at 90.00 USD was cancelled by a kill switch.");
+        expect("order.cancelled: Your order to buy 7 MSFT at 90.00 USD was cancelled by a kill switch, or because " +
+            "your access was turned off.");
     }
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
      */
     public record Gateway(
         String name, String state, long eventSeq, long lagEvents, long lagMs, long unopenedKeys,
-        String groupsProblem, String certificateWarning)
+        String groupsProblem, String certificateWarning, String notifierWarning)
     {
         /** The state of one that follows the events. */
         public static final String LIVE = "LIVE";
@@ -76,6 +76,14 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
 
         /** The state of a client gateway that runs, but waits for the venue or for its own records. */
         public static final String STALLED = "STALLED";
+
+        /** One whose notifier is in order. */
+        @SuppressWarnings("checkstyle:ParameterNumber")
+        public Gateway(final String name, final String state, final long eventSeq, final long lagEvents,
+            final long lagMs, final long unopenedKeys, final String groupsProblem, final String certificateWarning)
+        {
+            this(name, state, eventSeq, lagEvents, lagMs, unopenedKeys, groupsProblem, certificateWarning, "");
+        }
 
         /** One whose certificate is in order. */
         public Gateway(final String name, final String state, final long eventSeq, final long lagEvents,

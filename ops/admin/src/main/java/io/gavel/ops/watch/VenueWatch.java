@@ -189,7 +189,8 @@ public final class VenueWatch
         final long eventSeq = answer.get().path(eventSeqField).asLong();
         return new Sample.Gateway(name, state, eventSeq, Math.max(0, status.highest( NodeStatus::eventSeq) - eventSeq),
             lagMs(timeMs, NodeStatus::eventSeq, eventSeq), answer.get().path("unopenedKeys").asLong(),
-            answer.get().path("groupsProblem").asText("NONE"), answer.get().path("certificateWarning").asText());
+            answer.get().path("groupsProblem").asText("NONE"), answer.get().path("certificateWarning").asText(),
+            answer.get().path("notifierWarning").asText());
     }
 
     private Sample.Rates rates(final long timeMs, final VenueStatus status)

@@ -92,7 +92,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
             NetworkFindings.standby(sample),
-            certificates(sample), builds(sample), strictness(sample))
+            certificates(sample), notifiers(sample), builds(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
@@ -287,6 +287,14 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         return sample.gateways().stream().filter(gateway -> !gateway.certificateWarning().isEmpty())
             .map(gateway -> warning("The certificate of the " + gateway.name() + " needs a person.",
                 "The " + gateway.name() + " says that " + gateway.certificateWarning() + ".", CERTIFICATE_MEND));
+    }
+
+    private static Stream<Verdict> notifiers(final Sample sample)
+    {
+        return sample.gateways().stream().filter(gateway -> !gateway.notifierWarning().isEmpty())
+            .map(gateway -> warning("Notifications are late.",
+                "The " + gateway.name() + " says that " + gateway.notifierWarning() + ".",
+                "The gateways' logs say why. See docs/operating/runbooks-notifier.md."));
     }
 
     private static Stream<Verdict> strictness(final Sample sample)

@@ -21,6 +21,7 @@ final class FolderNotifier
         "#mail.port=587",
         "#mail.user=gavel",
         "#mail.password.file=secrets/mail.password",
+        "#mail.ca.file=mail-authority.pem",
         "#mail.from=gavel@example.com",
         "# For push messages, say how a push service can reach you:",
         "#push.contact=mailto:operations@example.com", "");
