@@ -46,6 +46,7 @@ final class CatchUp implements AutoCloseable
     private static final String MISMATCH = "its balances differ from the ledger's";
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long BRIEF_MS = 1000;
+    private static final long SHARDS_PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int LOOKS_MAX = 4;
 
     private final Dealer dealer;
@@ -65,6 +66,7 @@ final class CatchUp implements AutoCloseable
     private List<Long> movedBeforeRead;
     private boolean isGatewayFailing;
     private boolean hasAgreed;
+    private long differsSinceNs = System.nanoTime();
     private long dueNs = System.nanoTime();
 
     /**
@@ -254,6 +256,8 @@ final class CatchUp implements AutoCloseable
         });
         places = booked.places;
         assets = newAssets;
+        differsSinceNs =
+            difference.equals(booked.difference) && !difference.isEmpty() ? differsSinceNs : System.nanoTime();
         difference = booked.difference;
         hasAgreed |= difference.isEmpty() && !seeksPlace();
         dueNs = System.nanoTime() + INTERVAL_NS;
@@ -271,7 +275,7 @@ final class CatchUp implements AutoCloseable
     {
         final Custody custody = new Custody(books, venue);
         if (look.isSteady && read != null && read.transfers().isEmpty() &&
-            custody.difference(look.account).equals(toExplain) && !toExplain.isEmpty())
+            custody.difference(look.account).equals(toExplain) && !toExplain.isEmpty() && hasGatewayHadTime())
         {
             final Map<Integer, Omnibus> now = custody.places();
             eventIds.stream().filter(id -> id > now.get(BookedIds.shardOf(id)).transferId()).findFirst()
@@ -294,6 +298,12 @@ final class CatchUp implements AutoCloseable
             new CorporateActions(books).noteOverdue(venue);
         }
         return new Booked(custody.places(), left);
+    }
+
+    // A gateway answers without a shard that is slow, or that it has not reached yet. So one read proves nothing there.
+    private boolean hasGatewayHadTime()
+    {
+        return gateway == null || !link.isSharded() || System.nanoTime() - differsSinceNs >= SHARDS_PATIENCE_NS;
     }
 
     // The shards don't tell a trader where the one sequence stands, so new books learn that from the gateway.
