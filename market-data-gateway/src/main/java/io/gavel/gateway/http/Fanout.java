@@ -338,7 +338,7 @@ final class Fanout implements StreamLoop
             audiences.remove(audience);
             if (audience.isShared)
             {
-                shared.remove(audience.interest());
+                shared.remove(audience.interest(), audience);
             }
             audience.topics.forEach(topic -> forget(audience, topic));
         }
@@ -368,11 +368,16 @@ final class Fanout implements StreamLoop
         }
     }
 
+    /** An audience is written to in one turn. Its size is bounded, as all other work waits for that. */
     private void share(final Audience audience)
     {
-        final Audience same = shared.putIfAbsent(audience.interest(), audience);
-        audience.isShared = null == same;
-        if (null != same)
+        final Audience same = shared.get(audience.interest());
+        audience.isShared = null == same || same.clients.size() >= WRITES_AT_ONCE;
+        if (audience.isShared)
+        {
+            shared.put(audience.interest(), audience);
+        }
+        else
         {
             for (final StreamHandler client : audience.clients)
             {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -211,6 +212,30 @@ class StreamHandlerTest
         assertEquals(List.of(2, 1), List.of(crowd[0].outboundMessages().size(), last.outboundMessages().size()));
         assertEquals(List.of("update", "update"), types(last));
         assertEquals(0, republisher.status().widenedIntervals());
+        Stream.of(crowd).forEach(EmbeddedStream::finishAndReleaseAll);
+    }
+
+    @Test
+    void shouldLetTheLoopDoOtherWorkWithinAHeartbeatToACrowd()
+    {
+        loop.freezeTime();
+        final EmbeddedStream[] crowd =
+            Stream.generate(this::connect).limit(2 * Fanout.WRITES_AT_ONCE).toArray(EmbeddedStream[]::new);
+        for (int i = 0; i < 20; i++)
+        {
+            tick(crowd);
+        }
+        Stream.of(crowd).forEach(EmbeddedStream::messages);
+        final LongSupplier told = () -> Stream.of(crowd).filter(each -> !each.outboundMessages().isEmpty()).count();
+        final long[] toldBeforeOtherWork = new long[1];
+
+        nowNs += TimeUnit.SECONDS.toNanos(1);
+        republisher.doWork(nowNs);
+        loop.eventLoop().execute(() -> toldBeforeOtherWork[0] = told.getAsLong());
+        loop.runPendingTasks();
+
+        assertEquals(Fanout.WRITES_AT_ONCE, toldBeforeOtherWork[0]);
+        assertEquals(crowd.length, told.getAsLong());
         Stream.of(crowd).forEach(EmbeddedStream::finishAndReleaseAll);
     }
 
