@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 final class Contacts
 {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int READ_AT_ONCE = 500;
 
     /** Channels by the topic's name, so that a later build's topics can be read. */
     Map<String, Set<Channel>> choices = new TreeMap<>();
@@ -61,12 +60,10 @@ final class Contacts
     {
         final List<String> names = people.distinct().toList();
         final Map<String, Contacts> found = new HashMap<>();
-        for (int from = 0; from < names.size(); from += READ_AT_ONCE)
+        if (!names.isEmpty())
         {
-            final List<String> some = names.subList(from, Math.min(names.size(), from + READ_AT_ONCE));
             sql.list(row -> found.put(row.getString(1), parse(row.getString(2))),
-                "SELECT person, contacts FROM notifier_people WHERE person IN (" + Transaction.marks(some.size()) + ")",
-                some.toArray());
+                "SELECT person, contacts FROM notifier_people WHERE person" + sql.isAmong(), sql.texts(names));
         }
         names.forEach(name -> found.computeIfAbsent(name, absent -> new Contacts()));
         return found;

@@ -22,7 +22,7 @@ final class Dispatcher implements AutoCloseable
     // For what other processes have stored. What this one stores wakes the thread.
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     // Gathers answers, so that they share a commit.
-    private static final long REST_MS = 5;
+    private static final long REST_MS = 20;
     private static final long RETRY_MS = 500;
     private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LATE_SECONDS = 30;

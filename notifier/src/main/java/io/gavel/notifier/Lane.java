@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -43,7 +42,7 @@ final class Lane
     private static final long PAUSE_MAX_MS = TimeUnit.HOURS.toMillis(6);
     private static final long OUTAGE_PAUSE_MAX_MS = 30_000;
     private static final long LEASE_MS = 5_000;
-    private static final int AT_ONCE = 500;
+    private static final int AT_ONCE = 128;
 
     final Channel channel;
     final AtomicLong delivered = new AtomicLong();
@@ -60,6 +59,7 @@ final class Lane
     private final Map<String, Message> underWay = new HashMap<>();
     private long leaseUntilMs;
     private long othersUntilMs;
+    private long nextSweepMs;
     private long outagePauseMs;
     private long outageUntilMs;
 
@@ -96,16 +96,18 @@ final class Lane
         ended.forEach(each -> noteOutage(each.result(), nowMs));
         final Map<String, Message> stillUnderWay = new HashMap<>(underWay);
         ended.forEach(each -> stillUnderWay.remove(each.message().id()));
-        final boolean hadLease = nowMs < leaseUntilMs;
+        // Also now and then under one lease, as a crash of PostgreSQL may have lost the end of an attempt.
+        final boolean sweeps = nowMs >= leaseUntilMs || nowMs >= nextSweepMs;
         // A commit that fails may have been made, and may have claimed messages that nobody sends.
         leaseUntilMs = 0;
-        final List<Attempt> attempts = store.transact(sql ->
+        final List<Attempt> attempts = store.transactRepeatable(sql ->
         {
             record(sql, ended, nowMs);
-            return mayBegin && lease(sql, nowMs, hadLease, stillUnderWay.keySet()) ?
+            return mayBegin && lease(sql, nowMs, sweeps, stillUnderWay.keySet()) ?
                 claim(sql, nowMs, stillUnderWay.values()) : null;
         });
         leaseUntilMs = null == attempts ? 0 : nowMs + LEASE_MS;
+        nextSweepMs = sweeps ? nowMs + LEASE_MS : nextSweepMs;
         othersUntilMs = null == attempts ? nowMs + LEASE_MS / 5 : 0;
         for (final Ended each : ended)
         {
@@ -128,7 +130,7 @@ final class Lane
             return false;
         }
         return store.run(
-            sql -> !due(sql, nowMs, underWay.values(), "LIMIT 1").isEmpty() || nowMs >= leaseUntilMs && sql.number(
+            sql -> !due(sql, nowMs, underWay.values(), 1, "").isEmpty() || nowMs >= leaseUntilMs && sql.number(
             "SELECT 1 FROM notifier_messages WHERE channel = ? AND state = " + Message.SENDING + " LIMIT 1",
             channel.name()).isPresent());
     }
@@ -162,8 +164,8 @@ final class Lane
         }
     }
 
-    /** Takes or renews the lease. Whoever takes it tries again what the last sender had under way. */
-    private boolean lease(final Transaction sql, final long nowMs, final boolean hadLease, final Set<String> own)
+    /** Takes or renews the lease. A sweep tries again what is stored as under way, and is not. */
+    private boolean lease(final Transaction sql, final long nowMs, final boolean sweeps, final Set<String> own)
         throws SQLException
     {
         if (0 == sql.update("INSERT INTO notifier_senders VALUES (?, ?, ?) ON CONFLICT (channel) DO UPDATE " +
@@ -172,7 +174,7 @@ final class Lane
         {
             return false;
         }
-        if (!hadLease)
+        if (sweeps)
         {
             sql.batch("UPDATE notifier_messages SET state = " + Message.WAITING + " WHERE id = ? AND state = " +
                 Message.SENDING,
@@ -187,17 +189,15 @@ final class Lane
         return messages.stream().collect(Collectors.groupingBy(Message::person, HashMap::new, Collectors.counting()));
     }
 
-    private List<Message> due(
-        final Transaction sql, final long nowMs, final Collection<Message> sent, final String limit) throws SQLException
+    private List<Message> due(final Transaction sql, final long nowMs, final Collection<Message> sent, final int max,
+        final String lock) throws SQLException
     {
         final List<String> busy =
             countByPerson(sent).entrySet().stream().filter(each -> each.getValue() >= OF_PERSON_MAX)
             .map(Map.Entry::getKey).toList();
         return sql.list(Message::read, "SELECT " + Message.COLUMNS + " FROM notifier_messages " +
-            "WHERE channel = ? AND state = " + Message.WAITING + " AND due_ms <= ? " +
-            (busy.isEmpty() ? "" : "AND person NOT IN (" + Transaction.marks(busy.size()) + ") ") +
-            "ORDER BY due_ms, number " + limit,
-            Stream.concat(Stream.of(channel.name(), nowMs), busy.stream()).toArray());
+            "WHERE channel = ? AND state = " + Message.WAITING + " AND due_ms <= ? AND NOT person" + sql.isAmong() +
+            " ORDER BY due_ms, number LIMIT ?" + lock, channel.name(), nowMs, sql.texts(busy), max);
     }
 
     private List<Attempt> claim(final Transaction sql, final long nowMs, final Collection<Message> sent)
@@ -227,7 +227,7 @@ final class Lane
         final Map<String, Long> digestsDueMs = new LinkedHashMap<>();
         final List<Message> claimed = new ArrayList<>();
         boolean hasPassedOver = false;
-        for (final Message next : due(sql, nowMs, sent, "LIMIT " + room + sql.skipLocked()))
+        for (final Message next : due(sql, nowMs, sent, room, sql.skipLocked()))
         {
             if (sentIds.contains(next.id()) || ofPerson.getOrDefault(next.person(), 0L) >= OF_PERSON_MAX)
             {
@@ -246,8 +246,9 @@ final class Lane
                 claimed.add(next.nextAttempt());
             }
         }
-        sql.batch("UPDATE notifier_messages SET state = " + Message.SENDING + ", attempts = ? WHERE id = ?",
-            claimed.stream().map(each -> List.of(each.attempts(), each.id())).toList());
+        sql.updateAmong(
+            "UPDATE notifier_messages SET state = " + Message.SENDING + ", attempts = attempts + 1 WHERE id",
+            claimed.stream().map(Message::id).toList());
         for (final Map.Entry<String, Long> digest : digestsDueMs.entrySet())
         {
             queues.fold(sql, digest.getKey(), channel, digest.getValue());
@@ -291,7 +292,7 @@ final class Lane
     // The number of attempts keeps a late answer from a row that another sender has gone on with.
     private void record(final Transaction sql, final List<Ended> ended, final long nowMs) throws SQLException
     {
-        final List<List<?>> deleted = new ArrayList<>();
+        final List<String> deleted = new ArrayList<>();
         final List<List<?>> changed = new ArrayList<>();
         for (final Ended each : ended)
         {
@@ -300,7 +301,7 @@ final class Lane
             final int state = settle(sql, message, result);
             if (Message.DELIVERED == state && 0 == message.triggerId())
             {
-                deleted.add(List.of(message.id()));
+                deleted.add(message.id());
             }
             else
             {
@@ -311,7 +312,7 @@ final class Lane
                     message.id(), message.attempts()));
             }
         }
-        sql.batch("DELETE FROM notifier_messages WHERE id = ?", deleted);
+        sql.updateAmong("DELETE FROM notifier_messages WHERE id", deleted);
         sql.batch("UPDATE notifier_messages SET state = ?, attempts = ?, due_ms = CASE WHEN 1 = ? THEN due_ms ELSE ? " +
             "END, error = ?, target = ?, has_news = ? WHERE id = ? AND attempts = ?", changed);
     }

@@ -161,8 +161,8 @@ public final class Outbox
     /** The alerts' store has these outcomes. One that has changed meanwhile comes again. */
     public void acknowledge(final Transaction sql, final List<AlertCall.Outcome> outcomes) throws SQLException
     {
-        sql.batch("DELETE FROM notifier_messages WHERE id = ?",
-            outcomes.stream().filter(AlertCall.Outcome::isDelivered).map(each -> List.of(each.messageId())).toList());
+        sql.updateAmong("DELETE FROM notifier_messages WHERE id",
+            outcomes.stream().filter(AlertCall.Outcome::isDelivered).map(AlertCall.Outcome::messageId).toList());
         sql.batch("UPDATE notifier_messages SET has_news = 0 WHERE id = ? AND attempts = ? AND state BETWEEN ? AND ?",
             outcomes.stream().filter(each -> !each.isDelivered()).map(each -> List.of(each.messageId(), each.attempts(),
             each.isDead() ? Message.DEAD : Message.WAITING, each.isDead() ? Message.DEAD : Message.SENDING)).toList());

@@ -1,29 +1,14 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.republish.ApiException;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObject;
-import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -39,15 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 
 /**
  * Posts to webhooks and push services. Never to an address of the venue's own network, unless the operator allows it:
- * the
- * address that a name stands for is looked at, and is the one that is connected to. Redirects are not followed.
+ * the address that a name stands for is looked at, and is the one that is connected to. Redirects are not followed.
  */
 public final class Poster implements Post
 {
@@ -60,8 +41,6 @@ public final class Poster implements Post
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final int PORT_MAX = 65_535;
-    private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final int ANSWER_TIMEOUT_SECONDS = 10;
     private static final int RESOLVERS = 64;
 
     // What the registries of IANA call not globally reachable, and what leads to such an address by way of another.
@@ -71,11 +50,10 @@ public final class Poster implements Post
         "224.0.0.0/3", "::/96", "64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23",
         "2001:db8::/32", "2002::/16", "fc00::/7", "fe80::/9", "ff00::/8"));
 
-    private final EventLoopGroup loop;
     private final ExecutorService resolvers =
         Executors.newFixedThreadPool(RESOLVERS, new DefaultThreadFactory("webhook-names", true));
     private final List<IpSubnetFilterRule> allowed;
-    private final SslContext tls;
+    private final Connections connections;
 
     /**
      * Posts from now on.
@@ -86,15 +64,8 @@ public final class Poster implements Post
     public Poster(final String allowedNetworks)
     {
         allowed = rules(allowedNetworks);
-        loop = EventLoops.start(1, "webhooks");
-        try
-        {
-            tls = SslContextBuilder.forClient().build();
-        }
-        catch (final SSLException e)
-        {
-            throw new IllegalStateException("this JDK has no TLS", e);
-        }
+        connections = new Connections(
+            server -> CompletableFuture.supplyAsync(() -> address(server.host(), server.port()), resolvers));
     }
 
     /** Whether the constructor takes a text. */
@@ -183,30 +154,23 @@ public final class Poster implements Post
     public CompletableFuture<Integer> post(final String url, final Map<String, String> headers, final byte[] body)
     {
         final URI uri = URI.create(url);
-        final CompletableFuture<Integer> answer = new CompletableFuture<>();
-        CompletableFuture.supplyAsync(() -> address(uri), resolvers)
-            .thenAccept(address -> connect(address, uri, request(uri, headers, body), answer))
-            .exceptionally(error ->
-            {
-                answer.completeExceptionally(error);
-                return null;
-            });
-        return answer;
+        return connections.send(
+            new Connections.Server(uri.getHost(), port(uri), isTls(uri)), () -> request(uri, headers, body));
     }
 
-    InetSocketAddress address(final URI uri)
+    InetSocketAddress address(final String host, final int port)
     {
         try
         {
-            for (final InetAddress each : InetAddress.getAllByName(uri.getHost()))
+            for (final InetAddress each : InetAddress.getAllByName(host))
             {
-                final InetSocketAddress address = new InetSocketAddress(each, port(uri));
+                final InetSocketAddress address = new InetSocketAddress(each, port);
                 if (isAllowed(address, allowed))
                 {
                     return address;
                 }
             }
-            throw new CompletionException(new IOException(uri.getHost() + " is in the venue's own network"));
+            throw new CompletionException(new IOException(host + " is in the venue's own network"));
         }
         catch (final UnknownHostException e)
         {
@@ -223,87 +187,14 @@ public final class Poster implements Post
         headers.forEach(request.headers()::set);
         request.headers()
             .set(HttpHeaderNames.HOST, uri.getPort() < 0 ? uri.getHost() : uri.getHost() + ":" + uri.getPort())
-            .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes())
-            .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
         return request;
-    }
-
-    private void connect(
-        final InetSocketAddress address,
-        final URI uri,
-        final FullHttpRequest request,
-        final CompletableFuture<Integer> answer)
-    {
-        new Bootstrap().group(loop).channel(NioSocketChannel.class)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
-            .handler(new ChannelInitializer<>()
-            {
-                @Override
-                protected void initChannel(final Channel channel)
-                {
-                    if (isTls(uri))
-                    {
-                        channel.pipeline().addLast(tls.newHandler(channel.alloc(), uri.getHost(), address.getPort()));
-                    }
-                    channel.pipeline().addLast(new HttpClientCodec(), new Answer(answer));
-                }
-            })
-            .connect(address).addListener((final io.netty.channel.ChannelFuture connected) ->
-            {
-                if (connected.isSuccess())
-                {
-                    final Channel channel = connected.channel();
-                    channel.writeAndFlush(request);
-                    final Future<?> timeout =
-                        channel.eventLoop().schedule(() -> channel.close(), ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-                    channel.closeFuture().addListener(closed -> timeout.cancel(false));
-                }
-                else
-                {
-                    request.release();
-                    answer.completeExceptionally(connected.cause());
-                }
-            });
-    }
-
-    /** Waits for the status alone. */
-    private static final class Answer extends SimpleChannelInboundHandler<HttpObject>
-    {
-        private final CompletableFuture<Integer> answer;
-
-        Answer(final CompletableFuture<Integer> answer)
-        {
-            this.answer = answer;
-        }
-
-        @Override
-        protected void channelRead0(final ChannelHandlerContext context, final HttpObject message)
-        {
-            if (message instanceof HttpResponse && message.decoderResult().isSuccess())
-            {
-                answer.complete(((HttpResponse)message).status().code());
-            }
-            context.close();
-        }
-
-        @Override
-        public void channelInactive(final ChannelHandlerContext context)
-        {
-            answer.completeExceptionally(new IOException("no answer"));
-        }
-
-        @Override
-        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-        {
-            answer.completeExceptionally(cause);
-            context.close();
-        }
     }
 
     @Override
     public void close()
     {
         resolvers.shutdownNow();
-        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        connections.close();
     }
 }

@@ -81,13 +81,11 @@ final class Queues
     {
         final Map<Line, Long> lengths = new HashMap<>();
         final List<String> people = messages.stream().map(Message::person).distinct().toList();
-        for (int from = 0; from < people.size(); from += FOLDED_FROM)
+        if (!people.isEmpty())
         {
-            final List<String> some = people.subList(from, Math.min(people.size(), from + FOLDED_FROM));
             sql.list(row -> lengths.put(new Line(row.getString(1), Channel.valueOf(row.getString(2))), row.getLong(3)),
-                "SELECT person, channel, COUNT(*) FROM notifier_messages WHERE person IN (" +
-                Transaction.marks(some.size()) +
-                ") AND state <= " + Message.SENDING + " GROUP BY person, channel", some.toArray());
+                "SELECT person, channel, COUNT(*) FROM notifier_messages WHERE person" + sql.isAmong() +
+                " AND state <= " + Message.SENDING + " GROUP BY person, channel", sql.texts(people));
         }
         return lengths;
     }

@@ -30,8 +30,17 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
  */
 public final class Store implements AutoCloseable
 {
+    /**
+     * Every statement has an index. A queue is nearly empty when its statistics are taken, so the planner would
+     * read its whole table or a bitmap, and with that all rows that were deleted since the last vacuum.
+     */
+    public static final String PLANNER_SETTINGS =
+        "SET jit = off; SET enable_seqscan = off; SET enable_bitmapscan = off";
+
     private static final Logger LOGGER = System.getLogger(Store.class.getName());
     private static final String NAME = "gavel-notifier";
+    private static final String POSTGRES_SETTINGS = PLANNER_SETTINGS + "; SET application_name = '" + NAME + "'; " +
+        "SET idle_in_transaction_session_timeout = '3s'; SET lock_timeout = '8s'";
     private static final int THREADS = 4;
     private static final int REQUESTS_MAX = 4_096;
     private static final int IDLE_MAX = 8;
@@ -106,9 +115,22 @@ public final class Store implements AutoCloseable
     /** As {@link #run}, in one transaction. Each statement sees what others have committed before it. */
     public <T> T transact(final Work<T> work)
     {
+        return transact("BEGIN", work);
+    }
+
+    /**
+     * The same for work that is done again if a crash of PostgreSQL loses it. Its commit does not wait for the disk.
+     */
+    public <T> T transactRepeatable(final Work<T> work)
+    {
+        return transact("BEGIN; SET LOCAL synchronous_commit = off", work);
+    }
+
+    private <T> T transact(final String begin, final Work<T> work)
+    {
         return run(sql ->
         {
-            Sql.execute(sql.connection(), sql.isPostgres() ? "BEGIN" : "BEGIN IMMEDIATE");
+            Sql.execute(sql.connection(), sql.isPostgres() ? begin : "BEGIN IMMEDIATE");
             try
             {
                 final T result = work.run(sql);
@@ -193,8 +215,7 @@ public final class Store implements AutoCloseable
             }
             // A process that stands still must not keep its locks, and a power cut must not lose a commit.
             Sql.execute(connection, database.isShared() ?
-                "SET idle_in_transaction_session_timeout = '3s'; SET lock_timeout = '8s'; SET jit = off; SET " +
-                "application_name = '" + NAME + "'" : "PRAGMA synchronous = FULL");
+                POSTGRES_SETTINGS : "PRAGMA synchronous = FULL");
             return connection;
         }
         catch (final SQLException | RuntimeException e)

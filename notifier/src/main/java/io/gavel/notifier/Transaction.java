@@ -1,11 +1,14 @@
 package io.gavel.notifier;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.gavel.gateway.projection.Sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
@@ -58,10 +61,36 @@ public record Transaction(Connection connection, boolean isPostgres)
         }
     }
 
+    /** Runs a statement that ends with a column, for the rows that have one of some texts there. */
+    void updateAmong(final String sql, final Collection<String> texts) throws SQLException
+    {
+        if (!texts.isEmpty())
+        {
+            update(sql + isAmong(), texts(texts));
+        }
+    }
+
     /** So many parameters, with commas between them. */
     static String marks(final int count)
     {
         return String.join(", ", Collections.nCopies(count, "?"));
+    }
+
+    /** Follows a column that must have one of some texts. It takes one parameter, which {@link #texts} gives. */
+    String isAmong()
+    {
+        return isPostgres ? " = ANY (?)" : " IN (SELECT value FROM json_each(?))";
+    }
+
+    Object texts(final Collection<String> texts)
+    {
+        if (isPostgres)
+        {
+            return texts.toArray(String[]::new);
+        }
+        final ArrayNode array = JsonNodeFactory.instance.arrayNode();
+        texts.forEach(array::add);
+        return array.toString();
     }
 
     /** Ends a query so that it locks its rows, and leaves out those that another transaction has locked. */

@@ -94,6 +94,31 @@ class QueuesTest
         }
     }
 
+    @Test
+    void shouldSendAgainAMessageWhoseAttemptTheDatabaseHasLostTheEndOf() throws Exception
+    {
+        try (NotifierRig rig = new NotifierRig(database("file"), "retry.ms", "3600000"))
+        {
+            final Store store = rig.notifier.outbox().store();
+            rig.hook("ann");
+            rig.receiver = post -> completedFuture(post.text().contains("Lost") ? 503 : 200);
+            rig.tell("ann", Topic.FILL, "Lost");
+            await(() -> 1 == store.run(sql -> sql.update("UPDATE notifier_messages SET due_ms = 0, state = " +
+                Message.SENDING + " WHERE attempts = 1 AND state = " + Message.WAITING)));
+
+            // Other messages keep the lease from ending.
+            for (int i = 0; i < 8; i++)
+            {
+                final String text = "Other " + i;
+                rig.advance(Duration.ofSeconds(1));
+                rig.tell("ann", Topic.FILL, text);
+                await(() -> rig.posts.stream().anyMatch(post -> post.text().contains(text)));
+            }
+
+            assertEquals(2, rig.posts.stream().filter(post -> post.text().contains("Lost")).count());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"file", "postgres"})
     void shouldMakeOneDigestOfAFloodAndLeaveANewKeyOutOfIt(final String kind) throws Exception

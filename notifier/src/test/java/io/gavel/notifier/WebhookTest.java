@@ -8,7 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +74,7 @@ class WebhookTest
         try (Poster poster = new Poster("10.1.0.0/16"))
         {
             final CompletionException refused =
-                assertThrows(CompletionException.class, () -> poster.address(URI.create("http://" + host + "/")));
+                assertThrows(CompletionException.class, () -> poster.address(host, 80));
             assertTrue(refused.toString().contains("is in the venue's own network"), refused::toString);
         }
     }

@@ -35,7 +35,7 @@ final class Matcher implements Agent
     private static final int LOADED_AT_ONCE = 20_000;
     private static final int OUTSIDE_WAITING_MAX = 1 << 16;
     // Between rounds while trades come, so that they share a commit.
-    private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long TEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long OUTSIDE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -292,7 +292,7 @@ final class Matcher implements Agent
     {
         connection = database.connectWithLease();
         connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        Sql.execute(connection, "SET lock_timeout = '1s'; SET jit = off");
+        Sql.execute(connection, "SET lock_timeout = '1s'; " + Store.PLANNER_SETTINGS);
         matching.check(new Transaction(connection, true));
         connection.commit();
         leases = new Leases(tables.shardId());

@@ -1,0 +1,280 @@
+package io.gavel.notifier;
+
+import io.gavel.gateway.http.EventLoops;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+
+/**
+ * Sends HTTP requests, and waits for their status alone. A connection stays open for a moment, so that a busy server
+ * is not connected to for each request. All its state belongs to one event loop.
+ */
+final class Connections implements AutoCloseable
+{
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+    private static final int ANSWER_TIMEOUT_MS = 10_000;
+    // Short, as a server that serves one connection at a time can take no other meanwhile.
+    private static final int IDLE_MS = 200;
+    private static final int IDLE_MAX = 256;
+    // A name may get another address.
+    private static final long REUSE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Function<Server, CompletableFuture<InetSocketAddress>> addresses;
+    private final int idleMs;
+    private final SslContext tls;
+    private final EventLoopGroup loop;
+    private final Map<Server, Deque<Connection>> idle = new HashMap<>();
+    private int idleCount;
+
+    /** Where a request goes. */
+    record Server(String host, int port, boolean isTls)
+    {
+    }
+
+    private record Call(Server server, Supplier<FullHttpRequest> request, CompletableFuture<Integer> status)
+    {
+    }
+
+    /** Each new connection goes to the address that the function gives. */
+    Connections(final Function<Server, CompletableFuture<InetSocketAddress>> addresses)
+    {
+        this(addresses, IDLE_MS);
+    }
+
+    Connections(final Function<Server, CompletableFuture<InetSocketAddress>> addresses, final int idleMs)
+    {
+        this.addresses = addresses;
+        this.idleMs = idleMs;
+        try
+        {
+            tls = SslContextBuilder.forClient().build();
+        }
+        catch (final SSLException e)
+        {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
+        loop = EventLoops.start(1, "webhooks");
+    }
+
+    /** Any thread. The request is made a second time where the server closes a used connection without an answer. */
+    CompletableFuture<Integer> send(final Server server, final Supplier<FullHttpRequest> request)
+    {
+        final Call call = new Call(server, request, new CompletableFuture<>());
+        failOnError(call, CompletableFuture.runAsync(() ->
+        {
+            final Deque<Connection> open = idle.get(server);
+            if (null == open)
+            {
+                connect(call);
+            }
+            else
+            {
+                open.getLast().send(call);
+            }
+        }, loop));
+        return call.status();
+    }
+
+    private static void failOnError(final Call call, final CompletableFuture<Void> step)
+    {
+        step.exceptionally(error ->
+        {
+            call.status().completeExceptionally(error);
+            return null;
+        });
+    }
+
+    private void connect(final Call call)
+    {
+        failOnError(call, CompletableFuture.completedFuture(call.server()).thenCompose(addresses)
+            .thenAcceptAsync(address -> connect(call, address), loop));
+    }
+
+    // On the loop, so that the connection has its call before anything can be read from it.
+    private void connect(final Call call, final InetSocketAddress address)
+    {
+        final Server server = call.server();
+        final Connection connection = new Connection(server);
+        new Bootstrap().group(loop).channel(NioSocketChannel.class)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+            .handler(new ChannelInitializer<>()
+            {
+                @Override
+                protected void initChannel(final Channel channel)
+                {
+                    if (server.isTls())
+                    {
+                        channel.pipeline().addLast(tls.newHandler(channel.alloc(), server.host(), server.port()));
+                    }
+                    channel.pipeline().addLast(new HttpClientCodec(), connection);
+                    connection.channel = channel;
+                }
+            })
+            .connect(address).addListener((final ChannelFuture connected) ->
+            {
+                if (connected.isSuccess())
+                {
+                    connection.send(call);
+                }
+                else
+                {
+                    call.status().completeExceptionally(connected.cause());
+                }
+            });
+    }
+
+    @Override
+    public void close()
+    {
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Carries one call at a time. */
+    private final class Connection extends SimpleChannelInboundHandler<HttpObject>
+    {
+        private final Server server;
+        private final long reuseUntilNs = System.nanoTime() + REUSE_NS;
+        private Channel channel;
+        private Future<?> timeout = CompletableFuture.completedFuture(null);
+        // Null once its status has come.
+        private Call waiting;
+        private boolean isReused;
+        private boolean isKeptAlive;
+        private boolean isAnswerWhole;
+
+        Connection(final Server server)
+        {
+            this.server = server;
+        }
+
+        void send(final Call call)
+        {
+            isReused = leaveIdle();
+            waiting = call;
+            isAnswerWhole = false;
+            closeAfter(ANSWER_TIMEOUT_MS);
+            channel.writeAndFlush(call.request().get(), channel.voidPromise());
+        }
+
+        @Override
+        protected void channelRead0(final ChannelHandlerContext context, final HttpObject message)
+        {
+            if (!message.decoderResult().isSuccess() || isAnswerWhole)
+            {
+                // What can't be read may be left over from the answer before.
+                end(new IOException("no answer"), isReused);
+                return;
+            }
+            if (message instanceof HttpResponse response && null != waiting)
+            {
+                isKeptAlive =
+                    HttpUtil.isKeepAlive(response) && HttpStatusClass.INFORMATIONAL != response.status().codeClass();
+                waiting.status().complete(response.status().code());
+                waiting = null;
+            }
+            isAnswerWhole = message instanceof LastHttpContent;
+        }
+
+        /** A body that has not come with the status is not waited for. */
+        @Override
+        public void channelReadComplete(final ChannelHandlerContext context)
+        {
+            if (null != waiting)
+            {
+                return;
+            }
+            leaveIdle();
+            if (isKeptAlive && isAnswerWhole && channel.isActive() && idleCount < IDLE_MAX &&
+                System.nanoTime() - reuseUntilNs < 0)
+            {
+                idle.computeIfAbsent(server, none -> new ArrayDeque<>()).addLast(this);
+                idleCount++;
+                closeAfter(idleMs);
+            }
+            else
+            {
+                channel.close();
+            }
+        }
+
+        @Override
+        public void channelInactive(final ChannelHandlerContext context)
+        {
+            end(new IOException("no answer"), isReused);
+        }
+
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
+        {
+            end(cause, isReused);
+        }
+
+        private void closeAfter(final int delayMs)
+        {
+            timeout.cancel(false);
+            timeout = loop.schedule(() -> end(new IOException("no answer"), false), delayMs, TimeUnit.MILLISECONDS);
+        }
+
+        private void end(final Throwable cause, final boolean triesAgain)
+        {
+            final Call unanswered = waiting;
+            waiting = null;
+            isKeptAlive = false;
+            timeout.cancel(false);
+            leaveIdle();
+            channel.close();
+            if (null != unanswered && triesAgain)
+            {
+                connect(unanswered);
+            }
+            else if (null != unanswered)
+            {
+                unanswered.status().completeExceptionally(cause);
+            }
+        }
+
+        /** Returns whether it was idle. */
+        private boolean leaveIdle()
+        {
+            final Deque<Connection> open = idle.get(server);
+            if (null == open || !open.removeLastOccurrence(this))
+            {
+                return false;
+            }
+            idleCount--;
+            if (open.isEmpty())
+            {
+                idle.remove(server);
+            }
+            return true;
+        }
+    }
+}
