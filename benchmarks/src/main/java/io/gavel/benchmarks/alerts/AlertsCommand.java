@@ -40,7 +40,6 @@ public final class AlertsCommand extends Benchmark
     private static final int ALERTS_OF_USER_MAX = 10_000;
     private static final int RATE_MAX = 100_000;
     private static final int SECONDS_MAX = 3_600;
-    private static final int WARM_UP_SECONDS = 10;
     private static final int RATE_ON_FILES = 2_000;
     private static final int RATE_ON_POSTGRES = 1_000;
     // What is late is late, and not lost.
@@ -66,6 +65,10 @@ public final class AlertsCommand extends Benchmark
         description = "Seconds that are measured (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
+    @Option(names = "--warm-up", defaultValue = "10", paramLabel = "SECONDS",
+        description = "Seconds of trades before those that are measured (default: ${DEFAULT-VALUE}).")
+    private int warmUpSeconds;
+
     @Option(names = "--dir", paramLabel = "DIR",
         description = "Directory of the alerts' files (default: that of temporary files).")
     private Path directory;
@@ -86,6 +89,7 @@ public final class AlertsCommand extends Benchmark
         rate = Objects.requireNonNullElse(rate, isPostgres ? RATE_ON_POSTGRES : RATE_ON_FILES);
         output.checkRange("--rate", rate, 1, RATE_MAX);
         output.checkRange("--seconds", seconds, 1, SECONDS_MAX);
+        output.checkRange("--warm-up", warmUpSeconds, 1, SECONDS_MAX);
         if (isPostgres && null != directory)
         {
             throw output.wrongArgument("--dir is for alerts in files: leave it out with --postgres");
@@ -136,7 +140,7 @@ public final class AlertsCommand extends Benchmark
             new AlertClients(wires, tape, stream).connect(port, PATIENCE);
 
             progress.onProgress("trading", 2, 3);
-            trade(server, wires, WARM_UP_SECONDS);
+            trade(server, wires, warmUpSeconds);
             stream.endWarmUp();
             webhook.endWarmUp();
             final long trades = trade(server, wires, seconds);
@@ -159,9 +163,8 @@ public final class AlertsCommand extends Benchmark
     {
         final ObjectNode document =
             Output.object().put("alerts", alerts).put("symbols", symbols).put("clients", clients)
-            .put("tradesPerSecond", rate).put("seconds", seconds).put("postgres", isPostgres)
-            .put("bytesEach", bytesEach)
-            .put("armingSeconds", armingSeconds);
+            .put("tradesPerSecond", rate).put("seconds", seconds).put("warmUpSeconds", warmUpSeconds)
+            .put("postgres", isPostgres).put("bytesEach", bytesEach).put("armingSeconds", armingSeconds);
         final Table table =
             new Table("HAND-OVER", ">TRIGGERS/S", ">P50 MS", ">P90 MS", ">P99 MS", ">P99.9 MS", ">MAX MS");
         final List<String> wrong = new ArrayList<>();
