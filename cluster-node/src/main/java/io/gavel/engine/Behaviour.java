@@ -30,6 +30,9 @@ public final class Behaviour
     /** Brings shards. */
     public static final int NINTH = 9;
 
+    /** Brings funding, onboarding, rebates and fee tiers. */
+    public static final int TENTH = 10;
+
     // Newest version that this build can execute.
     private final int versionMax;
     private final List<Runnable> schemaTasks = new ArrayList<>();

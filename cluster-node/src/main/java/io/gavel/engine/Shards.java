@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.account.Custody;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.participant.Connection;
@@ -44,10 +45,12 @@ public final class Shards
     private final IntHashSet allShardsConnections = new IntHashSet();
     private final OrderPool pool;
     private final KillSwitches killSwitches;
+    private final Custody custody;
     private boolean isRestored;
 
-    public Shards(final OrderPool pool, final KillSwitches killSwitches)
+    public Shards(final OrderPool pool, final KillSwitches killSwitches, final Custody custody)
     {
+        this.custody = custody;
         this.pool = pool;
         this.killSwitches = killSwitches;
     }
@@ -220,8 +223,14 @@ public final class Shards
     /** Whether an asset is kept on its home shard alone: nothing is paid in it, and it is traded or was moved. */
     public boolean staysAtHome(final int assetId, final Instruments instruments)
     {
-        return !instruments.isQuote(assetId) &&
+        return !instruments.isQuote(assetId) && !isFundedAway(assetId) &&
             (null != instruments.firstOfBase(assetId) || 0 != formerHomesOf(assetId));
+    }
+
+    /** Whether an asset has funding terms and another home than shard 0, which books its payments. It travels then. */
+    public boolean isFundedAway(final int assetId)
+    {
+        return null != custody.asset(assetId) && 0 != homeOf(assetId);
     }
 
     public void onResume(final Connection connection, final boolean usesAllShards)

@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.CorporateAction;
+import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Capacity;
@@ -35,6 +36,7 @@ public record Venue(
     {
         private final Capacity capacity = new Capacity();
         private Shards shards;
+        private Custody custody;
         private final CorporateAction corporateAction = new CorporateAction();
         private long timeNs;
         private long previousTimeNs;
@@ -53,10 +55,12 @@ public record Venue(
         final Lineage lineage = new Lineage(behaviour, pool);
         final KillSwitches killSwitches = new KillSwitches();
         final Counts counts = new Counts();
-        counts.shards = new Shards(pool, killSwitches);
+        final Participants participants = new Participants();
+        counts.custody = new Custody((id) -> participants.get(id).hashSalt());
+        counts.shards = new Shards(pool, killSwitches, counts.custody);
 
         return new Venue(behaviour, assets, pool, new Instruments(assets, pool),
-            new Participants(), new Accounts(), new Orders(), new Sessions(), new Markets(), new LimitTable(),
+            participants, new Accounts(), new Orders(), new Sessions(), new Markets(), new LimitTable(),
             new LimitTable(), new Exposures(), new Exposures(), killSwitches, new FeeSchedule(),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
     }
@@ -71,6 +75,12 @@ public record Venue(
     public Shards shards()
     {
         return counts.shards;
+    }
+
+    /** Deposits and withdrawals through custodians. */
+    public Custody custody()
+    {
+        return counts.custody;
     }
 
     /** The newest corporate action, which may be under way. */
@@ -113,6 +123,7 @@ public record Venue(
     public void beginDay(final int date)
     {
         restoreDay(day() + 1, date);
+        fees.tiers().onRoll(timeNs(), matchId());
         beginClOrdIds();
     }
 

@@ -41,6 +41,9 @@ public final class SchemaVersion
     /** The version that brings shards. */
     public static final int SHARDS = 10;
 
+    /** The version that brings funding, onboarding, rebates and fee tiers. */
+    public static final int FUNDING = 11;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

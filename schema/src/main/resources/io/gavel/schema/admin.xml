@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="10"
+                   version="11"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">
@@ -233,6 +233,7 @@
         <field name="takerRate" id="5" type="int32"/>
         <field name="auctionRate" id="6" type="int32"/>
         <field name="why" id="7" type="Why"/>
+        <field name="makerRebateRate" id="8" type="int32" sinceVersion="11" description="that a maker earns, up to the taker&apos;s fee of the trade; makerRate is 0 then"/>
     </sbe:message>
 
     <sbe:message name="SetFeeAccount" id="19" description="The account that fees go to">
@@ -300,6 +301,7 @@
         <field name="addresses" id="7" type="Addresses"/>
         <field name="credential" id="8" type="Credential"/>
         <field name="why" id="9" type="Why"/>
+        <field name="mayWithdraw" id="10" type="uint8" sinceVersion="11" description="1 gives it the right to withdraw"/>
     </sbe:message>
 
     <sbe:message name="RevokeApiKey" id="28" description="For good: its id is free again">
@@ -422,5 +424,138 @@
         <field name="priceTicks" id="2" type="int64"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetFundingTerms" id="56" sinceVersion="11" description="Who the custodian of an asset is, and what holds for its withdrawals">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="minimumMinor" id="2" type="int64" description="of a withdrawal"/>
+        <field name="feeMinor" id="3" type="int64" description="of each withdrawal, which the trader pays on top"/>
+        <field name="dayLimitMinor" id="4" type="int64" description="of a trader&apos;s withdrawals in a day of UTC; -1 for none"/>
+        <field name="approvalAboveMinor" id="5" type="int64" description="a withdrawal needs approval where the trader&apos;s of that day exceed this with it; -1 for never"/>
+        <field name="destinationWaitNs" id="6" type="int64" description="from the registration of a destination to its first withdrawal"/>
+        <field name="custodianDayLimitMinor" id="7" type="int64" description="of what the custodian credits in a day of UTC, and again of what it takes and reverses; -1 for none"/>
+        <field name="assetId" id="8" type="int32"/>
+        <field name="custodianId" id="9" type="int32" description="the participant; -1 for none, which stops new withdrawals"/>
+        <field name="why" id="10" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="AddDestination" id="57" sinceVersion="11" description="Registers where the sender may withdraw to; resultId the log time of the registration, also of an earlier one">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="assetId" id="2" type="int32"/>
+        <field name="address" id="3" type="Address"/>
+        <field name="tag" id="4" type="AddressTag"/>
+        <field name="keyId" id="5" type="Name" description="of the sender&apos;s, with the right to withdraw"/>
+        <field name="why" id="6" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="RemoveDestination" id="58" sinceVersion="11" description="Withdrawals to it that are not taken yet can&apos;t be taken any more">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32" description="the sender, or any for an operator or a risk officer"/>
+        <field name="assetId" id="3" type="int32"/>
+        <field name="address" id="4" type="Address"/>
+        <field name="tag" id="5" type="AddressTag"/>
+        <field name="why" id="6" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="RequestWithdrawal" id="59" sinceVersion="11" description="Holds the amount and the fee on an account of the sender&apos;s; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="amountMinor" id="3" type="int64" description="that the destination gets"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="address" id="5" type="Address"/>
+        <field name="tag" id="6" type="AddressTag"/>
+        <field name="clientId" id="7" type="ClientId" description="done once however often it is sent"/>
+        <field name="keyId" id="8" type="Name" description="of the sender&apos;s, with the right to withdraw"/>
+        <field name="why" id="9" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="CancelWithdrawal" id="60" sinceVersion="11" description="One of the sender&apos;s that is not taken yet; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="paymentId" id="2" type="int64"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="DecideWithdrawal" id="61" sinceVersion="11" description="Approves somebody else&apos;s withdrawal, or declines one that is not taken yet; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="paymentId" id="2" type="int64"/>
+        <field name="approved" id="3" type="uint8" description="1 approves, 0 declines"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="ReportWithdrawal" id="62" sinceVersion="11" description="The custodian takes a withdrawal before it pays, and then completes or fails it; safe to repeat; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="paymentId" id="2" type="int64"/>
+        <field name="status" id="3" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED"/>
+        <field name="reference" id="4" type="Reference" description="the custodian&apos;s own, which COMPLETED needs"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="RestateWithdrawal" id="63" sinceVersion="11" description="After a restore: a withdrawal that the custodian has taken, as its own list has it; safe to repeat; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="paymentId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="amountMinor" id="4" type="int64"/>
+        <field name="feeMinor" id="5" type="int64"/>
+        <field name="assetId" id="6" type="int32"/>
+        <field name="address" id="7" type="Address"/>
+        <field name="tag" id="8" type="AddressTag"/>
+        <field name="clientId" id="9" type="ClientId"/>
+        <field name="status" id="10" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED"/>
+        <field name="reference" id="11" type="Reference"/>
+        <field name="why" id="12" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="ReportDeposit" id="64" sinceVersion="11" description="Safe to repeat for good, and in any order, as a deposit never goes back to an earlier status; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="amountMinor" id="3" type="int64" description="&gt; 0"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="status" id="5" type="PaymentStatus" description="PENDING, CREDITED or REVERSED"/>
+        <field name="reference" id="6" type="Reference" description="names the deposit among those of its asset"/>
+        <field name="why" id="7" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="EndReconciliation" id="65" sinceVersion="11" description="The custodian has restated all withdrawals of an asset, so they may go on">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="assetId" id="2" type="int32"/>
+        <field name="epoch" id="3" type="int32" description="as the funding terms gave it before the first was restated"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="OnboardTrader" id="66" sinceVersion="11" description="Adds a trader without a password, an account and an API key; safe to repeat; resultId the participantId in the upper 32 bits, and the accountId in the lower">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="name" id="2" type="Name" description="no personal data"/>
+        <field name="salt" id="3" type="Salt" description="random"/>
+        <field name="serverKey" id="4" type="Key" description="random"/>
+        <field name="keyId" id="5" type="Name"/>
+        <field name="kind" id="6" type="KeyKind"/>
+        <field name="rights" id="7" type="KeyRights"/>
+        <field name="expireTimeNs" id="8" type="int64" description="log time; 0 for never"/>
+        <field name="addresses" id="9" type="Addresses"/>
+        <field name="credential" id="10" type="Credential"/>
+        <field name="mayWithdraw" id="11" type="uint8" description="1 gives the key the right to withdraw"/>
+        <field name="why" id="12" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="ReportIdentityCheck" id="67" sinceVersion="11" description="Sets the status of an onboarded trader&apos;s account, unless it is suspended or closed; safe to repeat">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="status" id="3" type="AccountStatus" description="PENDING, VERIFIED or SUSPENDED"/>
+        <field name="reference" id="4" type="Reference" description="of the check; no personal data"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetFeeTiers" id="68" sinceVersion="11" description="Replaces the tiers: lower rates for participants who have traded much in 30 days">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="assetId" id="2" type="int32" description="trades that are paid in it count; 0 without rows"/>
+        <field name="why" id="3" type="Why"/>
+        <group name="rates" id="4" dimensionType="groupSizeEncoding" description="0..128, by ascending volume and class; a class that a tier lacks has the rates of the tier below">
+            <field name="volumeMinor" id="5" type="int64" description="from which the tier holds, &gt; 0"/>
+            <field name="feeClass" id="6" type="int32"/>
+            <field name="makerRate" id="7" type="int32"/>
+            <field name="takerRate" id="8" type="int32"/>
+            <field name="auctionRate" id="9" type="int32"/>
+            <field name="makerRebateRate" id="10" type="int32"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -22,7 +22,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="2"
-                   version="10"
+                   version="11"
                    semanticVersion="1.0"
                    description="The event stream"
                    byteOrder="littleEndian">
@@ -269,7 +269,7 @@
         <field name="ordType" id="23" type="OrdType"/>
         <field name="timeInForce" id="24" type="TimeInForce"/>
         <field name="cancelReason" id="25" type="CancelReason"/>
-        <field name="feeMinor" id="26" type="int64" description="of the quote asset that this execution cost; 0 where there is none"/>
+        <field name="feeMinor" id="26" type="int64" description="of the quote asset that this execution cost; 0 where there is none, and from version 11 on below 0 for a rebate"/>
         <field name="stopPriceTicks" id="27" type="int64" description="of a stop order; else 0"/>
         <field name="liquidity" id="28" type="Liquidity"/>
         <field name="senderId" id="29" type="int32" description="whose connection it is: participantId, or the gateway that entered the order or sent the command"/>
@@ -300,6 +300,7 @@
         <field name="participantId" id="3" type="int32"/>
         <field name="role" id="4" type="Role"/>
         <field name="name" id="5" type="Name"/>
+        <field name="exactRole" id="6" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
     </sbe:message>
 
     <sbe:message name="AccountAdded" id="53" description="Private">
@@ -373,6 +374,7 @@
         <field name="makerRate" id="5" type="int32"/>
         <field name="takerRate" id="6" type="int32"/>
         <field name="auctionRate" id="7" type="int32"/>
+        <field name="makerRebateRate" id="8" type="int32" sinceVersion="11"/>
     </sbe:message>
 
     <sbe:message name="FeeAccountSet" id="62" description="Private">
@@ -544,6 +546,7 @@
         <field name="participantId" id="3" type="int32"/>
         <field name="role" id="4" type="Role"/>
         <field name="ofParticipantId" id="5" type="int32" description="whose executions a drop copy reader reads; else -1"/>
+        <field name="exactRole" id="6" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
     </sbe:message>
 
     <sbe:message name="ApiKeyResealed" id="78" sinceVersion="3" description="Private">
@@ -581,7 +584,7 @@
         <field name="shardId" id="7" type="int32" description="from which"/>
     </sbe:message>
 
-    <sbe:message name="DebtChanged" id="91" sinceVersion="10" description="Private: above 0, an account is lent what it had sent before a restore and no longer has; below 0, it pays back">
+    <sbe:message name="DebtChanged" id="91" sinceVersion="10" description="Private: above 0, an account is lent what it no longer has of a reversed deposit, or of what had left it before a restore; below 0, it pays back">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="accountId" id="3" type="int64"/>
@@ -612,5 +615,84 @@
     <sbe:message name="DayClosed" id="94" sinceVersion="10" description="Private, on shards from 1 on: an operator has closed the day, of which only shard 0 has an AdminReport">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
+    </sbe:message>
+
+    <sbe:message name="FundingTermsSet" id="95" sinceVersion="11" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="minimumMinor" id="3" type="int64" description="of a withdrawal"/>
+        <field name="feeMinor" id="4" type="int64" description="of each withdrawal, which the trader pays on top"/>
+        <field name="dayLimitMinor" id="5" type="int64" description="of a trader&apos;s withdrawals in a day of UTC; -1 for none"/>
+        <field name="approvalAboveMinor" id="6" type="int64" description="a withdrawal needs approval where the trader&apos;s of that day exceed this with it; -1 for never"/>
+        <field name="destinationWaitNs" id="7" type="int64" description="from the registration of a destination to its first withdrawal"/>
+        <field name="custodianDayLimitMinor" id="8" type="int64" description="of what the custodian credits in a day of UTC, and again of what it takes and reverses; -1 for none"/>
+        <field name="assetId" id="9" type="int32"/>
+        <field name="custodianId" id="10" type="int32" description="the participant; -1 for none, which stops new withdrawals"/>
+    </sbe:message>
+
+    <sbe:message name="DestinationChanged" id="96" sinceVersion="11" description="Private: a trader may withdraw to it after the waiting time, or no longer">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="address" id="5" type="Address"/>
+        <field name="tag" id="6" type="AddressTag"/>
+        <field name="registered" id="7" type="uint8" description="0 where it was removed"/>
+    </sbe:message>
+
+    <sbe:message name="PaymentChanged" id="97" sinceVersion="11" description="Private: a deposit or a withdrawal is new, or has another status. It moves nothing: DebtChanged, BalanceAdjusted and, for the fee, Transferred follow where money moves">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="paymentId" id="3" type="int64" description="never given again, also after a restore"/>
+        <field name="changeId" id="4" type="int64" description="of its newest change; ascending over all payments and restores"/>
+        <field name="createdNs" id="5" type="int64" description="log time"/>
+        <field name="changedNs" id="6" type="int64" description="log time"/>
+        <field name="accountId" id="7" type="int64"/>
+        <field name="amountMinor" id="8" type="int64" description="&gt; 0, without the fee"/>
+        <field name="feeMinor" id="9" type="int64" description="of a withdrawal, which is paid once it is completed"/>
+        <field name="participantId" id="10" type="int32" description="whose account it is"/>
+        <field name="assetId" id="11" type="int32"/>
+        <field name="custodianId" id="12" type="int32" description="who has reported the deposit or taken the withdrawal; -1 before that"/>
+        <field name="kind" id="13" type="PaymentKind"/>
+        <field name="status" id="14" type="PaymentStatus"/>
+        <field name="reference" id="15" type="Reference" description="the custodian&apos;s; may be empty"/>
+        <field name="clientId" id="16" type="ClientId" description="of a withdrawal"/>
+        <field name="address" id="17" type="Address" description="of a withdrawal"/>
+        <field name="tag" id="18" type="AddressTag"/>
+        <field name="previousStatus" id="19" type="PaymentStatus" description="the null value where it is new"/>
+        <field name="assetCustodianId" id="20" type="int32" description="whom the asset&apos;s funding terms name; -1 for none"/>
+    </sbe:message>
+
+    <sbe:message name="ReconciliationEnded" id="98" sinceVersion="11" description="Private: after a restore, an asset&apos;s withdrawals go on">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="assetId" id="3" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="IdentityChecked" id="99" sinceVersion="11" description="Private: AccountStatusChanged follows where the status is another">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="participantId" id="4" type="int32"/>
+        <field name="status" id="5" type="AccountStatus"/>
+        <field name="reference" id="6" type="Reference"/>
+    </sbe:message>
+
+    <sbe:message name="FeeTiersSet" id="100" sinceVersion="11" description="Private: one FeeTierRatesSet follows for each row">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="assetId" id="3" type="int32" description="in which volumes count; 0 for no tiers"/>
+        <field name="rows" id="4" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="FeeTierRatesSet" id="101" sinceVersion="11" description="Private: the rates of a tier in a class">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="volumeMinor" id="3" type="int64" description="from which the tier holds, &gt; 0"/>
+        <field name="feeClass" id="4" type="int32"/>
+        <field name="makerRate" id="5" type="int32"/>
+        <field name="takerRate" id="6" type="int32"/>
+        <field name="auctionRate" id="7" type="int32"/>
+        <field name="makerRebateRate" id="8" type="int32"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -11,7 +11,7 @@
  message and before a participantId. After that time the command is rejected as DEADLINE_PASSED.
 
  From version 10 on a command may end with the byte 1. It says that its sender has gathered what funds there are, so the
- command is never answered by NEEDS_FUNDS. The messages from id 32 on are those of shards. Like queries they have no
+ command is never answered by NEEDS_FUNDS. The messages with ids from 32 to 46 are those of shards. Like queries they have no
  clientSeq, although some change the state: each is safe to send again.
 
  The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
@@ -21,7 +21,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="1"
-                   version="10"
+                   version="11"
                    semanticVersion="1.0"
                    description="Between a client and the cluster"
                    byteOrder="littleEndian">
@@ -259,6 +259,7 @@
             <field name="assetId" id="10" type="int32"/>
             <field name="symbol" id="11" type="Symbol"/>
             <field name="decimals" id="12" type="uint8"/>
+            <field name="debtMinor" id="13" type="int64" sinceVersion="11" description="that the account owes on this shard; a row may have nothing else"/>
         </group>
     </sbe:message>
 
@@ -326,6 +327,7 @@
             <field name="killed" id="8" type="uint8"/>
             <field name="connections" id="9" type="uint16" description="bit n is set where a session has connection n"/>
             <field name="disabled" id="10" type="uint8" sinceVersion="3"/>
+            <field name="exactRole" id="11" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
         </group>
     </sbe:message>
 
@@ -339,6 +341,7 @@
         <field name="killed" id="7" type="uint8" description="1 where a kill switch binds the whole participant"/>
         <field name="eventSeq" id="8" type="int64" description="of the newest event"/>
         <field name="epoch" id="9" type="int32" sinceVersion="5" description="begun by the newest restore; 0 before the first"/>
+        <field name="exactRole" id="10" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
     </sbe:message>
 
     <sbe:message name="TradingStateReply" id="61" description="One page of instruments as they trade now">
@@ -408,6 +411,7 @@
             <field name="expireTimeNs" id="8" type="int64" description="log time; 0 for never"/>
             <field name="addresses" id="9" type="Addresses"/>
             <field name="credential" id="10" type="Credential"/>
+            <field name="mayWithdraw" id="11" type="uint8" sinceVersion="11"/>
         </group>
     </sbe:message>
 
@@ -433,10 +437,15 @@
     <sbe:message name="FeeReply" id="68" sinceVersion="4" description="The rates that apply to a participant now">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="participantId" id="2" type="int32"/>
+        <field name="volumeMinor" id="7" type="int64" sinceVersion="11" description="of the last 30 days, as of the last roll"/>
+        <field name="nextTierVolumeMinor" id="8" type="int64" sinceVersion="11" description="from which the next tier holds; 0 in the highest"/>
+        <field name="volumeAssetId" id="9" type="int32" sinceVersion="11" description="0 where there are no tiers"/>
+        <field name="tier" id="10" type="int32" sinceVersion="11" description="from 1; 0 below the first"/>
         <group name="rates" id="3" dimensionType="groupSizeEncoding" description="of each fee class from 0, in millionths">
             <field name="makerRate" id="4" type="int32"/>
             <field name="takerRate" id="5" type="int32"/>
             <field name="auctionRate" id="6" type="int32"/>
+            <field name="makerRebateRate" id="11" type="int32" sinceVersion="11"/>
         </group>
     </sbe:message>
 
@@ -494,6 +503,7 @@
             <field name="makerRate" id="7" type="int32"/>
             <field name="takerRate" id="8" type="int32"/>
             <field name="auctionRate" id="9" type="int32"/>
+            <field name="makerRebateRate" id="10" type="int32" sinceVersion="11"/>
         </group>
     </sbe:message>
 
@@ -640,9 +650,11 @@
         <field name="epoch" id="11" type="int32"/>
         <field name="strayAssets" id="12" type="int32" description="assets of which it has balances that belong on another shard"/>
         <field name="restored" id="13" type="uint8" description="1 until it is reconciled"/>
+        <field name="volumeRollNs" id="17" type="int64" sinceVersion="11" description="of its own volumes for the fee tiers; 0 for none"/>
         <group name="shards" id="14" dimensionType="groupSizeEncoding">
             <field name="sentSeq" id="15" type="int64" description="of the last funds sent to that shard"/>
             <field name="receivedSeq" id="16" type="int64" description="up to which all funds from it are credited"/>
+            <field name="volumeRollNs" id="18" type="int64" sinceVersion="11" description="of that shard&apos;s volumes, once it has all of them"/>
         </group>
     </sbe:message>
 
@@ -700,6 +712,123 @@
             <field name="netSentMinor" id="5" type="int64" description="sent less received"/>
             <field name="debtMinor" id="6" type="int64"/>
             <field name="assetId" id="7" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="VolumeQuery" id="45" sinceVersion="11" description="Asks what participants have traded on this shard, for their tiers; for operators; answered by VolumeReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="fromParticipantId" id="2" type="int32" description="page cursor from the last reply; 0 first"/>
+    </sbe:message>
+
+    <sbe:message name="ReceiveVolumes" id="46" sinceVersion="11" description="Hands a VolumeReply to another shard; for operators; answered by ShardResult with the participant that the next page begins with, or -1 where it needs no more">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="rollNs" id="2" type="int64"/>
+        <field name="sourceShardId" id="3" type="int32"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="fromParticipantId" id="5" type="int32"/>
+        <field name="nextParticipantId" id="6" type="int32"/>
+        <group name="volumes" id="7" dimensionType="groupSizeEncoding">
+            <field name="volumeMinor" id="8" type="int64"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="PaymentQuery" id="47" sinceVersion="11" description="Answered by PaymentReply; traders see their own, custodians those of their assets, operators and risk officers all">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="cursor" id="2" type="int64" description="from the last reply; 0 first"/>
+        <field name="participantId" id="3" type="int32" description="with OF_TRADER"/>
+        <field name="assetId" id="4" type="int32" description="0 for all, but not with BY_REFERENCE"/>
+        <field name="view" id="5" type="PaymentView"/>
+        <field name="kind" id="6" type="PaymentKind" description="the null value for both"/>
+        <field name="reference" id="7" type="Reference" description="with BY_REFERENCE"/>
+    </sbe:message>
+
+    <sbe:message name="FundingTermsQuery" id="48" sinceVersion="11" description="Answered by FundingTermsReply, for everybody">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterAssetId" id="2" type="int32" description="page cursor; 0 first"/>
+    </sbe:message>
+
+    <sbe:message name="DestinationQuery" id="49" sinceVersion="11" description="One&apos;s own, or anybody&apos;s for operators and risk officers; answered by DestinationReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="participantId" id="2" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="FeeTierQuery" id="25" sinceVersion="11" description="Answered by FeeTierReply, for everybody">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+    </sbe:message>
+
+    <sbe:message name="VolumeReply" id="84" sinceVersion="11" description="One page of the volumes of 30 days, as of the shard&apos;s last roll">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="rollNs" id="2" type="int64" description="log time of that roll; 0 before the first"/>
+        <field name="assetId" id="3" type="int32" description="in which they count"/>
+        <field name="nextParticipantId" id="4" type="int32" description="ask again from this; -1 at the end"/>
+        <group name="volumes" id="5" dimensionType="groupSizeEncoding" description="of each participant from fromParticipantId on">
+            <field name="volumeMinor" id="6" type="int64"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="PaymentReply" id="85" sinceVersion="11" description="One page of payments, which may be empty although more follow">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="nextCursor" id="2" type="int64" description="ask again with this; with CHANGED also later, for what has changed by then"/>
+        <field name="more" id="3" type="uint8" description="1 where rows may follow now"/>
+        <group name="payments" id="4" dimensionType="groupSizeEncoding">
+            <field name="paymentId" id="5" type="int64" description="never given again, also after a restore"/>
+            <field name="changeId" id="6" type="int64" description="of its newest change; ascending over all payments and restores"/>
+            <field name="createdNs" id="7" type="int64" description="log time"/>
+            <field name="changedNs" id="8" type="int64" description="log time"/>
+            <field name="accountId" id="9" type="int64"/>
+            <field name="amountMinor" id="10" type="int64" description="&gt; 0, without the fee"/>
+            <field name="feeMinor" id="11" type="int64" description="of a withdrawal, which is paid once it is completed"/>
+            <field name="participantId" id="12" type="int32" description="whose account it is"/>
+            <field name="assetId" id="13" type="int32"/>
+            <field name="custodianId" id="14" type="int32" description="who has reported the deposit or taken the withdrawal; -1 before that"/>
+            <field name="kind" id="15" type="PaymentKind"/>
+            <field name="status" id="16" type="PaymentStatus"/>
+            <field name="reference" id="17" type="Reference" description="the custodian&apos;s; may be empty"/>
+            <field name="clientId" id="18" type="ClientId" description="of a withdrawal"/>
+            <field name="address" id="19" type="Address" description="of a withdrawal"/>
+            <field name="tag" id="20" type="AddressTag"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="FundingTermsReply" id="86" sinceVersion="11" description="One page of the assets that have funding terms">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="nextAssetId" id="2" type="int32" description="ask again after this; 0 at the end"/>
+        <group name="terms" id="3" dimensionType="groupSizeEncoding" description="by ascending asset; those who are no staff see a custodian&apos;s limit only where it is their own, and else -1">
+            <field name="minimumMinor" id="4" type="int64" description="of a withdrawal"/>
+            <field name="feeMinor" id="5" type="int64" description="of each withdrawal, which the trader pays on top"/>
+            <field name="dayLimitMinor" id="6" type="int64" description="of a trader&apos;s withdrawals in a day of UTC; -1 for none"/>
+            <field name="approvalAboveMinor" id="7" type="int64" description="a withdrawal needs approval where the trader&apos;s of that day exceed this with it; -1 for never"/>
+            <field name="destinationWaitNs" id="8" type="int64" description="from the registration of a destination to its first withdrawal"/>
+            <field name="custodianDayLimitMinor" id="9" type="int64" description="of what the custodian credits in a day of UTC, and again of what it takes and reverses; -1 for none"/>
+            <field name="assetId" id="10" type="int32"/>
+            <field name="custodianId" id="11" type="int32" description="the participant; -1 for none, which stops new withdrawals"/>
+            <field name="unreconciledEpoch" id="12" type="int32" description="where withdrawals wait after a restore, the epoch for EndReconciliation; else 0"/>
+            <field name="withdrawnTodayMinor" id="13" type="int64" description="by the asker, or taken and reversed by it as the custodian"/>
+            <field name="creditedTodayMinor" id="14" type="int64" description="by the asker as the custodian"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="DestinationReply" id="87" sinceVersion="11" description="A participant&apos;s destinations">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <group name="destinations" id="2" dimensionType="groupSizeEncoding" description="oldest first">
+            <field name="registeredNs" id="3" type="int64" description="log time"/>
+            <field name="usableNs" id="4" type="int64" description="log time from which the asset&apos;s waiting time is over"/>
+            <field name="assetId" id="5" type="int32"/>
+            <field name="address" id="6" type="Address"/>
+            <field name="tag" id="7" type="AddressTag"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="FeeTierReply" id="88" sinceVersion="11" description="The tiers, as SetFeeTiers gave them">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="assetId" id="2" type="int32" description="in which volumes count; 0 for no tiers"/>
+        <group name="rates" id="3" dimensionType="groupSizeEncoding">
+            <field name="volumeMinor" id="4" type="int64" description="from which the tier holds, &gt; 0"/>
+            <field name="feeClass" id="5" type="int32"/>
+            <field name="makerRate" id="6" type="int32"/>
+            <field name="takerRate" id="7" type="int32"/>
+            <field name="auctionRate" id="8" type="int32"/>
+            <field name="makerRebateRate" id="9" type="int32"/>
         </group>
     </sbe:message>
 </sbe:messageSchema>

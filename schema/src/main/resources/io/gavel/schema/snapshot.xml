@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="10"
+                   version="11"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
@@ -47,6 +47,7 @@
         <field name="ofParticipantId" id="8" type="int32" description="whose executions a drop copy reader reads; else -1"/>
         <field name="hashSalt" id="9" type="int64" sinceVersion="3" description="made of the verifiers as they were when it was added; 0 where they are still these"/>
         <field name="disabled" id="10" type="uint8" sinceVersion="3"/>
+        <field name="onboarded" id="11" type="uint8" sinceVersion="11" description="1 where OnboardTrader has added it"/>
     </sbe:message>
 
     <sbe:message name="SnapshotClOrdIds" id="5" description="By ascending participant: client order ids that it used today, in the order of their use">
@@ -291,6 +292,7 @@
             <field name="makerRate" id="4" type="int32"/>
             <field name="takerRate" id="5" type="int32"/>
             <field name="auctionRate" id="6" type="int32"/>
+            <field name="makerRebateRate" id="7" type="int32" sinceVersion="11"/>
         </group>
     </sbe:message>
 
@@ -344,6 +346,7 @@
         <field name="expireTimeNs" id="5" type="int64" description="log time; 0 for never"/>
         <field name="addresses" id="6" type="Addresses"/>
         <field name="credential" id="7" type="Credential"/>
+        <field name="mayWithdraw" id="8" type="uint8" sinceVersion="11"/>
     </sbe:message>
 
     <sbe:message name="SnapshotTraderTimer" id="30" description="By ascending participant: the dead man&apos;s timers that gateways set for traders">
@@ -487,6 +490,89 @@
             <field name="accountId" id="8" type="int32"/>
             <field name="assetId" id="9" type="int32"/>
             <field name="shardId" id="10" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotFundingTerms" id="49" sinceVersion="11" description="By ascending asset, behind the log of corporate actions">
+        <field name="minimumMinor" id="1" type="int64" description="of a withdrawal"/>
+        <field name="feeMinor" id="2" type="int64" description="of each withdrawal, which the trader pays on top"/>
+        <field name="dayLimitMinor" id="3" type="int64" description="of a trader&apos;s withdrawals in a day of UTC; -1 for none"/>
+        <field name="approvalAboveMinor" id="4" type="int64" description="a withdrawal needs approval where the trader&apos;s of that day exceed this with it; -1 for never"/>
+        <field name="destinationWaitNs" id="5" type="int64" description="from the registration of a destination to its first withdrawal"/>
+        <field name="custodianDayLimitMinor" id="6" type="int64" description="of what the custodian credits in a day of UTC, and again of what it takes and reverses; -1 for none"/>
+        <field name="assetId" id="7" type="int32"/>
+        <field name="custodianId" id="8" type="int32" description="the participant; -1 for none, which stops new withdrawals"/>
+        <field name="reconciledEpoch" id="9" type="int32" description="withdrawals wait while the venue has another"/>
+        <field name="splitChangeId" id="10" type="int64" description="deposits that were credited before this are older than its newest split"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotDestination" id="50" sinceVersion="11" description="By ascending participant, oldest first">
+        <field name="registeredNs" id="1" type="int64"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="assetId" id="3" type="int32"/>
+        <field name="address" id="4" type="Address"/>
+        <field name="tag" id="5" type="AddressTag"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotPayment" id="51" sinceVersion="11" description="Behind SnapshotFundingDays, in the order in which they were made">
+        <field name="paymentId" id="1" type="int64" description="never given again, also after a restore"/>
+        <field name="changeId" id="2" type="int64" description="of its newest change; ascending over all payments and restores"/>
+        <field name="createdNs" id="3" type="int64" description="log time"/>
+        <field name="changedNs" id="4" type="int64" description="log time"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="amountMinor" id="6" type="int64" description="&gt; 0, without the fee"/>
+        <field name="feeMinor" id="7" type="int64" description="of a withdrawal, which is paid once it is completed"/>
+        <field name="participantId" id="8" type="int32" description="whose account it is"/>
+        <field name="assetId" id="9" type="int32"/>
+        <field name="custodianId" id="10" type="int32" description="who has reported the deposit or taken the withdrawal; -1 before that"/>
+        <field name="kind" id="11" type="PaymentKind"/>
+        <field name="status" id="12" type="PaymentStatus"/>
+        <field name="reference" id="13" type="Reference" description="the custodian&apos;s; may be empty"/>
+        <field name="clientId" id="14" type="ClientId" description="of a withdrawal"/>
+        <field name="address" id="15" type="Address" description="of a withdrawal"/>
+        <field name="tag" id="16" type="AddressTag"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotFundingDays" id="52" sinceVersion="11" description="What traders and custodians have moved on their last day, in the order in which the rows were made">
+        <group name="rows" id="1" dimensionType="groupSizeEncoding">
+            <field name="inMinor" id="2" type="int64"/>
+            <field name="outMinor" id="3" type="int64"/>
+            <field name="participantId" id="4" type="int32"/>
+            <field name="assetId" id="5" type="int32"/>
+            <field name="date" id="6" type="int32" description="days since 1970-01-01, UTC"/>
+            <field name="requests" id="7" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotFeeTiers" id="53" sinceVersion="11" description="Where there are tiers: one record">
+        <field name="uncountedTrades" id="2" type="int64" description="trades up to this number count for no tier any more"/>
+        <field name="assetId" id="3" type="int32"/>
+        <group name="rates" id="4" dimensionType="groupSizeEncoding">
+            <field name="volumeMinor" id="5" type="int64" description="from which the tier holds, &gt; 0"/>
+            <field name="feeClass" id="6" type="int32"/>
+            <field name="makerRate" id="7" type="int32"/>
+            <field name="takerRate" id="8" type="int32"/>
+            <field name="auctionRate" id="9" type="int32"/>
+            <field name="makerRebateRate" id="10" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotVolumeDay" id="54" sinceVersion="11" description="The ended days whose trades count for the tiers, oldest first">
+        <field name="lastTrade" id="1" type="int64" description="number of its last trade"/>
+        <field name="date" id="2" type="int32" description="on which it ended: days since 1970-01-01, UTC"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotVolumeSource" id="55" sinceVersion="11" description="By ascending shard: the sums as of a shard&apos;s last roll">
+        <field name="rollNs" id="1" type="int64"/>
+        <field name="wholeRollNs" id="2" type="int64" description="of the newest sums that have arrived whole"/>
+        <field name="shardId" id="3" type="int32" description="-1 for this one"/>
+        <field name="nextParticipantId" id="4" type="int32" description="from whom sums are still to come; -1 for none"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotVolumes" id="56" sinceVersion="11" description="Of the SnapshotVolumeDay or SnapshotVolumeSource before it, or behind SnapshotFeeTiers of the day that is under way: volumes above 0, by ascending participant">
+        <group name="rows" id="1" dimensionType="groupSizeEncoding">
+            <field name="volumeMinor" id="2" type="int64"/>
+            <field name="participantId" id="3" type="int32"/>
         </group>
     </sbe:message>
 

@@ -28,6 +28,10 @@
     <type name="Addresses" primitiveType="char" length="128" characterEncoding="US-ASCII" description="From where a key may be used, separated by commas, zero padded; none for anywhere"/>
     <type name="Credential" primitiveType="uint8" length="64" description="Of a key, zero padded: the secret as the gateways sealed it, or the public key"/>
     <type name="MemberList" primitiveType="char" length="512" characterEncoding="US-ASCII" description="host:port of each node, separated by commas, zero padded"/>
+    <type name="Reference" primitiveType="char" length="96" characterEncoding="US-ASCII" description="What another system calls a payment or a check: characters from ! to ~, zero padded"/>
+    <type name="ClientId" primitiveType="char" length="36" characterEncoding="US-ASCII" description="What a trader calls a withdrawal: characters from ! to ~, zero padded"/>
+    <type name="Address" primitiveType="char" length="128" characterEncoding="US-ASCII" description="Where a custodian pays to, such as a wallet or its token for a bank account: characters from ! to ~, zero padded"/>
+    <type name="AddressTag" primitiveType="char" length="32" characterEncoding="US-ASCII" description="The memo or tag that some addresses need: characters from ! to ~, zero padded; empty for none"/>
     <type name="Zone" primitiveType="char" length="32" characterEncoding="US-ASCII" description="IANA time zone name, zero padded"/>
 
     <enum name="Side" encodingType="uint8" description="FIX tag 54">
@@ -111,6 +115,31 @@
         <validValue name="MARKET_DATA_READER">4</validValue>
         <validValue name="RISK_OFFICER">5</validValue>
         <validValue name="GATEWAY" description="trades and asks for traders, whom each of its messages names">6</validValue>
+        <validValue name="CUSTODIAN" description="from version 11: reports deposits and pays withdrawals, of the assets that name it">7</validValue>
+        <validValue name="ONBOARDING" description="from version 11: adds traders, and reports their identity checks">8</validValue>
+    </enum>
+    <enum name="PaymentKind" encodingType="uint8" description="From version 11">
+        <validValue name="DEPOSIT">1</validValue>
+        <validValue name="WITHDRAWAL">2</validValue>
+    </enum>
+    <enum name="PaymentStatus" encodingType="uint8" description="From version 11. The first three are a deposit&apos;s, and the others a withdrawal&apos;s">
+        <validValue name="PENDING" description="the custodian has seen it, and nothing is credited yet">1</validValue>
+        <validValue name="CREDITED">2</validValue>
+        <validValue name="REVERSED">3</validValue>
+        <validValue name="AWAITING_APPROVAL" description="the amount is held, and a second person has to approve">4</validValue>
+        <validValue name="REQUESTED" description="the amount is held, and the custodian may take it">5</validValue>
+        <validValue name="TAKEN" description="the custodian pays it, and the trader can no longer cancel">6</validValue>
+        <validValue name="COMPLETED">7</validValue>
+        <validValue name="FAILED" description="by the custodian">8</validValue>
+        <validValue name="CANCELED" description="by the trader">9</validValue>
+        <validValue name="DECLINED" description="by an operator or a risk officer">10</validValue>
+    </enum>
+    <enum name="PaymentView" encodingType="uint8" description="From version 11: which payments a query asks for">
+        <validValue name="BY_ID" description="the one whose paymentId is the cursor">1</validValue>
+        <validValue name="BY_REFERENCE" description="the deposit of an asset that has a reference">2</validValue>
+        <validValue name="OF_TRADER" description="those of a participant, newest first">3</validValue>
+        <validValue name="CHANGED" description="those whose changeId is above the cursor, by ascending changeId; not for traders">4</validValue>
+        <validValue name="OPEN" description="those that are PENDING, AWAITING_APPROVAL, REQUESTED or TAKEN, oldest first; not for traders">5</validValue>
     </enum>
     <enum name="ShardStepType" encodingType="uint8" description="From version 10">
         <validValue name="CONFIRM_COPIES" description="on shard 0: the shard has so many changes of reference data">1</validValue>
@@ -259,10 +288,10 @@
         <validValue name="INVALID_NAME" description="The name is not 1 to 32 of a-z, A-Z, 0-9, '.', '_' and '-'.">55</validValue>
         <validValue name="DUPLICATE_NAME" description="The name or the key's id is taken. Participants' names must differ by more than capitals.">56</validValue>
         <validValue name="INVALID_CREDENTIAL" description="A password's iterations are not 4,096 to 10,000,000. Or an API key's kind or rights are not values of the schema.">57</validValue>
-        <validValue name="INVALID_ROLE" description="The role is not a value of the schema, or an API key is for somebody who is no TRADER.">58</validValue>
-        <validValue name="INVALID_AMOUNT" description="An adjustment is 0; a transfer is not above 0, or goes to its own account; a request key is below 0; a dividend or a price for fractions is out of range; or an order's amount is below 0, above 2^62, or not on a MARKET order.">59</validValue>
+        <validValue name="INVALID_ROLE" description="The role is not a value of the schema; an API key is for somebody whose role has none; the right to withdraw is for somebody who is no TRADER; or funding terms name somebody who is no CUSTODIAN.">58</validValue>
+        <validValue name="INVALID_AMOUNT" description="An adjustment is 0; a payment is not 1 to 2^62; a transfer is not above 0, or goes to its own account; a request key is below 0; a dividend or a price for fractions is out of range; or an order's amount is below 0, above 2^62, or not on a MARKET order.">59</validValue>
         <validValue name="BALANCE_OVERFLOW" description="All balances of the asset together would exceed 2^62 minor units.">60</validValue>
-        <validValue name="TOO_MANY" description="A table of the venue is at its bound: assets, instruments, participants, accounts, limits, balances, positions, API keys or corporate actions.">61</validValue>
+        <validValue name="TOO_MANY" description="A table of the venue is at its bound: assets, instruments, participants, accounts, limits, balances, positions, API keys, corporate actions, payments or destinations.">61</validValue>
         <validValue name="INVALID_DECIMALS" description="The decimals are not 0 to 12.">62</validValue>
         <validValue name="INVALID_WHY" description="The reason of an admin command is not 1 to 64 bytes of printable UTF-8, or of ASCII before behaviour 5.">100</validValue>
         <validValue name="UNKNOWN_TRADE" description="The trade is not among the last 262,144.">101</validValue>
@@ -273,12 +302,12 @@
         <validValue name="INVALID_COLLAR" description="A band is not 0 to 9,999; a dynamic band has no pause; the pause is above a day; or the reference is no price.">106</validValue>
         <validValue name="INVALID_LIMIT" description="The type is unknown; the value is below -1; a rate or burst is not 1 to 1,000,000 (a rate of 0 stops orders); a rate or a number of orders is for one instrument; or RESTRICTED is above 1.">107</validValue>
         <validValue name="INVALID_SCOPE" description="The scope is unknown. Or it is MARKET, for a limit or with an owner.">108</validValue>
-        <validValue name="INVALID_FEES" description="A rate is not 0 to 100,000, or the class is not 0 to 63.">109</validValue>
+        <validValue name="INVALID_FEES" description="A rate or a rebate is not 0 to 100,000; a maker has both; or the class is not 0 to 63.">109</validValue>
         <validValue name="NO_FEE_ACCOUNT" description="No account takes fees.">110</validValue>
-        <validValue name="INVALID_STATUS" description="The status is unknown. Or a new account is neither PENDING nor VERIFIED.">111</validValue>
-        <validValue name="ACCOUNT_NOT_EMPTY" description="The account to be closed has balances, or takes fees.">112</validValue>
+        <validValue name="INVALID_STATUS" description="The status is unknown. Or a new account is neither PENDING nor VERIFIED; an identity check would close an account or end its suspension; or a payment can't be reported with this status.">111</validValue>
+        <validValue name="ACCOUNT_NOT_EMPTY" description="The account to be closed has balances or debts, or takes fees.">112</validValue>
         <validValue name="ACCOUNT_CLOSED" description="The account is closed, so nothing is booked on it.">113</validValue>
-        <validValue name="REQUEST_KEY_REUSED" description="The request key was used with other content.">114</validValue>
+        <validValue name="REQUEST_KEY_REUSED" description="The request key, or a withdrawal's client id, was used with other content. Or a trader is onboarded again with another API key.">114</validValue>
         <validValue name="NOT_HALTED" description="The instrument, or the market, has no halt of its own.">115</validValue>
         <validValue name="ALREADY_SO" description="Nothing would change. For RevokeApiKey: there is no such key, or it is not the sender's.">116</validValue>
         <validValue name="BEHAVIOUR_NOT_NEXT" description="Versions are activated one after the other.">117</validValue>
@@ -290,7 +319,7 @@
         <validValue name="DISK_FULL" description="The leader's disk is nearly full. Cancels and reductions still work.">123</validValue>
         <validValue name="INVALID_CAPACITY" description="The capacity is more than the leader's heap holds, or is lowered below what the state needs.">124</validValue>
         <validValue name="ASSET_IS_QUOTE" description="A corporate action is for an asset that a listed instrument is paid in.">132</validValue>
-        <validValue name="ACTION_UNDER_WAY" description="A corporate action has not ended. Until then its asset can't be moved or listed, no other action can begin, and behaviour 8 can't be activated.">133</validValue>
+        <validValue name="ACTION_UNDER_WAY" description="A corporate action has not ended. Until then its asset can't be moved or listed, no other action can begin, and behaviour 8 can't be activated. Or a split finds open payments or debts in its asset.">133</validValue>
         <validValue name="INVALID_RATIO" description="The two numbers of a split are equal, or not 1 to 1,000,000.">134</validValue>
         <validValue name="TRADE_BEFORE_SPLIT" description="The trade is older than a split of one of its assets.">135</validValue>
         <validValue name="INVALID_OUTSIDE_ID" description="The outside id is not up to 64 printable ASCII characters without spaces.">137</validValue>
@@ -299,5 +328,20 @@
         <validValue name="WRONG_SHARD" description="The instrument, the asset or the command belongs to another shard. Or the command needs a client that uses all shards.">140</validValue>
         <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data.">141</validValue>
         <validValue name="INVALID_SHARD" description="There is no such shard; a new one is not empty, has malformed members, or finds no free order slots; or a delivery is of a lost epoch.">142</validValue>
+        <validValue name="FUNDING_NOT_OFFERED" description="The asset has no funding terms, or they name no custodian.">143</validValue>
+        <validValue name="INVALID_FUNDING_TERMS" description="The minimum or the fee is not 0 to 2^60; a limit or the threshold is below -1; or the waiting time is not 0 to 365 days.">144</validValue>
+        <validValue name="INVALID_REFERENCE" description="A reference, a withdrawal's client id or an address is empty, or is not printable ASCII without spaces. The reference of an identity check has an @.">145</validValue>
+        <validValue name="REFERENCE_REUSED" description="The reference is that of a deposit with another account or amount, or the withdrawal was completed with another reference.">146</validValue>
+        <validValue name="NO_WITHDRAWAL_RIGHT" description="The API key that the command names is not the trader's, has expired, or lacks the right to withdraw.">147</validValue>
+        <validValue name="UNKNOWN_DESTINATION" description="The trader has not registered this address and tag for the asset, or has removed it.">148</validValue>
+        <validValue name="DESTINATION_TOO_NEW" description="The asset's waiting time has not passed since the destination was registered.">149</validValue>
+        <validValue name="BELOW_MINIMUM" description="The withdrawal is smaller than the asset's minimum.">150</validValue>
+        <validValue name="WITHDRAWAL_DAY_LIMIT" description="The trader's withdrawals of the asset in this day of UTC would exceed its daily limit, or be more than 256.">151</validValue>
+        <validValue name="CUSTODIAN_DAY_LIMIT" description="What the custodian has credited in this day of UTC, or what it has taken and reversed, would exceed its daily amount.">152</validValue>
+        <validValue name="UNKNOWN_PAYMENT" description="There is no such deposit or withdrawal, or the sender may not see it.">153</validValue>
+        <validValue name="WRONG_PAYMENT_STATUS" description="The payment can't get this status from the one that it has, or another custodian has taken it.">154</validValue>
+        <validValue name="NOT_RECONCILED" description="The venue was restored, and the asset's custodian has not reconciled its withdrawals yet.">155</validValue>
+        <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit was credited before a split of its asset.">156</validValue>
+        <validValue name="INVALID_FEE_TIERS" description="There are more than 16 tiers or 128 rows; a volume is not above 0; or the rows do not ascend by volume and class.">157</validValue>
     </enum>
 </types>

@@ -83,6 +83,24 @@ public final class Accounts
         return Ledger.NIL == row;
     }
 
+    /** Whether a deposit keeps an asset's total in its bounds. What has gone to other shards may come back. */
+    public boolean canDeposit(final int assetId, final long amountMinor)
+    {
+        return balances.canDeposit(assetId, amountMinor) &&
+            funds.netSentMinorIn(assetId) <= Ledger.TOTAL_MAX - balances.total(assetId) - amountMinor;
+    }
+
+    /** Whether an account owes anything on this shard. */
+    public boolean hasDebt(final int accountId)
+    {
+        int row = balances.first(accountId);
+        while (Ledger.NIL != row && 0 == funds.debtMinor(accountId, balances.asset(row)))
+        {
+            row = balances.next(row);
+        }
+        return Ledger.NIL != row;
+    }
+
     public int openOrders(final int accountId)
     {
         return openOrders[accountId];

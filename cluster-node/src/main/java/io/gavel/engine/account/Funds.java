@@ -69,10 +69,25 @@ public final class Funds extends RowTable
         return get(row, SEND_SEQ);
     }
 
-    /** What the account had sent before a restore, and could not pay again. */
+    /**
+     * What the account had sent before a restore, and could not pay again. The row of shard 0 with itself has what the
+     * account could not pay of a reversed deposit or a restated withdrawal.
+     */
     public long debtMinor(final int row)
     {
         return get(row, DEBT);
+    }
+
+    /** What a balance owes on this shard. */
+    public long debtMinor(final int accountId, final int assetId)
+    {
+        long sum = 0;
+        for (int shardId = 0; 0 != debtMinorIn(assetId) && shardId < ShardMap.SHARDS_MAX; shardId++)
+        {
+            sum += debtMinor(find(accountId, assetId, shardId));
+        }
+
+        return sum;
     }
 
     public void sent(final int row, final FundsTotal total, final long sendSeq)

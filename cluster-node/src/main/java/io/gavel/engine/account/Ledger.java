@@ -71,7 +71,7 @@ public final class Ledger extends RowTable
         return get(row, BALANCE);
     }
 
-    /** What is set aside for open orders, and for a corporate action that the account pays. */
+    /** What is set aside for open orders and withdrawals, and for a corporate action that the account pays. */
     public long held(final int row)
     {
         return get(row, HELD);

@@ -91,8 +91,16 @@ final class ActionCommands
         final Terms terms = 0 != price.signum() || !stated.paysCash() ? stated : new Terms(stated.type(), assetId,
             newShares, oldShares, adjustments.referencePrice(stated), stated.cashAssetId(), stated.payerAccountId());
         decide(terms,
+            hasUnsettledPayments(assetId) ? ACTION_UNDER_WAY :
             terms.quantity(ledger.total(assetId), RoundingMode.DOWN) > Ledger.TOTAL_MAX ? BALANCE_OVERFLOW :
             !adjustments.fit(terms) ? INVALID_PRICE : checkCash(terms, command.payerAccountId()));
+    }
+
+    // Their amounts count in the old shares, also in the custodian's books.
+    private boolean hasUnsettledPayments(final int assetId)
+    {
+        return null != venue.custody().asset(assetId) &&
+            (venue.custody().payments().hasOpenIn(assetId) || venue.accounts().funds().debtMinorIn(assetId) > 0);
     }
 
     private static boolean isRatio(final int newShares, final int oldShares)
@@ -171,6 +179,7 @@ final class ActionCommands
 
         // Before it was traded, it may have been sent to other shards. The action would miss those holders.
         return NONE != reason ? reason :
+            venue.shards().isFundedAway(assetId) ? RejectReason.WRONG_SHARD :
             0 == venue.shards().formerHomesOf(assetId) && venue.accounts().funds().netSentMinorIn(assetId) > 0 ?
             RejectReason.WRONG_SHARD : venue.shards().checkHome(assetId);
     }
@@ -244,6 +253,10 @@ final class ActionCommands
             return;
         }
         begin(terms, "");
+        if (terms.isSplit() && null != venue.custody().asset(terms.assetId()))
+        {
+            venue.custody().asset(terms.assetId()).splitChangeId = venue.lineage().events().id(venue.eventSeq());
+        }
         if (terms.paysCash())
         {
             slices.setAside(cashMaxMinor(terms).longValueExact(), newRowsMax(terms));

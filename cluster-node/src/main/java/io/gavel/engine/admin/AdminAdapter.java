@@ -24,6 +24,7 @@ import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Trading;
+import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.LimitTable;
@@ -33,25 +34,88 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.AccountAddedEncoder;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.ActivateBehaviourDecoder;
+import io.gavel.schema.AddAccountDecoder;
+import io.gavel.schema.AddApiKeyDecoder;
+import io.gavel.schema.AddAssetDecoder;
+import io.gavel.schema.AddDestinationDecoder;
+import io.gavel.schema.AddInstrumentDecoder;
+import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AddShardDecoder;
+import io.gavel.schema.AdjustBalanceDecoder;
+import io.gavel.schema.AdminReportEncoder;
+import io.gavel.schema.BehaviourActivatedEncoder;
+import io.gavel.schema.BustTradeDecoder;
+import io.gavel.schema.CalendarSetEncoder;
+import io.gavel.schema.CancelOrdersDecoder;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.CancelWithdrawalDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
-import io.gavel.schema.DayRollSetEncoder;
+import io.gavel.schema.CloseDayDecoder;
+import io.gavel.schema.CorrectTradeDecoder;
 import io.gavel.schema.DayClosedEncoder;
+import io.gavel.schema.DayRollSetEncoder;
+import io.gavel.schema.DecideWithdrawalDecoder;
 import io.gavel.schema.DelistInstrumentDecoder;
+import io.gavel.schema.DisableParticipantDecoder;
+import io.gavel.schema.EnableParticipantDecoder;
 import io.gavel.schema.EndMoveDecoder;
+import io.gavel.schema.EndReconciliationDecoder;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.HashStateDecoder;
+import io.gavel.schema.InstrumentSetEncoder;
+import io.gavel.schema.KillDecoder;
+import io.gavel.schema.LimitSetEncoder;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.OnboardTraderDecoder;
 import io.gavel.schema.PayDividendDecoder;
+import io.gavel.schema.PhaseReason;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReleaseDecoder;
+import io.gavel.schema.RemoveDestinationDecoder;
 import io.gavel.schema.RemoveShardDecoder;
+import io.gavel.schema.ReportDepositDecoder;
+import io.gavel.schema.ReportIdentityCheckDecoder;
+import io.gavel.schema.ReportWithdrawalDecoder;
+import io.gavel.schema.RequestWithdrawalDecoder;
+import io.gavel.schema.ResealApiKeyDecoder;
+import io.gavel.schema.RestateWithdrawalDecoder;
+import io.gavel.schema.ResumeTradingDecoder;
+import io.gavel.schema.RevokeApiKeyDecoder;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SetAccountStatusDecoder;
+import io.gavel.schema.SetCalendarDecoder;
 import io.gavel.schema.SetCapacityDecoder;
+import io.gavel.schema.SetCollarDecoder;
 import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetFeeAccountDecoder;
+import io.gavel.schema.SetFeeTiersDecoder;
+import io.gavel.schema.SetFeesDecoder;
+import io.gavel.schema.SetFundingTermsDecoder;
 import io.gavel.schema.SetHomeDecoder;
+import io.gavel.schema.SetInstrumentDecoder;
 import io.gavel.schema.SetLastPriceDecoder;
+import io.gavel.schema.SetLimitDecoder;
+import io.gavel.schema.SetOutsideIdDecoder;
+import io.gavel.schema.SetPasswordDecoder;
+import io.gavel.schema.SetPhaseDecoder;
+import io.gavel.schema.SetRoleDecoder;
 import io.gavel.schema.SetStrictDecoder;
 import io.gavel.schema.SetSwitchDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.schema.SettleDebtDecoder;
+import io.gavel.schema.Side;
 import io.gavel.schema.SplitAssetDecoder;
+import io.gavel.schema.StateHashedEncoder;
 import io.gavel.schema.StrictSetEncoder;
+import io.gavel.schema.TakeSnapshotDecoder;
+import io.gavel.schema.TradingPhase;
+import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
 
@@ -80,6 +144,11 @@ public final class AdminAdapter
     private final Calendars calendars;
     private final SnapshotWriter snapshotWriter;
     private final LedgerCommands ledger;
+    private final FeeCommands fees;
+    private final FundingCommands funding;
+    private final DepositCommands deposits;
+    private final WithdrawalCommands withdrawals;
+    private final OnboardingCommands onboarding;
     private final KeyCommands keys;
     private final ListingCommands listings;
     private final ActionSlices actionSlices;
@@ -125,6 +194,12 @@ public final class AdminAdapter
         participants = new ParticipantCommands(this, output, connections, keys, massCancels);
         switches = new SwitchCommands(this, participants, massCancels);
         shards = new ShardCommands(this, listings);
+        fees = new FeeCommands(this);
+        onboarding = new OnboardingCommands(this, participants, keys);
+        final Bookings bookings = new Bookings(this);
+        funding = new FundingCommands(this, bookings);
+        deposits = new DepositCommands(this, bookings);
+        withdrawals = new WithdrawalCommands(this, bookings);
     }
 
     /** Executes a command that was found whole. */
@@ -233,6 +308,14 @@ public final class AdminAdapter
         return venue.accounts().exists(accountId) && participantId == venue.accounts().participantId((int)accountId);
     }
 
+    /** Whether the sender has an API key of this id that may withdraw, and has not expired. */
+    boolean hasKeyToWithdraw(final String keyId)
+    {
+        final ApiKeys.ApiKey key = venue.participants().apiKeys().get(keyId);
+        return null != key && key.participantId() == participantId && key.mayWithdraw() &&
+            !key.hasExpired(venue.timeNs());
+    }
+
     // Every admin command ends with it, but for fields that later versions added.
     private int whyOffset()
     {
@@ -293,8 +376,9 @@ public final class AdminAdapter
             case CancelOrdersDecoder.TEMPLATE_ID -> onCancelOrders(frame.decode(new CancelOrdersDecoder()));
             case AdjustBalanceDecoder.TEMPLATE_ID -> ledger.onAdjustBalance(frame.decode(new AdjustBalanceDecoder()));
             case TransferDecoder.TEMPLATE_ID -> ledger.onTransfer(frame.decode(new TransferDecoder()));
-            case SetFeesDecoder.TEMPLATE_ID -> ledger.onSetFees(frame.decode(new SetFeesDecoder()));
-            case SetFeeAccountDecoder.TEMPLATE_ID -> ledger.onSetFeeAccount(frame.decode(new SetFeeAccountDecoder()));
+            case SetFeesDecoder.TEMPLATE_ID -> fees.onSetFees(frame.decode(new SetFeesDecoder()));
+            case SetFeeAccountDecoder.TEMPLATE_ID -> fees.onSetFeeAccount(frame.decode(new SetFeeAccountDecoder()));
+            case SetFeeTiersDecoder.TEMPLATE_ID -> fees.onSetTiers(frame.decode(new SetFeeTiersDecoder()));
             case BustTradeDecoder.TEMPLATE_ID -> ledger.onBustTrade(frame.decode(new BustTradeDecoder()));
             case CorrectTradeDecoder.TEMPLATE_ID -> ledger.onCorrectTrade(frame.decode(new CorrectTradeDecoder()));
             case AddApiKeyDecoder.TEMPLATE_ID -> keys.onAddApiKey(frame.decode(new AddApiKeyDecoder()));
@@ -326,6 +410,35 @@ public final class AdminAdapter
                 answer(0, NONE);
                 output.onSnapshotWanted();
             }
+            default -> executeOfOutsideSystems();
+        }
+    }
+
+    private void executeOfOutsideSystems()
+    {
+        switch (frame.templateId())
+        {
+            case SetFundingTermsDecoder.TEMPLATE_ID -> funding.onSetTerms(frame.decode(new SetFundingTermsDecoder()));
+            case AddDestinationDecoder.TEMPLATE_ID ->
+                funding.onAddDestination(frame.decode(new AddDestinationDecoder()));
+            case RemoveDestinationDecoder.TEMPLATE_ID ->
+                funding.onRemoveDestination(frame.decode(new RemoveDestinationDecoder()));
+            case EndReconciliationDecoder.TEMPLATE_ID ->
+                funding.onEndReconciliation(frame.decode(new EndReconciliationDecoder()));
+            case ReportDepositDecoder.TEMPLATE_ID -> deposits.onReport(frame.decode(new ReportDepositDecoder()));
+            case RequestWithdrawalDecoder.TEMPLATE_ID ->
+                withdrawals.onRequest(frame.decode(new RequestWithdrawalDecoder()));
+            case CancelWithdrawalDecoder.TEMPLATE_ID ->
+                withdrawals.onCancel(frame.decode(new CancelWithdrawalDecoder()));
+            case DecideWithdrawalDecoder.TEMPLATE_ID ->
+                withdrawals.onDecide(frame.decode(new DecideWithdrawalDecoder()));
+            case ReportWithdrawalDecoder.TEMPLATE_ID ->
+                withdrawals.onReport(frame.decode(new ReportWithdrawalDecoder()));
+            case RestateWithdrawalDecoder.TEMPLATE_ID ->
+                withdrawals.onRestate(frame.decode(new RestateWithdrawalDecoder()));
+            case OnboardTraderDecoder.TEMPLATE_ID -> onboarding.onOnboard(frame.decode(new OnboardTraderDecoder()));
+            case ReportIdentityCheckDecoder.TEMPLATE_ID ->
+                onboarding.onIdentityCheck(frame.decode(new ReportIdentityCheckDecoder()));
             default -> executeOfShards();
         }
     }
@@ -618,13 +731,19 @@ public final class AdminAdapter
                 NONE;
         if (answer(accounts.count() + 1L, reason))
         {
-            final int accountId = accounts.add(owner.participantId(), status);
-            owner.accountIds().addInt(accountId);
-            events.begin(new AccountAddedEncoder()).accountId(accountId).participantId(owner.participantId());
-            if (AccountStatus.VERIFIED != status)
-            {
-                events.accountStatusChanged(accountId, owner.participantId(), status);
-            }
+            addAccount(owner, status);
+        }
+    }
+
+    /** Emits AccountAdded, and AccountStatusChanged where it may not trade yet. */
+    void addAccount(final Participant owner, final AccountStatus status)
+    {
+        final int accountId = venue.accounts().add(owner.participantId(), status);
+        owner.accountIds().addInt(accountId);
+        events.begin(new AccountAddedEncoder()).accountId(accountId).participantId(owner.participantId());
+        if (AccountStatus.VERIFIED != status)
+        {
+            events.accountStatusChanged(accountId, owner.participantId(), status);
         }
     }
 
@@ -641,17 +760,25 @@ public final class AdminAdapter
             status == accounts.status(accountId) ? ALREADY_SO :
             AccountStatus.CLOSED != status || isCopy() ? NONE :
             !accounts.isEmpty(accountId) || accountId == venue.fees().accountId() ? ACCOUNT_NOT_EMPTY :
+            venue.behaviour().version() >= Behaviour.TENTH && accounts.hasDebt(accountId) ? ACCOUNT_NOT_EMPTY :
             // Only a client of all shards can have seen that it is empty everywhere.
             venue.shards().isSharded() && !venue.shards().usesAllShards(connection) ? RejectReason.WRONG_SHARD : NONE;
         if (answer(0, reason))
         {
-            accounts.status(accountId, status);
-            events.accountStatusChanged(accountId, accounts.participantId(accountId), status);
-            if (AccountStatus.VERIFIED != status && accounts.openOrders(accountId) > 0)
-            {
-                massCancels.begin(
-                    new MassCancel().account(accountId).because(ExecType.CANCELED, CancelReason.ACCOUNT_STATUS));
-            }
+            setStatus(accountId, status);
+        }
+    }
+
+    /** Emits AccountStatusChanged, and what is cancelled where the account may trade no more. */
+    void setStatus(final int accountId, final AccountStatus status)
+    {
+        final Accounts accounts = venue.accounts();
+        accounts.status(accountId, status);
+        events.accountStatusChanged(accountId, accounts.participantId(accountId), status);
+        if (AccountStatus.VERIFIED != status && accounts.openOrders(accountId) > 0)
+        {
+            massCancels.begin(
+                new MassCancel().account(accountId).because(ExecType.CANCELED, CancelReason.ACCOUNT_STATUS));
         }
     }
 

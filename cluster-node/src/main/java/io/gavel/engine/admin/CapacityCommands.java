@@ -11,6 +11,7 @@ import io.gavel.schema.AddAssetDecoder;
 import io.gavel.schema.AddInstrumentDecoder;
 import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.CapacitySetEncoder;
+import io.gavel.schema.OnboardTraderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCapacityDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
@@ -59,6 +60,8 @@ final class CapacityCommands
             case AddParticipantDecoder.TEMPLATE_ID -> Table.PARTICIPANT_BYTES;
             case AddAccountDecoder.TEMPLATE_ID -> Table.ACCOUNT_BYTES;
             case AddApiKeyDecoder.TEMPLATE_ID -> Table.API_KEY_BYTES;
+            case OnboardTraderDecoder.TEMPLATE_ID ->
+                Table.PARTICIPANT_BYTES + Table.VOLUMES_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES;
             default -> 0;
         };
         return 0 == bytes || hasRoomFor(Table.REFERENCE_DATA, bytes);

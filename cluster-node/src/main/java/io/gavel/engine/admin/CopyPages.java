@@ -5,8 +5,10 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -30,7 +32,9 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.SetCollarEncoder;
 import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.SetFeeAccountEncoder;
+import io.gavel.schema.SetFeeTiersEncoder;
 import io.gavel.schema.SetFeesEncoder;
+import io.gavel.schema.SetFundingTermsEncoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.SetInstrumentEncoder;
 import io.gavel.schema.SetLastPriceEncoder;
@@ -111,8 +115,7 @@ final class CopyPages
     {
         final int participants = venue.participants().count();
         final int accounts = venue.accounts().count();
-
-        return write(cursor, target.filledAtCopy, List.of(
+        final List<Section> sections = new ArrayList<>(List.of(
             new Section(shards.count() - 1, (i) -> shard(i + 1)),
             new Section(venue.assets().count(), (i) -> addAsset(i + 1)),
             new Section(venue.assets().count(), (i) -> assetTerms(i + 1)),
@@ -128,6 +131,15 @@ final class CopyPages
             new Section(participants, (i) -> owner(Scope.PARTICIPANT, i)),
             new Section(venue.participants().apiKeys().count(), (i) -> key(venue.participants().apiKeys().at(i))),
             new Section(participants, (i) -> access(venue.participants().get(participants - 1 - i)))));
+        // A venue without either numbers its sections as older builds do. Neither changes during a filling.
+        if (venue.custody().assetCount() > 0 || 0 != venue.fees().tiers().assetId())
+        {
+            sections.addAll(sections.size() - 1, List.of(
+                new Section(venue.assets().count(), (i) -> fundingTerms(venue.custody().asset(i + 1))),
+                new Section(1, (i) -> feeTiers(venue.fees().tiers()))));
+        }
+
+        return write(cursor, target.filledAtCopy, sections);
     }
 
     /** What the successors of the moving asset's instruments take over from those that this shard had. */
@@ -324,11 +336,34 @@ final class CopyPages
         {
             if (fees.isSet(participantId, feeClass))
             {
+                final int maker = fees.own(participantId, feeClass, FeeSchedule.MAKER);
                 begin(new SetFeesEncoder()).participantId(participantId).feeClass(feeClass)
-                    .makerRate(fees.own(participantId, feeClass, FeeSchedule.MAKER))
+                    .makerRate(FeeSchedule.paid(maker)).makerRebateRate(FeeSchedule.earned(maker))
                     .takerRate(fees.own(participantId, feeClass, FeeSchedule.TAKER))
                     .auctionRate(fees.own(participantId, feeClass, FeeSchedule.AUCTION));
             }
+        }
+    }
+
+    private void feeTiers(final FeeTiers tiers)
+    {
+        if (0 != tiers.assetId())
+        {
+            final SetFeeTiersEncoder.RatesEncoder rows =
+                begin(new SetFeeTiersEncoder()).assetId(tiers.assetId()).ratesCount(tiers.rows().size());
+            tiers.rows().forEach((row) -> rows.next().volumeMinor(row.volumeMinor()).feeClass(row.feeClass())
+                .makerRate(FeeSchedule.paid(row.maker())).takerRate(row.taker()).auctionRate(row.auction())
+                .makerRebateRate(FeeSchedule.earned(row.maker())));
+        }
+    }
+
+    private void fundingTerms(final Custody.FundedAsset asset)
+    {
+        if (null != asset)
+        {
+            final SetFundingTermsEncoder command = begin(new SetFundingTermsEncoder());
+            asset.terms.encode(
+                command.buffer(), command.offset() + SetFundingTermsEncoder.minimumMinorEncodingOffset());
         }
     }
 
@@ -362,8 +397,8 @@ final class CopyPages
 
     private void key(final ApiKeys.ApiKey key)
     {
-        final AddApiKeyEncoder command =
-            begin(new AddApiKeyEncoder()).keyId(key.keyId()).participantId(key.participantId());
+        final AddApiKeyEncoder command = begin(new AddApiKeyEncoder()).keyId(key.keyId())
+            .participantId(key.participantId()).mayWithdraw((short)(key.mayWithdraw() ? 1 : 0));
         command.buffer().putBytes(command.offset() + AddApiKeyEncoder.kindEncodingOffset(), key.terms());
     }
 

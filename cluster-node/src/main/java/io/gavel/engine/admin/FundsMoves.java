@@ -161,22 +161,24 @@ public final class FundsMoves
         }
     }
 
-    /** What a balance owes on this shard. */
-    public long debtMinor(final int accountId, final int assetId)
+    /** Why an account can't be lent an amount on shard 0; else NONE. */
+    RejectReason checkLend(final int accountId, final int assetId, final long amountMinor)
     {
-        long sum = 0;
-        for (int shardId = 0; shardId < shards.count(); shardId++)
-        {
-            sum += funds.debtMinor(funds.find(accountId, assetId, shardId));
-        }
+        return amountMinor > Ledger.TOTAL_MAX - funds.debtMinorIn(assetId) ||
+            !venue.accounts().canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
+            checkCredit(accountId, assetId, 0, amountMinor);
+    }
 
-        return sum;
+    /** On shard 0: credits an amount, and makes it the account's debt. Emits DebtChanged. */
+    void lend(final int accountId, final int assetId, final long amountMinor)
+    {
+        changeDebt(funds.obtain(accountId, assetId, 0), amountMinor);
     }
 
     /** Pays as much of the debt as is available. Emits DebtChanged. */
     public void settle(final int accountId, final int assetId)
     {
-        for (int shardId = 0; shardId < shards.count(); shardId++)
+        for (int shardId = 0; shardId < Math.max(1, shards.count()); shardId++)
         {
             final int row = funds.find(accountId, assetId, shardId);
             changeDebt(row, -Math.min(funds.debtMinor(row), ledger.available(ledger.find(accountId, assetId))));

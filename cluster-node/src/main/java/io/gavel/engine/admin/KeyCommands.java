@@ -1,14 +1,27 @@
 package io.gavel.engine.admin;
 
-import static io.gavel.schema.RejectReason.*;
-
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.*;
+import io.gavel.schema.AddApiKeyDecoder;
+import io.gavel.schema.ApiKeyAddedEncoder;
+import io.gavel.schema.ApiKeyResealedEncoder;
+import io.gavel.schema.ApiKeyRevokedEncoder;
+import io.gavel.schema.KeyKind;
+import io.gavel.schema.KeyRights;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ResealApiKeyDecoder;
+import io.gavel.schema.RevokeApiKeyDecoder;
+import io.gavel.schema.Role;
+import io.gavel.venue.Roles;
+import org.agrona.DirectBuffer;
+
 import java.util.Arrays;
+
+import static io.gavel.schema.RejectReason.*;
 
 /** The commands on API keys: an operator's on those of every trader, a trader's on his own. */
 final class KeyCommands
@@ -28,28 +41,45 @@ final class KeyCommands
     void onAddApiKey(final AddApiKeyDecoder command)
     {
         final Participant owner = venue.participants().get(command.participantId());
-        final String keyId = command.keyId();
-        final long expireTimeNs = command.expireTimeNs();
+        final ApiKey key = ApiKey.of(command.keyId(), command.participantId(), command.buffer(),
+            command.offset() + AddApiKeyDecoder.kindEncodingOffset(), 1 == command.mayWithdraw());
+        final RejectReason form =
+            checkNew(key, command.buffer(), command.offset() + AddApiKeyDecoder.keyIdEncodingOffset());
         final RejectReason reason =
             !isOf(command.participantId()) ? NOT_PERMITTED :
             null == owner ? UNKNOWN_PARTICIPANT :
-            !Participants.isName(command.buffer(), command.offset() + AddApiKeyDecoder.keyIdEncodingOffset()) ?
-                INVALID_NAME :
-            null != keys.get(keyId) ? DUPLICATE_NAME :
-            KeyKind.NULL_VAL == AdminAdapter.known(KeyKind.values(), command.kindRaw()) ||
-                KeyRights.NULL_VAL == AdminAdapter.known(KeyRights.values(), command.rightsRaw()) ?
-                INVALID_CREDENTIAL :
-            Role.TRADER != owner.role() ? INVALID_ROLE :
+            NONE != form ? form :
+            Role.TRADER != owner.role() && (key.mayWithdraw() || !Roles.isOutsideSystem(owner.role())) ? INVALID_ROLE :
             owner.isDisabled() ? PARTICIPANT_DISABLED :
-            !admin.isCopy() && 0 != expireTimeNs && expireTimeNs <= venue.timeNs() ? INVALID_EXPIRE_TIME :
+            hasExpired(key) ? INVALID_EXPIRE_TIME :
             keys.hasRoomFor(owner.participantId()) ? NONE : TOO_MANY;
         if (admin.answer(0, reason))
         {
-            final byte[] terms = new byte[ApiKeys.TERMS_LENGTH];
-            command.buffer().getBytes(command.offset() + AddApiKeyDecoder.kindEncodingOffset(), terms);
-            keys.add(new ApiKey(keyId, owner.participantId(), terms));
-            admin.events.begin(new ApiKeyAddedEncoder()).participantId(owner.participantId()).keyId(keyId);
+            add(key);
         }
+    }
+
+    /** Why a key's id, which a command has at an offset, or its kind or rights are refused; else NONE. */
+    RejectReason checkNew(final ApiKey key, final DirectBuffer command, final int keyIdOffset)
+    {
+        return !Participants.isName(command, keyIdOffset) ? INVALID_NAME :
+            null != keys.get(key.keyId()) ? DUPLICATE_NAME :
+            KeyKind.NULL_VAL == AdminAdapter.known(KeyKind.values(), key.kindRaw()) ||
+                KeyRights.NULL_VAL == AdminAdapter.known(KeyRights.values(), key.rightsRaw()) ?
+                INVALID_CREDENTIAL : NONE;
+    }
+
+    /** A copy is taken in any case, so that all shards have the same keys. */
+    boolean hasExpired(final ApiKey key)
+    {
+        return !admin.isCopy() && key.hasExpired(venue.timeNs());
+    }
+
+    /** Emits ApiKeyAdded. */
+    void add(final ApiKey key)
+    {
+        keys.add(key);
+        admin.events.begin(new ApiKeyAddedEncoder()).participantId(key.participantId()).keyId(key.keyId());
     }
 
     // Whether the sender may see to the keys of a participant.

@@ -13,6 +13,20 @@ import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.AdjustBalanceDecoder;
+import io.gavel.schema.BalanceAdjustedEncoder;
+import io.gavel.schema.BustTradeDecoder;
+import io.gavel.schema.CorrectTradeDecoder;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import io.gavel.schema.TradeBustedEncoder;
+import io.gavel.schema.TradeCorrectedEncoder;
+import io.gavel.schema.TradeReversedEncoder;
+import io.gavel.schema.TransferDecoder;
+import io.gavel.schema.TransferredEncoder;
 import io.gavel.venue.Epochs;
 
 import java.math.RoundingMode;
@@ -20,13 +34,11 @@ import java.math.RoundingMode;
 import static io.gavel.schema.RejectReason.*;
 
 /**
- * What moves balances: deposits and withdrawals, transfers, fees, and trades that are taken back. With an account that
- * is closed nothing moves, and nobody's balance goes below zero.
+ * What moves balances: deposits and withdrawals, transfers, and trades that are taken back. With an account that is
+ * closed nothing moves, and nobody's balance goes below zero.
  */
 final class LedgerCommands
 {
-    private static final int EVERYBODY = -1;
-
     private final AdminAdapter admin;
     private final Venue venue;
     private final Ledger ledger;
@@ -70,7 +82,7 @@ final class LedgerCommands
             NONE != account ? account :
             delta < -ledger.available(row) ? admin.lacks((int)accountId, assetId) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
-            delta > 0 && !canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
+            delta > 0 && !venue.accounts().canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
             !hasRoomFor((int)accountId, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? delta : ledger.balance(row) + delta;
         if (admin.answer(balance, reason))
@@ -137,13 +149,6 @@ final class LedgerCommands
             isClosed((int)accountId) ? ACCOUNT_CLOSED : NONE;
     }
 
-    // What has gone to other shards must be able to come back.
-    private boolean canDeposit(final int assetId, final long amountMinor)
-    {
-        return ledger.canDeposit(assetId, amountMinor) &&
-            venue.accounts().funds().netSentMinorIn(assetId) <= Ledger.TOTAL_MAX - ledger.total(assetId) - amountMinor;
-    }
-
     // A shard may have credited an account before it heard that the account is closed. That can still be paid out.
     private RejectReason checkAdjusted(final long accountId, final int assetId, final long delta)
     {
@@ -194,53 +199,6 @@ final class LedgerCommands
         if (requestKey > 0)
         {
             requestKeys.add(requestKey, digest, resultId);
-        }
-    }
-
-    /** Emits AdminReport and FeesSet. Open orders pay at most what held when they were accepted. */
-    void onSetFees(final SetFeesDecoder command)
-    {
-        final int participantId = command.participantId();
-        final int feeClass = command.feeClass();
-        final int maker = command.makerRate();
-        final int taker = command.takerRate();
-        final int auction = command.auctionRate();
-        final RejectReason reason =
-            EVERYBODY != participantId && null == venue.participants().get(participantId) ? UNKNOWN_PARTICIPANT :
-            feeClass < 0 || feeClass >= FeeSchedule.CLASSES || !FeeSchedule.areRates(maker, taker, auction) ?
-                INVALID_FEES :
-            FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? NO_FEE_ACCOUNT : NONE;
-        if (admin.answer(0, reason))
-        {
-            venue.fees().set(participantId, feeClass, maker, taker, auction);
-            admin.events.begin(new FeesSetEncoder()).participantId(participantId).feeClass(feeClass).makerRate(maker)
-                .takerRate(taker).auctionRate(auction);
-        }
-    }
-
-    /** Emits AdminReport and FeeAccountSet. */
-    void onSetFeeAccount(final SetFeeAccountDecoder command)
-    {
-        final int accountId = (int)command.accountId();
-        final int count = venue.instruments().count();
-        int found = 0;
-        for (int id = 1; id <= count; id++)
-        {
-            found += Ledger.NIL != ledger.find(accountId, venue.instruments().get(id).quoteAssetId()) ? 1 : 0;
-        }
-        final RejectReason reason =
-            !venue.accounts().exists(command.accountId()) ? UNKNOWN_ACCOUNT :
-            isClosed(accountId) ? ACCOUNT_CLOSED :
-            found < count && !ledger.roomFor(count) ? TOO_MANY : NONE;
-        if (admin.answer(0, reason))
-        {
-            // Every asset that a fee may come in has its row, so that no trade can fail for want of one.
-            for (int id = 1; id <= count; id++)
-            {
-                ledger.obtain(accountId, venue.instruments().get(id).quoteAssetId());
-            }
-            venue.fees().accountId(accountId);
-            admin.events.begin(new FeeAccountSetEncoder()).accountId(accountId);
         }
     }
 
@@ -329,8 +287,9 @@ final class LedgerCommands
         final int feeAccountId = venue.fees().accountId();
         final long newMinor = 0 == lots ? 0 : instrument.notionalMinor(priceTicks, lots);
         backMinor = trade.priceTicks() * instrument.tickLotMinor() * trade.lots() - newMinor;
-        buyFeeMinor = FeeSchedule.feeMinor(newMinor, trade.rate(Side.BUY));
-        sellFeeMinor = FeeSchedule.feeMinor(newMinor, trade.rate(Side.SELL));
+        final long sellRatedMinor = FeeSchedule.feeMinor(newMinor, trade.rate(Side.SELL));
+        buyFeeMinor = FeeSchedule.capRebate(FeeSchedule.feeMinor(newMinor, trade.rate(Side.BUY)), sellRatedMinor);
+        sellFeeMinor = FeeSchedule.capRebate(sellRatedMinor, buyFeeMinor);
         buyerMinor = backMinor + trade.feeMinor(Side.BUY) - buyFeeMinor;
         sellerMinor = trade.feeMinor(Side.SELL) - sellFeeMinor - backMinor;
         rows[0] = ledger.find(trade.accountId(Side.BUY), quoteAssetId);
@@ -380,6 +339,9 @@ final class LedgerCommands
             expose(trade.accountId(Side.BUY), backLots);
             expose(trade.accountId(Side.SELL), backLots);
         }
+        venue.fees().tiers().onCorrection(venue.lineage().trades().seq(trade.matchId()), instrument.quoteAssetId(),
+            venue.accounts().participantId(trade.accountId(Side.BUY)),
+            venue.accounts().participantId(trade.accountId(Side.SELL)), -backMinor);
         admin.events.begin(new TradeReversedEncoder()).matchId(trade.matchId()).buyAccountId(trade.accountId(Side.BUY))
             .sellAccountId(trade.accountId(Side.SELL)).buyerMinor(buyerMinor).sellerMinor(sellerMinor)
             .quantityLots(backLots).instrumentId(trade.instrumentId());

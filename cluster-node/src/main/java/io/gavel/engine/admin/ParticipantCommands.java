@@ -1,7 +1,5 @@
 package io.gavel.engine.admin;
 
-import static io.gavel.schema.RejectReason.*;
-
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
@@ -13,7 +11,25 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.session.Connections;
 import io.gavel.schema.*;
+import io.gavel.schema.AddParticipantDecoder;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.DisableParticipantDecoder;
+import io.gavel.schema.EnableParticipantDecoder;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.ParticipantAddedEncoder;
+import io.gavel.schema.ParticipantDisabledEncoder;
+import io.gavel.schema.ParticipantEnabledEncoder;
+import io.gavel.schema.PasswordSetEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.RoleSetEncoder;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SetPasswordDecoder;
+import io.gavel.schema.SetRoleDecoder;
+import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
+
+import static io.gavel.schema.RejectReason.*;
 
 /** The commands on who may log on, and as what. They always leave an operator who can act. */
 final class ParticipantCommands
@@ -46,7 +62,7 @@ final class ParticipantCommands
     void onAdd(final AddParticipantDecoder command)
     {
         final String name = command.name();
-        final Role role = AdminAdapter.known(Role.values(), command.roleRaw());
+        final Role role = role(command.roleRaw());
         final RejectReason reason =
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
@@ -57,13 +73,26 @@ final class ParticipantCommands
             participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
         if (admin.answer(participants.count(), reason))
         {
-            final ParticipantCredential credential = credential(participants.count(), name, command.iterations(),
-                command.buffer(), command.offset() + AddParticipantDecoder.saltEncodingOffset());
-            participants.add(credential, role, readsOf(role, command.ofParticipantId()));
-            admin.events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId()).role(role)
-                .name(name);
-            output.onCredential(credential);
+            add(credential(participants.count(), name, command.iterations(), command.buffer(),
+                command.offset() + AddParticipantDecoder.saltEncodingOffset()), role, command.ofParticipantId());
         }
+    }
+
+    /** Emits ParticipantAdded, and hands the credential out. */
+    Participant add(final ParticipantCredential credential, final Role role, final int ofParticipantId)
+    {
+        final Participant added = participants.add(credential, role, readsOf(role, ofParticipantId));
+        admin.events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId())
+            .role(Roles.forOldDecoders(role)).name(credential.name()).exactRole(role);
+        output.onCredential(credential);
+        return added;
+    }
+
+    // The null value for one that the rules in force don't have.
+    private Role role(final int raw)
+    {
+        final Role role = AdminAdapter.known(Role.values(), raw);
+        return Roles.isOutsideSystem(role) && venue.behaviour().version() < Behaviour.TENTH ? Role.NULL_VAL : role;
     }
 
     /** Emits AdminReport and PasswordSet, and ends the participant's other sessions. */
@@ -120,7 +149,7 @@ final class ParticipantCommands
     void onSetRole(final SetRoleDecoder command)
     {
         final Participant participant = participants.get(command.participantId());
-        final Role role = AdminAdapter.known(Role.values(), command.roleRaw());
+        final Role role = role(command.roleRaw());
         final int ofParticipantId = readsOf(role, command.ofParticipantId());
         final RejectReason reason =
             null == participant ? UNKNOWN_PARTICIPANT :
@@ -131,10 +160,10 @@ final class ParticipantCommands
         {
             participant.access().role = role;
             participant.access().ofParticipantId = ofParticipantId;
-            admin.events.begin(new RoleSetEncoder()).participantId(participant.participantId()).role(role)
-                .ofParticipantId(ofParticipantId);
+            admin.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
+                .role(Roles.forOldDecoders(role)).ofParticipantId(ofParticipantId).exactRole(role);
             endOtherSessions(participant);
-            // Only traders have keys, and a new trader has none.
+            // A key of the old role must not get the rights of the new one.
             keys.revokeAllOf(participant.participantId());
             if (!Permissions.mayTrade(role))
             {
@@ -144,11 +173,16 @@ final class ParticipantCommands
     }
 
     /**
-     * Whether a kill switch keeps an operator or a risk officer from admin commands. Where the first rules have left
+     * Whether a kill switch keeps staff or an outside system from admin commands. Where the first rules have left
      * every operator killed, none of them is kept from mending that.
      */
     boolean isBarred(final Participant sender)
     {
+        if (Roles.isOutsideSystem(sender.role()))
+        {
+            // A gateway may send for it.
+            return isKilled(sender.participantId()) || isKilled(admin.connection.participantId());
+        }
         return hasSecondRules() && Permissions.seesAll(sender.role()) && isKilled(sender.participantId()) &&
             (Role.OPERATOR != sender.role() || hasActingOperatorBeside(sender.participantId()));
     }

@@ -8,6 +8,8 @@ import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.admin.ShardReplies.Asker;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.fee.FeeTiers;
+import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
@@ -19,6 +21,7 @@ import io.gavel.schema.CopyQueryDecoder;
 import io.gavel.schema.FundsQueryDecoder;
 import io.gavel.schema.MergePointDecoder;
 import io.gavel.schema.ReceiveFundsDecoder;
+import io.gavel.schema.ReceiveVolumesDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RequestKeyQueryDecoder;
 import io.gavel.schema.Role;
@@ -29,8 +32,11 @@ import io.gavel.schema.ShardStatusQueryDecoder;
 import io.gavel.schema.ShardStepDecoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.schema.TotalsQueryDecoder;
+import io.gavel.schema.VolumeQueryDecoder;
 import io.gavel.venue.FundsTotal;
+import io.gavel.venue.Roles;
 
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -80,7 +86,7 @@ public final class ShardAdapter
 
     public static boolean takes(final int templateId)
     {
-        return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= RequestKeyQueryDecoder.TEMPLATE_ID;
+        return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID;
     }
 
     /** A message that was found whole, of a session that is open. */
@@ -132,9 +138,10 @@ public final class ShardAdapter
 
         return switch (templateId)
         {
-            case ShardMapQueryDecoder.TEMPLATE_ID, AwaitCopiesDecoder.TEMPLATE_ID,
-                RequestKeyQueryDecoder.TEMPLATE_ID -> true;
-            case SendFundsDecoder.TEMPLATE_ID, AwaitFundsDecoder.TEMPLATE_ID -> Permissions.mayTrade(role);
+            case ShardMapQueryDecoder.TEMPLATE_ID, AwaitCopiesDecoder.TEMPLATE_ID -> true;
+            case RequestKeyQueryDecoder.TEMPLATE_ID -> !Roles.isOutsideSystem(role);
+            case SendFundsDecoder.TEMPLATE_ID, AwaitFundsDecoder.TEMPLATE_ID ->
+                Permissions.mayTrade(role) || Role.CUSTODIAN == role;
             case ShardStatusQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role) || Role.GATEWAY == role;
             case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
             case MergePointDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
@@ -167,6 +174,8 @@ public final class ShardAdapter
                 final int ownerId = Role.TRADER == sender.role() ? sender.participantId() : RequestKeys.OF_OPERATORS;
                 replies.result(asker, key > 0 && venue.requestKeys(ownerId).contains(key) ? 1 : 0, NONE);
             }
+            case VolumeQueryDecoder.TEMPLATE_ID ->
+                replies.volumes(asker, frame.decode(new VolumeQueryDecoder()).fromParticipantId());
             default ->
             {
                 return decide(frame);
@@ -187,6 +196,7 @@ public final class ShardAdapter
             case AwaitFundsDecoder.TEMPLATE_ID -> onAwaitFunds(frame.decode(new AwaitFundsDecoder()));
             case FundsQueryDecoder.TEMPLATE_ID -> onFundsQuery(frame.decode(new FundsQueryDecoder()));
             case ReceiveFundsDecoder.TEMPLATE_ID -> onReceiveFunds(frame.decode(new ReceiveFundsDecoder()));
+            case ReceiveVolumesDecoder.TEMPLATE_ID -> onReceiveVolumes(frame.decode(new ReceiveVolumesDecoder()));
             default -> onMergePoint(frame.decode(new MergePointDecoder()));
         };
     }
@@ -338,8 +348,15 @@ public final class ShardAdapter
         return 0;
     }
 
-    private RejectReason checkBalance(final long accountId, final int assetId)
+    private RejectReason checkBalance(final long accountId, final int assetId, final int targetId)
     {
+        // To take a deposit back, a custodian gathers its asset on shard 0.
+        if (Role.CUSTODIAN == sender.role())
+        {
+            return 0 == targetId && venue.custody().custodianOf(assetId) == sender.participantId() &&
+                !venue.killSwitches().isKilled(Scope.PARTICIPANT, sender.participantId()) ?
+                moves.checkKnown(accountId, assetId) : NOT_PERMITTED;
+        }
         final RejectReason known = moves.checkKnown(accountId, assetId);
 
         return NONE != known || venue.accounts().participantId((int)accountId) == sender.participantId() ||
@@ -350,7 +367,7 @@ public final class ShardAdapter
     {
         final int accountId = (int)message.accountId();
         final int assetId = message.assetId();
-        final RejectReason own = checkBalance(message.accountId(), assetId);
+        final RejectReason own = checkBalance(message.accountId(), assetId, message.targetShardId());
         final RejectReason reason = NONE != own ? own : message.amountMinor() < 0 ? RejectReason.INVALID_AMOUNT :
             moves.checkSend(accountId, assetId, message.targetShardId());
         if (NONE == reason)
@@ -370,7 +387,8 @@ public final class ShardAdapter
         final int sourceId = query.sourceShardId();
         final FundsTotal total = new FundsTotal(query.totalHigh(), query.totalLow());
         final Funds funds = venue.accounts().funds();
-        final RejectReason reason = shards.isOther(sourceId) ? checkBalance(query.accountId(), assetId) : INVALID_SHARD;
+        final RejectReason reason =
+            shards.isOther(sourceId) ? checkBalance(query.accountId(), assetId, shards.ownId) : INVALID_SHARD;
         if (NONE == reason)
         {
             await(() -> 0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
@@ -430,6 +448,29 @@ public final class ShardAdapter
             source.receivedSeq = Math.max(source.receivedSeq, creditedSeq);
         }
         replies.result(asker, source.receivedSeq, first);
+
+        return NONE;
+    }
+
+    private RejectReason onReceiveVolumes(final ReceiveVolumesDecoder message)
+    {
+        final FeeTiers tiers = venue.fees().tiers();
+        final int fromId = message.fromParticipantId();
+        final ReceiveVolumesDecoder.VolumesDecoder rows = message.volumes();
+        if (!shards.isOther(message.sourceShardId()) || fromId < 0)
+        {
+            return INVALID_SHARD;
+        }
+        // The copies of the tiers, or of new participants, have not come yet.
+        if (0 == tiers.assetId() || message.assetId() != tiers.assetId() ||
+            fromId > venue.participants().count() - rows.count())
+        {
+            return SHARD_NOT_READY;
+        }
+        final long[] sums = new long[rows.count()];
+        Arrays.setAll(sums, (i) -> rows.next().volumeMinor());
+        replies.result(asker, tiers.onSums(message.sourceShardId(), message.rollNs(), fromId, sums,
+            TradedVolumes.NO_MORE == message.nextParticipantId()), NONE);
 
         return NONE;
     }

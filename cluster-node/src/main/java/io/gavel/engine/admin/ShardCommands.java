@@ -11,23 +11,34 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.AddAccountDecoder;
 import io.gavel.schema.AddApiKeyDecoder;
 import io.gavel.schema.AddAssetDecoder;
+import io.gavel.schema.AddDestinationDecoder;
 import io.gavel.schema.AddInstrumentDecoder;
 import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AddShardDecoder;
+import io.gavel.schema.CancelWithdrawalDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.CloseDayDecoder;
+import io.gavel.schema.DecideWithdrawalDecoder;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.DisableParticipantDecoder;
 import io.gavel.schema.EnableParticipantDecoder;
 import io.gavel.schema.EndMoveDecoder;
 import io.gavel.schema.EndMoveEncoder;
+import io.gavel.schema.EndReconciliationDecoder;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.KillDecoder;
 import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.OnboardTraderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReleaseDecoder;
+import io.gavel.schema.RemoveDestinationDecoder;
 import io.gavel.schema.RemoveShardDecoder;
+import io.gavel.schema.ReportDepositDecoder;
+import io.gavel.schema.ReportIdentityCheckDecoder;
+import io.gavel.schema.ReportWithdrawalDecoder;
+import io.gavel.schema.RequestWithdrawalDecoder;
 import io.gavel.schema.ResealApiKeyDecoder;
+import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.RevokeApiKeyDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
@@ -35,7 +46,9 @@ import io.gavel.schema.SetCalendarDecoder;
 import io.gavel.schema.SetCollarDecoder;
 import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetFeeAccountDecoder;
+import io.gavel.schema.SetFeeTiersDecoder;
 import io.gavel.schema.SetFeesDecoder;
+import io.gavel.schema.SetFundingTermsDecoder;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.SetInstrumentDecoder;
@@ -93,12 +106,19 @@ public final class ShardCommands
     {
         /** On the shard that gets it. */
         LOCAL,
+        /** On shard 0 alone, which keeps all payments. */
+        FIRST_ONLY,
         /** Shard 0 decides, and the others get a copy. */
         COPIED,
         /** The same, but any shard takes it for itself too: to stop trading must need no other shard. */
         URGENT,
         /** No client may send it. */
-        ONLY_AS_COPY
+        ONLY_AS_COPY;
+
+        boolean crossesShards()
+        {
+            return LOCAL != this && FIRST_ONLY != this;
+        }
     }
 
     static Reach reach(final InboundMessage command)
@@ -113,7 +133,14 @@ public final class ShardCommands
                 RevokeApiKeyDecoder.TEMPLATE_ID, ResealApiKeyDecoder.TEMPLATE_ID, SetFeesDecoder.TEMPLATE_ID,
                 SetFeeAccountDecoder.TEMPLATE_ID, SetCalendarDecoder.TEMPLATE_ID, SetDayRollDecoder.TEMPLATE_ID,
                 SetPhaseDecoder.TEMPLATE_ID, CloseDayDecoder.TEMPLATE_ID, AddShardDecoder.TEMPLATE_ID,
-                RemoveShardDecoder.TEMPLATE_ID, MoveAssetDecoder.TEMPLATE_ID -> Reach.COPIED;
+                RemoveShardDecoder.TEMPLATE_ID, MoveAssetDecoder.TEMPLATE_ID, SetFundingTermsDecoder.TEMPLATE_ID,
+                OnboardTraderDecoder.TEMPLATE_ID, ReportIdentityCheckDecoder.TEMPLATE_ID,
+                SetFeeTiersDecoder.TEMPLATE_ID -> Reach.COPIED;
+            case AddDestinationDecoder.TEMPLATE_ID, RemoveDestinationDecoder.TEMPLATE_ID,
+                RequestWithdrawalDecoder.TEMPLATE_ID, CancelWithdrawalDecoder.TEMPLATE_ID,
+                DecideWithdrawalDecoder.TEMPLATE_ID, ReportWithdrawalDecoder.TEMPLATE_ID,
+                RestateWithdrawalDecoder.TEMPLATE_ID, ReportDepositDecoder.TEMPLATE_ID,
+                EndReconciliationDecoder.TEMPLATE_ID -> Reach.FIRST_ONLY;
             case SetLimitDecoder.TEMPLATE_ID ->
                 0 == command.decode(new SetLimitDecoder()).instrumentId() ? Reach.COPIED : Reach.LOCAL;
             case HaltDecoder.TEMPLATE_ID ->
@@ -137,6 +164,7 @@ public final class ShardCommands
             AddShardDecoder.TEMPLATE_ID != command.templateId();
 
         return Reach.ONLY_AS_COPY == reach ? RejectReason.NOT_PERMITTED :
+            Reach.FIRST_ONLY == reach && 0 != shards.ownId ? RejectReason.WRONG_SHARD :
             Reach.COPIED != reach || !shards.isSharded() ? NONE :
             0 != shards.ownId ? RejectReason.WRONG_SHARD :
             waitsForFilling || !shards.mayLogCopy() ? SHARD_NOT_READY : NONE;
@@ -151,7 +179,7 @@ public final class ShardCommands
                 MoveAssetDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
-        if (!logsItself && shards.isSharded() && Reach.LOCAL != reach(command) && shards.mayLogCopy())
+        if (!logsItself && shards.isSharded() && reach(command).crossesShards() && shards.mayLogCopy())
         {
             shards.copies.add(command.bytes());
         }
@@ -242,7 +270,7 @@ public final class ShardCommands
             case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID -> false;
             case SetLimitDecoder.TEMPLATE_ID, SetInstrumentDecoder.TEMPLATE_ID, SetCollarDecoder.TEMPLATE_ID,
                 ResumeTradingDecoder.TEMPLATE_ID -> true;
-            default -> Reach.LOCAL != reach(copy);
+            default -> reach(copy).crossesShards();
         };
     }
 
@@ -449,7 +477,7 @@ public final class ShardCommands
             !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
             venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
             shards.isReady() ? NONE : SHARD_NOT_READY;
-        final long debtMinor = NONE == known ? moves.debtMinor(accountId, assetId) : 0;
+        final long debtMinor = NONE == known ? venue.accounts().funds().debtMinor(accountId, assetId) : 0;
         final long leftMinor =
             NONE == known ? Math.max(0, debtMinor - ledger.available(ledger.find(accountId, assetId))) : 0;
         final RejectReason reason = NONE != known ? known : 0 == debtMinor ? ALREADY_SO :

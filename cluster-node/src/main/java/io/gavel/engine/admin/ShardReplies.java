@@ -8,6 +8,8 @@ import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.fee.FeeTiers;
+import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.schema.CopyReplyEncoder;
 import io.gavel.schema.FundsReplyEncoder;
 import io.gavel.schema.MergeReplyEncoder;
@@ -16,6 +18,7 @@ import io.gavel.schema.ShardMapReplyEncoder;
 import io.gavel.schema.ShardResultEncoder;
 import io.gavel.schema.ShardStatusReplyEncoder;
 import io.gavel.schema.TotalsReplyEncoder;
+import io.gavel.schema.VolumeReplyEncoder;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.nio.ByteOrder;
@@ -27,6 +30,7 @@ import java.util.function.IntPredicate;
 final class ShardReplies
 {
     static final int ROWS_MAX = 64;
+    private static final int VOLUMES_MAX = 512;
 
     private static final int RUNS_MAX = 256;
 
@@ -100,7 +104,9 @@ final class ShardReplies
 
     void status(final Asker asker, final FundsMoves moves)
     {
+        final TradedVolumes volumes = venue.fees().tiers().volumes();
         final ShardStatusReplyEncoder reply = Commands.begin(new ShardStatusReplyEncoder())
+            .volumeRollNs(volumes.own.rollNs)
             .venueId(venue.lineage().venueId()).eventSeq(venue.eventSeq()).epoch(venue.lineage().epoch())
             .shardId(shards.ownId).copyCursor(shards.copies.cursor()).restored((short)(shards.isRestored() ? 1 : 0))
             .moveId(shards.moveId).termsCursor(shards.termsCursor).movingAssetId(shards.movingAssetId)
@@ -109,7 +115,25 @@ final class ShardReplies
         final ShardStatusReplyEncoder.ShardsEncoder rows = reply.shardsCount(shards.count());
         for (int id = 0; id < shards.count(); id++)
         {
-            rows.next().sentSeq(shards.get(id).sentSeq).receivedSeq(shards.get(id).receivedSeq);
+            rows.next().sentSeq(shards.get(id).sentSeq).receivedSeq(shards.get(id).receivedSeq)
+                .volumeRollNs(volumes.others[id].wholeRollNs);
+        }
+        send(asker, reply);
+    }
+
+    void volumes(final Asker asker, final int fromParticipantId)
+    {
+        final FeeTiers tiers = venue.fees().tiers();
+        final TradedVolumes.Source own = tiers.volumes().own;
+        final int count = venue.participants().count();
+        final int from = Math.max(0, Math.min(fromParticipantId, count));
+        final int end = Math.min(count, from + VOLUMES_MAX);
+        final VolumeReplyEncoder reply = Commands.begin(new VolumeReplyEncoder()).rollNs(own.rollNs)
+            .assetId(tiers.assetId()).nextParticipantId(end == count ? TradedVolumes.NO_MORE : end);
+        final VolumeReplyEncoder.VolumesEncoder rows = reply.volumesCount(end - from);
+        for (int id = from; id < end; id++)
+        {
+            rows.next().volumeMinor(own.sums.get(id));
         }
         send(asker, reply);
     }

@@ -1,6 +1,7 @@
 package io.gavel.engine.capacity;
 
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.IdTable;
@@ -184,7 +185,18 @@ public final class Capacity
             (long)venue.participants().count() * Table.PARTICIPANT_BYTES +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
-            (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES;
+            (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES +
+            (0 == venue.fees().tiers().assetId() ? 0 : (long)venue.participants().count() * Table.VOLUMES_BYTES) +
+            custodyBytes(venue.custody());
+    }
+
+    private static long custodyBytes(final Custody custody)
+    {
+        final long withdrawals = custody.payments().withdrawalCount();
+        return (long)custody.assetCount() * Table.FUNDING_TERMS_BYTES + withdrawals * Table.WITHDRAWAL_BYTES +
+            (custody.payments().count() - withdrawals) * Table.DEPOSIT_BYTES +
+            (long)custody.destinations().count() * Table.DESTINATION_BYTES +
+            (long)custody.days().rowCount() * Table.FUNDING_DAY_BYTES;
     }
 
     private void note(final Table table, final long live, final long peak)

@@ -21,7 +21,7 @@ public enum Table
     CL_ORD_IDS(75),
     /** Connections, with the outcomes and reports that they keep. */
     CONNECTIONS(30),
-    /** Assets, instruments, participants, accounts, limits, API keys, request keys and corporate actions. */
+    /** Assets, instruments, participants, accounts, limits, API keys, request keys, corporate actions and payments. */
     REFERENCE_DATA(50);
 
     public static final int ORDER_BYTES = 320;
@@ -39,6 +39,13 @@ public enum Table
     public static final int ACTION_BYTES = 96;
     public static final int OLD_SYMBOL_BYTES = 112;
     public static final int OUTSIDE_ID_BYTES = 160;
+    public static final int FUNDING_TERMS_BYTES = 160;
+    public static final int DEPOSIT_BYTES = 576;
+    public static final int WITHDRAWAL_BYTES = 960;
+    public static final int DESTINATION_BYTES = 384;
+    public static final int FUNDING_DAY_BYTES = 96;
+    /** Of each participant, where there are fee tiers. */
+    public static final int VOLUMES_BYTES = 768;
 
     private static final int PERCENT = 100;
 

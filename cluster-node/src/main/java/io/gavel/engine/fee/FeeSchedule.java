@@ -2,7 +2,10 @@ package io.gavel.engine.fee;
 
 import java.util.Arrays;
 
-/** What trading costs: rates by class of instruments and role in the trade, with rates of a participant's own. */
+/**
+ * What trading costs: rates by class of instruments and role in the trade. A participant's own rates go before those of
+ * its tier, and those before the common ones. A maker's rate below 0 is a rebate.
+ */
 public final class FeeSchedule
 {
     /** Classes are 0 to one less than this. */
@@ -21,7 +24,7 @@ public final class FeeSchedule
     public static final int RATE_MAX = 100_000;
 
     /** No rate of its own. */
-    public static final int NONE = -1;
+    public static final int NONE = Integer.MIN_VALUE;
 
     /** No account takes the fees. */
     public static final int NO_ACCOUNT = 0;
@@ -34,17 +37,41 @@ public final class FeeSchedule
     private final int[] common = new int[CLASSES * KINDS];
     // Of each class, among the common rates.
     private final int[] highest = new int[CLASSES];
+    private final FeeTiers tiers = new FeeTiers();
     private int[][] own = new int[16][];
     private int accountId = NO_ACCOUNT;
 
     /**
-     * A fee, rounded down to a minor unit. The fees of two parts of an amount together are never above that of the
-     * whole, so that what is held for an order pays for its trades, however it is cut up.
+     * A fee or a rebate, rounded down to a minor unit. The fees of two parts of an amount together are never above that
+     * of the whole, so that what is held for an order pays for its trades, however it is cut up.
      */
     public static long feeMinor(final long notionalMinor, final int rate)
     {
         return 0 == notionalMinor >>> PRODUCT_FITS_BITS ? notionalMinor * rate / MILLION :
             notionalMinor / MILLION * rate + notionalMinor % MILLION * rate / MILLION;
+    }
+
+    /** One side's fee of a trade. Where it is a rebate, it is at most what the other side pays. */
+    public static long capRebate(final long feeMinor, final long otherFeeMinor)
+    {
+        return Math.max(feeMinor, -Math.max(0, otherFeeMinor));
+    }
+
+    /** What a maker pays by a rate, as messages have it: 0 for a rebate. */
+    public static int paid(final int makerRate)
+    {
+        return Math.max(0, makerRate);
+    }
+
+    /** What a maker earns by a rate, as messages have it: 0 for a fee. */
+    public static int earned(final int makerRate)
+    {
+        return Math.max(0, -makerRate);
+    }
+
+    public FeeTiers tiers()
+    {
+        return tiers;
     }
 
     /** The highest notional that is with its fee not above an amount of 0..2^62. */
@@ -76,28 +103,40 @@ public final class FeeSchedule
         }
         if (participantId >= 0 && null == own[participantId])
         {
-            own[participantId] = new int[CLASSES * KINDS];
-            Arrays.fill(own[participantId], NONE);
+            own[participantId] = noRates();
         }
-        final int[] rates = participantId < 0 ? common : own[participantId];
+        put(participantId < 0 ? common : own[participantId], feeClass, maker, taker, auction);
+        highest[feeClass] = highestOf(-1, feeClass);
+    }
+
+    static int[] noRates()
+    {
+        final int[] rates = new int[CLASSES * KINDS];
+        Arrays.fill(rates, NONE);
+        return rates;
+    }
+
+    static void put(final int[] rates, final int feeClass, final int maker, final int taker, final int auction)
+    {
         rates[feeClass * KINDS + MAKER] = maker;
         rates[feeClass * KINDS + TAKER] = taker;
         rates[feeClass * KINDS + AUCTION] = auction;
-        highest[feeClass] = highestOf(-1, feeClass);
     }
 
     /** The rate that applies now to MAKER, TAKER or AUCTION: millionths of the notional. */
     public int rate(final int participantId, final int feeClass, final int kind)
     {
         final int rate = own(participantId, feeClass, kind);
-        return NONE == rate ? common[feeClass * KINDS + kind] : rate;
+        final int[] ofTier = tiers.ratesOf(participantId);
+        final int at = feeClass * KINDS + kind;
+        return NONE != rate ? rate : null != ofTier && NONE != ofTier[at] ? ofTier[at] : common[at];
     }
 
     /** The highest rate that an order may meet, as things are now: millionths of the notional. */
     public int highestRate(final int participantId, final int feeClass)
     {
-        return participantId >= 0 && participantId < own.length && null != own[participantId] ?
-            highestOf(participantId, feeClass) : highest[feeClass];
+        final boolean hasOwn = participantId >= 0 && participantId < own.length && null != own[participantId];
+        return hasOwn || null != tiers.ratesOf(participantId) ? highestOf(participantId, feeClass) : highest[feeClass];
     }
 
     private int highestOf(final int participantId, final int feeClass)
@@ -113,7 +152,7 @@ public final class FeeSchedule
         return null == rates ? NONE : rates[feeClass * KINDS + kind];
     }
 
-    /** Whether a participant has rates of its own in a class; with -1, whether a common rate is above 0. */
+    /** Whether a participant has rates of its own in a class; with -1, whether a common rate is not 0. */
     public boolean isSet(final int participantId, final int feeClass)
     {
         final int maker = own(participantId, feeClass, MAKER);

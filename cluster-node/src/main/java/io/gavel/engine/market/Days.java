@@ -61,6 +61,7 @@ final class Days
                 due++;
             }
         }
+        venue.fees().tiers().onRoll(venue.timeNs(), venue.matchId());
         final boolean isOfAll = due == venue.instruments().count();
         venue.restoreDay(venue.day() + (isOfAll ? 1 : 0), date);
         if (!isOfAll && due > 0)

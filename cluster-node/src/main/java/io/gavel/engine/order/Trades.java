@@ -99,8 +99,9 @@ final class Trades
         final long baseMinor = lots * instrument.lotSize();
         final int buyRate = openOrders.feeRate(buy, buyKind);
         final int sellRate = openOrders.feeRate(sell, sellKind);
-        final long buyFeeMinor = FeeSchedule.feeMinor(notionalMinor, buyRate);
-        final long sellFeeMinor = FeeSchedule.feeMinor(notionalMinor, sellRate);
+        final long sellRatedMinor = FeeSchedule.feeMinor(notionalMinor, sellRate);
+        final long buyFeeMinor = FeeSchedule.capRebate(FeeSchedule.feeMinor(notionalMinor, buyRate), sellRatedMinor);
+        final long sellFeeMinor = FeeSchedule.capRebate(sellRatedMinor, buyFeeMinor);
         openOrders.onTrade(buy, lots, notionalMinor);
         openOrders.onTrade(sell, lots, notionalMinor);
         ledger.debit(buy.quoteRow, notionalMinor + buyFeeMinor, 0);
@@ -111,6 +112,8 @@ final class Trades
         {
             ledger.credit(ledger.find(venue.fees().accountId(), instrument.quoteAssetId()), buyFeeMinor + sellFeeMinor);
         }
+        venue.fees().tiers().onTrade(
+            instrument.quoteAssetId(), buy.participantId(), sell.participantId(), notionalMinor);
         instrument.trading().lastTicks = priceTicks;
         instrument.trading().day().onTrade(priceTicks, lots);
         return venue.trades().begin(venue.nextMatchId()).terms(instrument.instrumentId(), priceTicks, lots, venue.day())

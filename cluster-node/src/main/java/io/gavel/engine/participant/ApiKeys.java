@@ -1,10 +1,16 @@
 package io.gavel.engine.participant;
 
 import io.gavel.engine.InvariantViolation;
+import io.gavel.schema.KeyKind;
 import io.gavel.schema.SnapshotApiKeyDecoder;
-import java.util.ArrayList;
-import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /** The keys by which gateways know the programs of traders, by ascending id. Gateways see to what each may do. */
 public final class ApiKeys
@@ -22,8 +28,46 @@ public final class ApiKeys
      *
      * @param terms kind, rights, expiry, addresses and credential as they were sent.
      */
-    public record ApiKey(String keyId, int participantId, byte[] terms)
+    public record ApiKey(String keyId, int participantId, byte[] terms, boolean mayWithdraw)
     {
+        /** With the terms that a message has from an offset on. */
+        public static ApiKey of(final String keyId, final int participantId, final DirectBuffer message,
+            final int termsOffset, final boolean mayWithdraw)
+        {
+            final byte[] terms = new byte[TERMS_LENGTH];
+            message.getBytes(termsOffset, terms);
+            return new ApiKey(keyId, participantId, terms, mayWithdraw);
+        }
+
+        public int kindRaw()
+        {
+            return terms[0];
+        }
+
+        public int rightsRaw()
+        {
+            return terms[at(SnapshotApiKeyDecoder.rightsEncodingOffset())];
+        }
+
+        public boolean hasExpired(final long nowNs)
+        {
+            final long expireTimeNs = new UnsafeBuffer(terms)
+                .getLong(at(SnapshotApiKeyDecoder.expireTimeNsEncodingOffset()), ByteOrder.LITTLE_ENDIAN);
+            return 0 != expireTimeNs && expireTimeNs <= nowNs;
+        }
+
+        /** Whether another key has the same terms. A secret is not compared, as each sealing gives other bytes. */
+        public boolean isLike(final ApiKey other)
+        {
+            final int length = KeyKind.HMAC_SHA256.value() == kindRaw() ?
+                at(SnapshotApiKeyDecoder.credentialEncodingOffset()) : TERMS_LENGTH;
+            return mayWithdraw == other.mayWithdraw && Arrays.equals(terms, 0, length, other.terms, 0, length);
+        }
+
+        private static int at(final int snapshotOffset)
+        {
+            return snapshotOffset - SnapshotApiKeyDecoder.kindEncodingOffset();
+        }
     }
 
     private final List<ApiKey> sorted = new ArrayList<>();

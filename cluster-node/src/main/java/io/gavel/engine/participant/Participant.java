@@ -30,6 +30,8 @@ public record Participant(
         public Role role;
         public int ofParticipantId;
         public boolean isDisabled;
+        /** Whether OnboardTrader has added it. Only shard 0 needs to know. */
+        public boolean isOnboarded;
     }
 
     Participant(final int participantId, final long hashSalt, final IdBlocks idBlocks)

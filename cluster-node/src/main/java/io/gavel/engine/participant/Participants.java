@@ -7,6 +7,7 @@ import io.gavel.engine.SaltedHash;
 import io.gavel.engine.SymbolTable;
 import io.gavel.schema.Role;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Object2IntHashMap;
 import org.agrona.collections.ObjectHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -23,7 +24,7 @@ public final class Participants
 
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
 
-    private final ObjectHashSet<String> names = new ObjectHashSet<>();
+    private final Object2IntHashMap<String> idsByName = new Object2IntHashMap<>(Participant.NOBODY);
     private final ObjectHashSet<String> lowerCaseNames = new ObjectHashSet<>();
     private Participant[] participants = new Participant[16];
     private int count;
@@ -47,7 +48,13 @@ public final class Participants
 
     public boolean hasName(final String name)
     {
-        return names.contains(name);
+        return idsByName.containsKey(name);
+    }
+
+    /** Null where nobody has exactly this name. */
+    public Participant named(final String name)
+    {
+        return get(idsByName.getValue(name));
     }
 
     /** Whether somebody has the name, in whatever case. */
@@ -82,7 +89,7 @@ public final class Participants
         participant.access().ofParticipantId = ofParticipantId;
         participants = count < participants.length ? participants : Arrays.copyOf(participants, 2 * count);
         participants[count++] = participant;
-        names.add(credential.name());
+        idsByName.put(credential.name(), credential.participantId());
         lowerCaseNames.add(lowerCase(credential.name()));
         return participant;
     }

@@ -1,5 +1,6 @@
 package io.gavel.engine.query;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.SymbolTable;
@@ -12,6 +13,7 @@ import io.gavel.engine.admin.Permissions;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -26,15 +28,59 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.schema.*;
+import io.gavel.schema.AccountListQueryDecoder;
+import io.gavel.schema.AccountListReplyEncoder;
+import io.gavel.schema.AccountQueryDecoder;
+import io.gavel.schema.AccountReplyEncoder;
+import io.gavel.schema.ActionLogQueryDecoder;
+import io.gavel.schema.ActionLogReplyEncoder;
+import io.gavel.schema.ApiKeyQueryDecoder;
+import io.gavel.schema.ApiKeyReplyEncoder;
+import io.gavel.schema.AssetQueryDecoder;
+import io.gavel.schema.AssetReplyEncoder;
+import io.gavel.schema.CalendarQueryDecoder;
+import io.gavel.schema.CalendarReplyEncoder;
 import io.gavel.schema.CorporateActionQueryDecoder;
 import io.gavel.schema.CorporateActionReplyEncoder;
 import io.gavel.schema.DayRollQueryDecoder;
 import io.gavel.schema.DayRollReplyEncoder;
+import io.gavel.schema.DestinationQueryDecoder;
+import io.gavel.schema.DestinationReplyEncoder;
+import io.gavel.schema.EpochQueryDecoder;
+import io.gavel.schema.EpochReplyEncoder;
 import io.gavel.schema.FeeQueryDecoder;
 import io.gavel.schema.FeeReplyEncoder;
 import io.gavel.schema.FeeTableQueryDecoder;
 import io.gavel.schema.FeeTableReplyEncoder;
+import io.gavel.schema.FeeTierQueryDecoder;
+import io.gavel.schema.FeeTierReplyEncoder;
+import io.gavel.schema.FundingTermsQueryDecoder;
+import io.gavel.schema.FundingTermsReplyEncoder;
+import io.gavel.schema.GroupQueryDecoder;
+import io.gavel.schema.GroupReplyEncoder;
+import io.gavel.schema.InstrumentQueryDecoder;
+import io.gavel.schema.InstrumentReplyEncoder;
+import io.gavel.schema.LimitQueryDecoder;
+import io.gavel.schema.LimitReplyEncoder;
+import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.OpenOrdersQueryDecoder;
+import io.gavel.schema.OrderQueryDecoder;
+import io.gavel.schema.OrderReplyEncoder;
+import io.gavel.schema.ParticipantQueryDecoder;
+import io.gavel.schema.ParticipantReplyEncoder;
+import io.gavel.schema.PaymentQueryDecoder;
+import io.gavel.schema.PaymentReplyEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SelfQueryDecoder;
+import io.gavel.schema.SelfReplyEncoder;
+import io.gavel.schema.SnapshotLoggedActionDecoder;
+import io.gavel.schema.TradingPhase;
+import io.gavel.schema.TradingStateQueryDecoder;
+import io.gavel.schema.TradingStateReplyEncoder;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -123,8 +169,38 @@ public final class Queries
             case ActionLogQueryDecoder.TEMPLATE_ID -> onActionLogQuery(message.decode(new ActionLogQueryDecoder()));
             case FeeTableQueryDecoder.TEMPLATE_ID -> onFeeTableQuery(message.decode(new FeeTableQueryDecoder()));
             case ApiKeyQueryDecoder.TEMPLATE_ID -> onApiKeyQuery(message.decode(new ApiKeyQueryDecoder()));
+            case FeeTierQueryDecoder.TEMPLATE_ID -> onFeeTierQuery();
+            case FundingTermsQueryDecoder.TEMPLATE_ID -> send(new FundingQueries(venue, asker).terms(
+                message.decode(new FundingTermsQueryDecoder()).afterAssetId(), begin(new FundingTermsReplyEncoder())));
+            case PaymentQueryDecoder.TEMPLATE_ID -> onPaymentQuery(message.decode(new PaymentQueryDecoder()));
+            case DestinationQueryDecoder.TEMPLATE_ID ->
+                onDestinationQuery(message.decode(new DestinationQueryDecoder()).participantId());
             default -> onQueryOfAccounts(message.templateId());
         }
+    }
+
+    private void onPaymentQuery(final PaymentQueryDecoder query)
+    {
+        final FundingQueries funding = new FundingQueries(venue, asker);
+        final RejectReason reason = funding.find(query);
+        if (RejectReason.NONE != reason)
+        {
+            reject(reason);
+            return;
+        }
+        send(funding.payments(begin(new PaymentReplyEncoder())));
+    }
+
+    private void onDestinationQuery(final int participantId)
+    {
+        final FundingQueries funding = new FundingQueries(venue, asker);
+        final RejectReason reason = funding.checkDestinations(participantId);
+        if (RejectReason.NONE != reason)
+        {
+            reject(reason);
+            return;
+        }
+        send(funding.destinations(participantId, begin(new DestinationReplyEncoder())));
     }
 
     private void onQueryOfAccounts(final int templateId)
@@ -179,7 +255,8 @@ public final class Queries
     private void onSelfQuery()
     {
         send(begin(new SelfReplyEncoder()).timeNs(venue.timeNs()).participantId(asker.participantId())
-            .ofParticipantId(asker.ofParticipantId()).role(asker.role()).name(asker.credential().name())
+            .ofParticipantId(asker.ofParticipantId()).role(Roles.forOldDecoders(asker.role())).exactRole(asker.role())
+            .name(asker.credential().name())
             .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, asker.participantId())))
             .eventSeq(venue.eventSeq()).epoch(venue.lineage().epoch()));
     }
@@ -197,14 +274,29 @@ public final class Queries
     {
         final int id = asker.seenParticipantId();
         final FeeSchedule fees = venue.fees();
-        final FeeReplyEncoder reply = begin(new FeeReplyEncoder()).participantId(id);
+        final FeeTiers tiers = fees.tiers();
+        final FeeReplyEncoder reply = begin(new FeeReplyEncoder()).participantId(id).volumeAssetId(tiers.assetId())
+            .volumeMinor(tiers.volumes().sumMinor(id)).tier(tiers.tierOf(id))
+            .nextTierVolumeMinor(tiers.volumeAboveMinor(tiers.tierOf(id)));
         final FeeReplyEncoder.RatesEncoder rows = reply.ratesCount(FeeSchedule.CLASSES);
         for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
         {
-            rows.next().makerRate(fees.rate(id, feeClass, FeeSchedule.MAKER))
+            final int maker = fees.rate(id, feeClass, FeeSchedule.MAKER);
+            rows.next().makerRate(FeeSchedule.paid(maker)).makerRebateRate(FeeSchedule.earned(maker))
                 .takerRate(fees.rate(id, feeClass, FeeSchedule.TAKER))
                 .auctionRate(fees.rate(id, feeClass, FeeSchedule.AUCTION));
         }
+        send(reply);
+    }
+
+    private void onFeeTierQuery()
+    {
+        final FeeTiers tiers = venue.fees().tiers();
+        final FeeTierReplyEncoder reply = begin(new FeeTierReplyEncoder()).assetId(tiers.assetId());
+        final FeeTierReplyEncoder.RatesEncoder rows = reply.ratesCount(tiers.rows().size());
+        tiers.rows().forEach((row) -> rows.next().volumeMinor(row.volumeMinor()).feeClass(row.feeClass())
+            .makerRate(FeeSchedule.paid(row.maker())).takerRate(row.taker()).auctionRate(row.auction())
+            .makerRebateRate(FeeSchedule.earned(row.maker())));
         send(reply);
     }
 
@@ -228,7 +320,9 @@ public final class Queries
             final int feeClass = row % FeeSchedule.CLASSES;
             if (fees.isSet(id, feeClass))
             {
-                rows.next().participantId(id).feeClass(feeClass).makerRate(fees.own(id, feeClass, FeeSchedule.MAKER))
+                final int maker = fees.own(id, feeClass, FeeSchedule.MAKER);
+                rows.next().participantId(id).feeClass(feeClass).makerRate(FeeSchedule.paid(maker))
+                    .makerRebateRate(FeeSchedule.earned(maker))
                     .takerRate(fees.own(id, feeClass, FeeSchedule.TAKER))
                     .auctionRate(fees.own(id, feeClass, FeeSchedule.AUCTION));
                 count++;
@@ -355,7 +449,8 @@ public final class Queries
         for (int id = first; id < end; id++)
         {
             final Participant participant = venue.participants().get(id);
-            rows.next().participantId(id).role(participant.role()).name(participant.credential().name())
+            rows.next().participantId(id).role(Roles.forOldDecoders(participant.role())).exactRole(participant.role())
+                .name(participant.credential().name())
                 .ofParticipantId(participant.ofParticipantId()).connections(participant.connectedBits())
                 .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, id)))
                 .disabled(flag(participant.isDisabled()));
@@ -384,7 +479,7 @@ public final class Queries
             if (seesKeys || key.participantId() == asker.participantId())
             {
                 final int row = reply.limit();
-                rows.next().keyId(key.keyId()).participantId(key.participantId());
+                rows.next().keyId(key.keyId()).participantId(key.participantId()).mayWithdraw(flag(key.mayWithdraw()));
                 buffer.putBytes(row + ApiKeyReplyEncoder.KeysEncoder.kindEncodingOffset(), key.terms());
                 count++;
             }
@@ -487,10 +582,12 @@ public final class Queries
             assetId = ledger.asset(row);
             final long balanceMinor = ledger.balance(row) + (1 == query.withTransit() ?
                 venue.accounts().funds().netSentMinor(accountId, assetId, venue.shards().count()) : 0);
-            if (assetId > query.afterAssetId() && (0 != balanceMinor || 0 != ledger.held(row)))
+            final long debtMinor = venue.behaviour().version() < Behaviour.TENTH ? 0 :
+                venue.accounts().funds().debtMinor(accountId, assetId);
+            if (assetId > query.afterAssetId() && 0 != (balanceMinor | ledger.held(row) | debtMinor))
             {
                 final int at = reply.limit();
-                rows.next().balanceMinor(balanceMinor).heldMinor(ledger.held(row)).assetId(assetId)
+                rows.next().balanceMinor(balanceMinor).heldMinor(ledger.held(row)).debtMinor(debtMinor).assetId(assetId)
                     .decimals((short)venue.assets().decimals(assetId));
                 venue.assets().symbols().encode(
                     assetId, buffer, at + AccountReplyEncoder.BalancesEncoder.symbolEncodingOffset());

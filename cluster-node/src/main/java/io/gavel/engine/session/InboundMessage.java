@@ -4,7 +4,14 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Words;
 import io.gavel.schema.*;
 import io.gavel.schema.ApplyCopiesDecoder;
+import io.gavel.schema.GroupSizeEncodingDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.ReceiveFundsDecoder;
+import io.gavel.schema.ReceiveVolumesDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SetCalendarDecoder;
+import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetFeeTiersDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -143,6 +150,8 @@ public final class InboundMessage
                 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
             case SetDayRollDecoder.TEMPLATE_ID ->
                 groupEnd(form.blockLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
+            case SetFeeTiersDecoder.TEMPLATE_ID ->
+                groupEnd(form.blockLength, 0, SetFeeTiersDecoder.RatesDecoder.sbeBlockLength());
             default -> form.blockLength;
         };
     }
@@ -158,8 +167,13 @@ public final class InboundMessage
             return length < 0 || length > bodyLength ? Integer.MAX_VALUE / 2 : at + Integer.BYTES + length;
         }
 
-        return ReceiveFundsDecoder.TEMPLATE_ID == form.templateId ?
-            groupEnd(at, 0, ReceiveFundsDecoder.RowsDecoder.sbeBlockLength()) : at;
+        return switch (form.templateId)
+        {
+            case ReceiveFundsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveFundsDecoder.RowsDecoder.sbeBlockLength());
+            case ReceiveVolumesDecoder.TEMPLATE_ID ->
+                groupEnd(at, 0, ReceiveVolumesDecoder.VolumesDecoder.sbeBlockLength());
+            default -> at;
+        };
     }
 
     private int idEnd(final int at)

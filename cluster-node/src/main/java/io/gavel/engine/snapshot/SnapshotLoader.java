@@ -9,6 +9,7 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.UnknownBehaviour;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
@@ -33,16 +34,63 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import io.gavel.schema.SnapshotAccountsDecoder;
+import io.gavel.schema.SnapshotApiKeyDecoder;
+import io.gavel.schema.SnapshotAssetDecoder;
+import io.gavel.schema.SnapshotBalancesDecoder;
+import io.gavel.schema.SnapshotBracketsDecoder;
 import io.gavel.schema.SnapshotCapacityDecoder;
+import io.gavel.schema.SnapshotClOrdIdsDecoder;
+import io.gavel.schema.SnapshotConnectionDecoder;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotCorporateActionDecoder;
 import io.gavel.schema.SnapshotDayRollDecoder;
+import io.gavel.schema.SnapshotDayTradedDecoder;
+import io.gavel.schema.SnapshotDestinationDecoder;
+import io.gavel.schema.SnapshotEndDecoder;
+import io.gavel.schema.SnapshotEpochDecoder;
+import io.gavel.schema.SnapshotFeeTiersDecoder;
+import io.gavel.schema.SnapshotFeesDecoder;
+import io.gavel.schema.SnapshotFreeSlotsDecoder;
+import io.gavel.schema.SnapshotFundingDaysDecoder;
+import io.gavel.schema.SnapshotFundingTermsDecoder;
 import io.gavel.schema.SnapshotFundsDecoder;
+import io.gavel.schema.SnapshotGroupDecoder;
+import io.gavel.schema.SnapshotHeaderDecoder;
 import io.gavel.schema.SnapshotHomesDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
+import io.gavel.schema.SnapshotIndicativesDecoder;
+import io.gavel.schema.SnapshotInstrumentDecoder;
+import io.gavel.schema.SnapshotKilledDecoder;
+import io.gavel.schema.SnapshotLimitsDecoder;
+import io.gavel.schema.SnapshotLoggedActionDecoder;
+import io.gavel.schema.SnapshotMarketDecoder;
+import io.gavel.schema.SnapshotMassCancelsDecoder;
+import io.gavel.schema.SnapshotOrdersDecoder;
+import io.gavel.schema.SnapshotOutcomesDecoder;
+import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.schema.SnapshotPaymentDecoder;
+import io.gavel.schema.SnapshotReportsDecoder;
+import io.gavel.schema.SnapshotRequestKeysDecoder;
+import io.gavel.schema.SnapshotRetiredSlotsDecoder;
 import io.gavel.schema.SnapshotRunsDecoder;
+import io.gavel.schema.SnapshotSessionDecoder;
 import io.gavel.schema.SnapshotShardDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
+import io.gavel.schema.SnapshotStatisticsDecoder;
+import io.gavel.schema.SnapshotStepsDecoder;
+import io.gavel.schema.SnapshotTraderTimerDecoder;
+import io.gavel.schema.SnapshotTradesDecoder;
+import io.gavel.schema.SnapshotTradingDecoder;
+import io.gavel.schema.SnapshotVenueDecoder;
+import io.gavel.schema.SnapshotVolumeDayDecoder;
+import io.gavel.schema.SnapshotVolumeSourceDecoder;
+import io.gavel.schema.SnapshotVolumesDecoder;
+import io.gavel.schema.TradingPhase;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -69,6 +117,7 @@ public final class SnapshotLoader
     private final UnsafeBuffer record = new UnsafeBuffer();
     private final SnapshotOrdersDecoder ordersRecord = new SnapshotOrdersDecoder();
     private final OrderRows orderRows;
+    private final TierRecords tiers;
     private final UsedIdsLoader usedIds = new UsedIdsLoader();
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId sellClOrdId = new ClOrdId();
@@ -90,6 +139,7 @@ public final class SnapshotLoader
         this.phases = phases;
         this.timers = timers;
         orderRows = new OrderRows(venue);
+        tiers = new TierRecords(venue);
     }
 
     /** Loads one record; gives true at the end record, once everything was found right. */
@@ -202,6 +252,24 @@ public final class SnapshotLoader
                 read(new SnapshotCorporateActionDecoder()), venue.accounts().balances());
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
                 venue.assets().actionLog().restore(read(new SnapshotLoggedActionDecoder()));
+            default -> loadOfFundingAndTiers(section);
+        }
+    }
+
+    private void loadOfFundingAndTiers(final int section)
+    {
+        final FundingRecords funding = new FundingRecords(venue);
+        switch (section)
+        {
+            case SnapshotFundingTermsDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingTermsDecoder()));
+            case SnapshotDestinationDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotDestinationDecoder()));
+            case SnapshotFundingDaysDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingDaysDecoder()));
+            case SnapshotPaymentDecoder.TEMPLATE_ID ->
+                venue.custody().payments().restore(Payment.of(read(new SnapshotPaymentDecoder())));
+            case SnapshotFeeTiersDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotFeeTiersDecoder()));
+            case SnapshotVolumeDayDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumeDayDecoder()));
+            case SnapshotVolumeSourceDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumeSourceDecoder()));
+            case SnapshotVolumesDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumesDecoder()));
             default -> loadOfShards(section);
         }
     }
@@ -279,6 +347,7 @@ public final class SnapshotLoader
         access.role = from.role();
         access.ofParticipantId = from.ofParticipantId();
         access.isDisabled = 1 == from.disabled();
+        access.isOnboarded = 1 == from.onboarded();
         if (!isFirst || venue.behaviour().version() >= Behaviour.SECOND)
         {
             output.onCredential(credential);
@@ -532,8 +601,8 @@ public final class SnapshotLoader
             // The schedule makes room for any participant.
             require(row.participantId() < venue.participants().count(), "a participant that is there",
                 row.participantId());
-            venue.fees().set(
-                row.participantId(), row.feeClass(), row.makerRate(), row.takerRate(), row.auctionRate());
+            venue.fees().set(row.participantId(), row.feeClass(), row.makerRate() - Math.max(0, row.makerRebateRate()),
+                row.takerRate(), row.auctionRate());
         }
     }
 
@@ -559,9 +628,8 @@ public final class SnapshotLoader
     private void loadApiKey()
     {
         final SnapshotApiKeyDecoder from = read(new SnapshotApiKeyDecoder());
-        final byte[] terms = new byte[ApiKeys.TERMS_LENGTH];
-        record.getBytes(BODY + SnapshotApiKeyDecoder.kindEncodingOffset(), terms);
-        venue.participants().apiKeys().add(new ApiKeys.ApiKey(from.keyId(), from.participantId(), terms));
+        venue.participants().apiKeys().add(ApiKeys.ApiKey.of(from.keyId(), from.participantId(), record,
+            BODY + SnapshotApiKeyDecoder.kindEncodingOffset(), 1 == from.mayWithdraw()));
     }
 
     private void loadTrades()
@@ -602,6 +670,8 @@ public final class SnapshotLoader
         }
         require(0 == missing, "whole windows of outcomes and reports", missing);
         venue.pool().endRestore();
+        venue.custody().payments().endRestore();
+        venue.fees().tiers().rankAll();
         checkHeld();
         venue.capacity().recount(venue);
         for (int id = 1; id <= venue.instruments().count(); id++)
@@ -612,7 +682,7 @@ public final class SnapshotLoader
         }
     }
 
-    /** What is held is what the open orders and a corporate action need. */
+    /** What is held is what the open orders, the withdrawals and a corporate action need. */
     private void checkHeld()
     {
         final Orders orders = venue.orders();
@@ -622,6 +692,15 @@ public final class SnapshotLoader
         {
             held[venue.corporateAction().payerRow(ledger)] = venue.corporateAction().heldMinor;
         }
+        venue.custody().payments().forEachOpen(0, (at, payment) ->
+        {
+            final Payment.Instruction each = payment.instruction();
+            if (payment.holdsFunds())
+            {
+                held[ledger.find(each.accountId(), each.assetId())] += each.withFeeMinor();
+            }
+            return true;
+        });
         for (int slot = 0; slot < venue.pool().slotCount(); slot++)
         {
             if (venue.isOpen(slot))

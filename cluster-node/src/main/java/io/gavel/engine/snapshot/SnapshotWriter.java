@@ -25,7 +25,37 @@ import io.gavel.engine.participant.ReportWindow;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SnapshotApiKeyEncoder;
+import io.gavel.schema.SnapshotAssetEncoder;
+import io.gavel.schema.SnapshotCapacityEncoder;
+import io.gavel.schema.SnapshotConnectionEncoder;
+import io.gavel.schema.SnapshotCorporateActionEncoder;
+import io.gavel.schema.SnapshotDayRollEncoder;
+import io.gavel.schema.SnapshotEpochEncoder;
+import io.gavel.schema.SnapshotFeesEncoder;
+import io.gavel.schema.SnapshotGroupEncoder;
+import io.gavel.schema.SnapshotHeaderEncoder;
+import io.gavel.schema.SnapshotIndicativesEncoder;
+import io.gavel.schema.SnapshotInstrumentEncoder;
+import io.gavel.schema.SnapshotKilledEncoder;
+import io.gavel.schema.SnapshotLimitsEncoder;
+import io.gavel.schema.SnapshotMarketEncoder;
+import io.gavel.schema.SnapshotMassCancelsEncoder;
+import io.gavel.schema.SnapshotOutcomesEncoder;
+import io.gavel.schema.SnapshotParticipantEncoder;
+import io.gavel.schema.SnapshotReportsEncoder;
+import io.gavel.schema.SnapshotRequestKeysEncoder;
+import io.gavel.schema.SnapshotSessionEncoder;
+import io.gavel.schema.SnapshotStatisticsEncoder;
+import io.gavel.schema.SnapshotStepsEncoder;
+import io.gavel.schema.SnapshotTraderTimerEncoder;
+import io.gavel.schema.SnapshotTradingEncoder;
+import io.gavel.schema.SnapshotVenueEncoder;
+import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Epochs;
+
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +164,9 @@ public final class SnapshotWriter extends RecordWriter
             send(venue.corporateAction().write(begin(new SnapshotCorporateActionEncoder())));
         }
         sections.accept(() -> tables.writeActionLog());
+        new FundingRecords(venue).write(this);
+        sections.accept(() -> tables.writePayments());
+        new TierRecords(venue).write(this);
         // A frozen snapshot must not be kept from the collector.
         output(null);
     }
@@ -168,7 +201,7 @@ public final class SnapshotWriter extends RecordWriter
                 .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
                 .putServerKey(credential.serverKey(), 0, credential.serverKey().length)
                 .ofParticipantId(participant.ofParticipantId()).hashSalt(participant.hashSalt())
-                .disabled(flag(participant.isDisabled())));
+                .disabled(flag(participant.isDisabled())).onboarded(flag(participant.access().isOnboarded)));
         }
     }
 
@@ -419,8 +452,9 @@ public final class SnapshotWriter extends RecordWriter
                 final int auction = venue.fees().own(id, feeClass, FeeSchedule.AUCTION);
                 if (venue.fees().isSet(id, feeClass))
                 {
-                    begin(record).ratesCount(1).next().participantId(id).feeClass(feeClass).makerRate(maker)
-                        .takerRate(taker).auctionRate(auction);
+                    begin(record).ratesCount(1).next().participantId(id).feeClass(feeClass)
+                        .makerRate(FeeSchedule.paid(maker)).takerRate(taker).auctionRate(auction)
+                        .makerRebateRate(FeeSchedule.earned(maker));
                     send(record);
                 }
             }
@@ -452,7 +486,8 @@ public final class SnapshotWriter extends RecordWriter
         final ApiKeys keys = venue.participants().apiKeys();
         for (int i = 0; i < keys.count(); i++)
         {
-            begin(record).keyId(keys.at(i).keyId()).participantId(keys.at(i).participantId());
+            begin(record).keyId(keys.at(i).keyId()).participantId(keys.at(i).participantId())
+                .mayWithdraw(flag(keys.at(i).mayWithdraw()));
             buffer.putBytes(BODY + SnapshotApiKeyEncoder.kindEncodingOffset(), keys.at(i).terms());
             send(record);
         }

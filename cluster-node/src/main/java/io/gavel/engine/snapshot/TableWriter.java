@@ -6,6 +6,7 @@ import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payment;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.book.PriorityWalk;
@@ -19,7 +20,21 @@ import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.*;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import io.gavel.schema.SnapshotAccountsEncoder;
+import io.gavel.schema.SnapshotBalancesEncoder;
+import io.gavel.schema.SnapshotBracketsEncoder;
+import io.gavel.schema.SnapshotDayTradedEncoder;
+import io.gavel.schema.SnapshotEndEncoder;
+import io.gavel.schema.SnapshotFreeSlotsEncoder;
 import io.gavel.schema.SnapshotFundsEncoder;
+import io.gavel.schema.SnapshotIdTableEncoder;
+import io.gavel.schema.SnapshotLoggedActionEncoder;
+import io.gavel.schema.SnapshotOrdersEncoder;
+import io.gavel.schema.SnapshotPaymentEncoder;
+import io.gavel.schema.SnapshotRetiredSlotsEncoder;
+import io.gavel.schema.SnapshotTradesEncoder;
 import org.agrona.collections.IntArrayList;
 
 import java.util.ArrayList;
@@ -50,6 +65,7 @@ final class TableWriter extends RecordWriter
     private final Exposures accountExposures;
     private final Exposures participantExposures;
     private final ActionLog.Rows actions;
+    private final List<Payment> payments;
     private final List<Books> books = new ArrayList<>();
     private final List<UsedIds> usedIds = new ArrayList<>();
     private final SnapshotOrdersEncoder ordersRecord = new SnapshotOrdersEncoder();
@@ -70,6 +86,7 @@ final class TableWriter extends RecordWriter
         accountExposures = tables.accountExposures();
         participantExposures = tables.participantExposures();
         actions = venue.assets().actionLog().freeze();
+        payments = venue.custody().payments().freeze();
         takeBooks(venue);
         takeUsedIds(venue, tables.idBlocks());
     }
@@ -294,6 +311,16 @@ final class TableWriter extends RecordWriter
         for (int i = 0; i < actions.count(); i++)
         {
             send(actions.write(i, begin(record)));
+        }
+    }
+
+    void writePayments()
+    {
+        final SnapshotPaymentEncoder record = new SnapshotPaymentEncoder();
+        for (final Payment payment : payments)
+        {
+            payment.encode(begin(record).buffer(), BODY);
+            send(record);
         }
     }
 

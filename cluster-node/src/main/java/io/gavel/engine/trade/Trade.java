@@ -235,7 +235,7 @@ public final class Trade
         return putInts(CONNECTIONS, buy, sell);
     }
 
-    /** The rate of the fee: millionths of the notional. */
+    /** The rate of the fee: millionths of the notional, below 0 for a rebate. */
     public int rate(final Side side)
     {
         return getInt(RATES + side.ordinal());

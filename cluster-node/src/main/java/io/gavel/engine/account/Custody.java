@@ -1,0 +1,78 @@
+package io.gavel.engine.account;
+
+import org.agrona.collections.Int2ObjectHashMap;
+
+import java.util.function.IntToLongFunction;
+
+/**
+ * What the venue knows of money that comes in and goes out through custodians. Every shard has the terms, and only
+ * shard 0 has the rest.
+ */
+public final class Custody
+{
+    private final Int2ObjectHashMap<FundedAsset> assets = new Int2ObjectHashMap<>();
+    private final Payments payments;
+    private final Destinations destinations = new Destinations();
+    private final FundingDays days = new FundingDays();
+
+    /** An asset that has funding terms. It keeps them for good, though they may name no custodian. */
+    public static final class FundedAsset
+    {
+        public FundingTerms terms;
+        /** Its withdrawals wait while the venue is in another epoch. */
+        public int reconciledEpoch;
+        /** A deposit whose newest change is before this one counts in the units before a split. */
+        public long splitChangeId;
+    }
+
+    /** The function gives a participant's salt for hashes. */
+    public Custody(final IntToLongFunction salts)
+    {
+        payments = new Payments(salts);
+    }
+
+    /** Null where the asset has no funding terms. */
+    public FundedAsset asset(final int assetId)
+    {
+        return assets.get(assetId);
+    }
+
+    /** Gives an asset terms. One that had none counts as reconciled in this epoch. */
+    public FundedAsset set(final FundingTerms terms, final int epoch)
+    {
+        if (null == asset(terms.assetId()))
+        {
+            assets.put(terms.assetId(), new FundedAsset());
+            asset(terms.assetId()).reconciledEpoch = epoch;
+        }
+        asset(terms.assetId()).terms = terms;
+
+        return asset(terms.assetId());
+    }
+
+    public int assetCount()
+    {
+        return assets.size();
+    }
+
+    /** {@link FundingTerms#NONE} where the asset has none. */
+    public int custodianOf(final int assetId)
+    {
+        return null == asset(assetId) ? FundingTerms.NONE : asset(assetId).terms.custodianId();
+    }
+
+    public Payments payments()
+    {
+        return payments;
+    }
+
+    public Destinations destinations()
+    {
+        return destinations;
+    }
+
+    public FundingDays days()
+    {
+        return days;
+    }
+}

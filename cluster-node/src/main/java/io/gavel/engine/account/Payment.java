@@ -1,0 +1,80 @@
+package io.gavel.engine.account;
+
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.SnapshotPaymentDecoder;
+import io.gavel.schema.SnapshotPaymentEncoder;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * A deposit or a withdrawal as it stands. A change makes a new one, so a snapshot can read it on another thread.
+ *
+ * @param changeId    the id of the event that told its newest change.
+ * @param custodianId who has reported the deposit, or taken the withdrawal.
+ * @param reference   the custodian's; empty for none.
+ */
+public record Payment(
+    long paymentId, long createdNs, Instruction instruction, PaymentStatus status, long changeId, long changedNs,
+    int custodianId, String reference)
+{
+    /**
+     * What was asked for, which never changes. A deposit has no fee, and empty texts.
+     *
+     * @param amountMinor without the fee.
+     */
+    public record Instruction(
+        PaymentKind kind, int participantId, int accountId, int assetId, long amountMinor, long feeMinor,
+        String clientId, String address, String tag)
+    {
+        public long withFeeMinor()
+        {
+            return amountMinor + feeMinor;
+        }
+
+        /** Whether it moves so much of an asset on an account. */
+        public boolean moves(final long account, final int asset, final long minor)
+        {
+            return accountId == account && assetId == asset && amountMinor == minor;
+        }
+    }
+
+    public static Payment of(final SnapshotPaymentDecoder from)
+    {
+        return new Payment(from.paymentId(), from.createdNs(),
+            new Instruction(from.kind(), from.participantId(), (int)from.accountId(), from.assetId(),
+            from.amountMinor(), from.feeMinor(), from.clientId(), from.address(), from.tag()),
+            from.status(), from.changeId(), from.changedNs(), from.custodianId(), from.reference());
+    }
+
+    /** Writes the fields from {@code paymentId} to {@code tag}, which events, replies and snapshots have alike. */
+    public void encode(final MutableDirectBuffer buffer, final int offset)
+    {
+        new SnapshotPaymentEncoder().wrap(buffer, offset).paymentId(paymentId).changeId(changeId).createdNs(createdNs)
+            .changedNs(changedNs).accountId(instruction.accountId).amountMinor(instruction.amountMinor)
+            .feeMinor(instruction.feeMinor).participantId(instruction.participantId).assetId(instruction.assetId)
+            .custodianId(custodianId).kind(instruction.kind).status(status).reference(reference)
+            .clientId(instruction.clientId).address(instruction.address).tag(instruction.tag);
+    }
+
+    public boolean isDeposit()
+    {
+        return PaymentKind.DEPOSIT == instruction.kind;
+    }
+
+    /** Whether it is a withdrawal that can still be cancelled or declined. */
+    public boolean isUntaken()
+    {
+        return PaymentStatus.AWAITING_APPROVAL == status || PaymentStatus.REQUESTED == status;
+    }
+
+    /** Whether it is a withdrawal whose amount and fee are held. */
+    public boolean holdsFunds()
+    {
+        return isUntaken() || PaymentStatus.TAKEN == status;
+    }
+
+    public boolean isOpen()
+    {
+        return PaymentStatus.PENDING == status || holdsFunds();
+    }
+}

@@ -1,0 +1,239 @@
+package io.gavel.engine.account;
+
+import io.gavel.engine.Ints;
+import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.SaltedHash;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayList;
+import org.agrona.collections.IntObjPredicate;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.LongArrayList;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+
+/**
+ * Every deposit and withdrawal that was ever made, in that order. None is forgotten, so that a reference can be
+ * repeated for good. A row is a payment's place, from 0. All indexes follow from the rows.
+ */
+public final class Payments
+{
+    /** Payments in the life of a venue. */
+    public static final int PAYMENTS_MAX = 1 << 24;
+
+    private static final int NO_ROW = -1;
+    private static final IntArrayList NO_ROWS = new IntArrayList();
+
+    private final List<Payment> rows = new ArrayList<>();
+    private final Long2LongHashMap rowsById = new Long2LongHashMap(NO_ROW);
+    // By the hash of a deposit's reference or a withdrawal's client id. Where that is taken, by the next free number.
+    private final Long2LongHashMap rowsByName = new Long2LongHashMap(NO_ROW);
+    private final Int2ObjectHashMap<IntArrayList> rowsByParticipant = new Int2ObjectHashMap<>();
+    // Ascending.
+    private final IntArrayList openRows = new IntArrayList();
+    // Each change with its row, ascending. It is out of date where the row has a newer one.
+    private final LongArrayList changeIds = new LongArrayList();
+    private final IntArrayList changedRows = new IntArrayList();
+    private final IntToLongFunction salts;
+    private int withdrawalCount;
+
+    /** The function gives a participant's secret salt, so that no trader can choose client ids whose hashes meet. */
+    public Payments(final IntToLongFunction salts)
+    {
+        this.salts = salts;
+    }
+
+    public int count()
+    {
+        return rows.size();
+    }
+
+    public int withdrawalCount()
+    {
+        return withdrawalCount;
+    }
+
+    public Payment at(final int row)
+    {
+        return rows.get(row);
+    }
+
+    /** Null where there is none. */
+    public Payment get(final long paymentId)
+    {
+        final long row = rowsById.get(paymentId);
+
+        return NO_ROW == row ? null : at((int)row);
+    }
+
+    /** Null where the asset has no deposit with this reference. */
+    public Payment deposit(final int assetId, final String reference)
+    {
+        return find(hash(reference, assetId),
+            (each) -> each.isDeposit() && each.instruction().assetId() == assetId &&
+            each.reference().equals(reference));
+    }
+
+    /** Null where the participant has no withdrawal with this client id. */
+    public Payment withdrawal(final int participantId, final String clientId)
+    {
+        return find(hash(clientId, salts.applyAsLong(participantId)),
+            (each) -> !each.isDeposit() && each.instruction().participantId() == participantId &&
+            each.instruction().clientId().equals(clientId));
+    }
+
+    private Payment find(final long hash, final Predicate<Payment> isWanted)
+    {
+        for (long key = hash; rowsByName.containsKey(key); key++)
+        {
+            final Payment payment = at((int)rowsByName.get(key));
+            if (isWanted.test(payment))
+            {
+                return payment;
+            }
+        }
+
+        return null;
+    }
+
+    private static long hash(final String name, final long salt)
+    {
+        long hash = salt;
+        for (int i = 0; i < name.length(); i++)
+        {
+            hash = SaltedHash.mix(name.charAt(i), hash);
+        }
+
+        return hash;
+    }
+
+    /** Adds a payment, or replaces the one with its id. Its change is the newest of all. */
+    public void put(final Payment payment)
+    {
+        final int known = (int)rowsById.get(payment.paymentId());
+        if (NO_ROW == known)
+        {
+            restore(payment);
+        }
+        else if (rows.set(known, payment).isOpen() && !payment.isOpen())
+        {
+            openRows.removeAt(countOpenBelow(known));
+        }
+        changeIds.addLong(payment.changeId());
+        changedRows.addInt(NO_ROW == known ? count() - 1 : known);
+    }
+
+    /** Adds the next row of a snapshot. {@link #endRestore()} follows the last. */
+    public void restore(final Payment payment)
+    {
+        final Payment.Instruction instruction = payment.instruction();
+        final int row = count();
+        if (row >= PAYMENTS_MAX || NO_ROW != rowsById.put(payment.paymentId(), row))
+        {
+            throw new InvariantViolation("payment " + payment.paymentId() + " is there already, or is one of more " +
+                "than " + PAYMENTS_MAX);
+        }
+        rows.add(payment);
+        withdrawalCount += payment.isDeposit() ? 0 : 1;
+        rowsByParticipant.computeIfAbsent(instruction.participantId(), (id) -> new IntArrayList()).addInt(row);
+        if (payment.isOpen())
+        {
+            openRows.addInt(row);
+        }
+        long key = payment.isDeposit() ? hash(payment.reference(), instruction.assetId()) :
+            hash(instruction.clientId(), salts.applyAsLong(instruction.participantId()));
+        while (rowsByName.containsKey(key))
+        {
+            key++;
+        }
+        rowsByName.put(key, row);
+    }
+
+    /** Puts the changes of a snapshot's rows in order. */
+    public void endRestore()
+    {
+        final long[] ids = new long[count()];
+        Arrays.setAll(ids, (row) -> at(row).changeId());
+        Arrays.sort(ids);
+        final int[] sortedRows = new int[ids.length];
+        for (int row = 0; row < ids.length; row++)
+        {
+            sortedRows[Arrays.binarySearch(ids, at(row).changeId())] = row;
+        }
+        for (int i = 0; i < ids.length; i++)
+        {
+            changeIds.addLong(ids[i]);
+            changedRows.addInt(sortedRows[i]);
+        }
+    }
+
+    /** The rows as they are now, for any thread. */
+    public List<Payment> freeze()
+    {
+        return new ArrayList<>(rows);
+    }
+
+    /** Visits the open payments with their rows, from a row on, until the visitor says false. */
+    public void forEachOpen(final long fromRow, final IntObjPredicate<Payment> visitor)
+    {
+        int at = countOpenBelow(fromRow);
+        while (at < openRows.size() && visitor.test(openRows.getInt(at), at(openRows.getInt(at))))
+        {
+            at++;
+        }
+    }
+
+    public boolean hasOpenIn(final int assetId)
+    {
+        return 0 != Ints.first(
+            1, 0, openRows.size(), (i) -> at(openRows.getInt(i)).instruction().assetId() == assetId).length;
+    }
+
+    private int countOpenBelow(final long row)
+    {
+        return countBelow(openRows.size(), openRows::getInt, row);
+    }
+
+    /** Visits a participant's payments with their rows below one, newest first, until the visitor says false. */
+    public void forEachOf(final int participantId, final long belowRow, final IntObjPredicate<Payment> visitor)
+    {
+        final IntArrayList own = rowsByParticipant.getOrDefault(participantId, NO_ROWS);
+        int at = countBelow(own.size(), own::getInt, belowRow) - 1;
+        while (at >= 0 && visitor.test(own.getInt(at), at(own.getInt(at))))
+        {
+            at--;
+        }
+    }
+
+    /** Visits the payments whose newest change is after one, in that order, until the visitor says false. */
+    public void forEachChanged(final long afterChangeId, final Predicate<Payment> visitor)
+    {
+        for (int at = countBelow(changeIds.size(), changeIds::getLong, afterChangeId); at < changeIds.size(); at++)
+        {
+            final Payment payment = at(changedRows.getInt(at));
+            final long changeId = changeIds.getLong(at);
+            if (changeId > afterChangeId && changeId == payment.changeId() && !visitor.test(payment))
+            {
+                return;
+            }
+        }
+    }
+
+    private static int countBelow(final int count, final IntToLongFunction ascending, final long value)
+    {
+        int from = 0;
+        int to = count;
+        while (from < to)
+        {
+            final int middle = from + to >>> 1;
+            final boolean isBelow = ascending.applyAsLong(middle) < value;
+            from = isBelow ? middle + 1 : from;
+            to = isBelow ? to : middle;
+        }
+
+        return from;
+    }
+}

@@ -1,0 +1,231 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Ints;
+import io.gavel.engine.Shards;
+import io.gavel.engine.SymbolTable;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.FundingDays;
+import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Payments;
+import io.gavel.engine.capacity.Table;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.AddDestinationDecoder;
+import io.gavel.schema.BalanceAdjustedEncoder;
+import io.gavel.schema.PaymentChangedEncoder;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.SetAccountStatusEncoder;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+import static io.gavel.schema.RejectReason.NONE;
+
+/** The checks and the changes that deposits and withdrawals have in common. */
+final class Bookings
+{
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Custody custody;
+    private final Ledger ledger;
+    private final FundsMoves moves;
+
+    Bookings(final AdminAdapter admin)
+    {
+        this.admin = admin;
+        venue = admin.venue;
+        custody = venue.custody();
+        ledger = venue.accounts().balances();
+        moves = new FundsMoves(venue, admin.events);
+    }
+
+    /** Whether a field of a command has printable characters without spaces, and at least one. */
+    static boolean isText(final MessageDecoderFlyweight command, final int fieldOffset, final int length)
+    {
+        return SymbolTable.isText(SymbolTable.PRINTABLE, command.buffer(), command.offset() + fieldOffset, length);
+    }
+
+    static boolean isTextOrEmpty(final MessageDecoderFlyweight command, final int fieldOffset, final int length)
+    {
+        return isText(command, fieldOffset, length) ||
+            0 == Ints.first(1, 0, length, (i) -> 0 != command.buffer().getByte(command.offset() + fieldOffset + i))
+            .length;
+    }
+
+    /** Whether an address and its tag, which follow each other in every command, are well formed. */
+    static boolean isDestination(final MessageDecoderFlyweight command, final int addressOffset)
+    {
+        final int length = AddDestinationDecoder.addressLength();
+
+        return isText(command, addressOffset, length) &&
+            isTextOrEmpty(command, addressOffset + length, AddDestinationDecoder.tagLength());
+    }
+
+    static boolean isAmount(final long minor)
+    {
+        return minor > 0 && minor <= Ledger.TOTAL_MAX;
+    }
+
+    /** Why no payment in an asset can change now; else NONE. */
+    RejectReason checkAsset(final int assetId)
+    {
+        return !venue.shards().isReady() ? RejectReason.SHARD_NOT_READY :
+            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
+            null == custody.asset(assetId) ? RejectReason.FUNDING_NOT_OFFERED :
+            venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY : NONE;
+    }
+
+    /** The same for a command of the asset's custodian. An operator may stand in for it. */
+    RejectReason checkCustodian(final int assetId)
+    {
+        return isOfCustodian() && venue.assets().exists(assetId) &&
+            custody.custodianOf(assetId) != admin.participantId ? RejectReason.NOT_PERMITTED : checkAsset(assetId);
+    }
+
+    boolean isOfCustodian()
+    {
+        return Role.CUSTODIAN == venue.participants().get(admin.participantId).role();
+    }
+
+    /** Whether a restore has left the asset's withdrawals waiting. */
+    boolean isUnreconciled(final int assetId)
+    {
+        return custody.asset(assetId).reconciledEpoch != venue.lineage().epoch();
+    }
+
+    FundingDays.Day today(final int participantId, final int assetId)
+    {
+        return custody.days().today(participantId, assetId, venue.timeNs());
+    }
+
+    void count(final int participantId, final int assetId, final FundingDays.Day more)
+    {
+        custody.days().add(participantId, assetId, venue.timeNs(), more);
+    }
+
+    /** Whether the sender would pass its daily amount as a custodian. An operator has none. */
+    boolean exceedsCustodiansDay(final int assetId, final long amountMinor, final boolean isIn)
+    {
+        final FundingDays.Day today = today(admin.participantId, assetId);
+
+        return isOfCustodian() && FundingTerms.exceeds(custody.asset(assetId).terms.custodianDayLimitMinor(),
+            isIn ? today.inMinor() : today.outMinor(), amountMinor);
+    }
+
+    /** Counts an amount against the sender's daily amount, where it is a custodian. */
+    void countForCustodian(final int assetId, final long amountMinor, final boolean isIn)
+    {
+        if (isOfCustodian())
+        {
+            count(admin.participantId, assetId, new FundingDays.Day(isIn ? amountMinor : 0, isIn ? 0 : amountMinor, 0));
+        }
+    }
+
+    /** Whether one more payment fits, with its balance and the sums of its day. */
+    boolean hasRoomForPayment(final int accountId, final int assetId)
+    {
+        return custody.payments().count() < Payments.PAYMENTS_MAX && custody.days().roomFor(2) &&
+            hasRoomForBalance(accountId, assetId) &&
+            admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
+    }
+
+    boolean hasRoomForBalance(final int accountId, final int assetId)
+    {
+        return Ledger.NIL != ledger.find(accountId, assetId) ||
+            ledger.roomFor(2) && admin.capacity.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES);
+    }
+
+    /** The id that a payment gets where this command makes it: that of the event after the command's report. */
+    long nextPaymentId()
+    {
+        return venue.lineage().events().id(venue.eventSeq() + 2);
+    }
+
+    /** Adds a payment, and emits PaymentChanged. */
+    Payment add(final long paymentId, final Payment.Instruction instruction, final PaymentStatus status,
+        final int custodianId, final String reference)
+    {
+        return change(new Payment(paymentId, venue.timeNs(), instruction, PaymentStatus.NULL_VAL, 0, 0, 0, ""),
+            status, custodianId, reference);
+    }
+
+    /** Gives a payment another status, and emits PaymentChanged. */
+    Payment change(final Payment before, final PaymentStatus status, final int custodianId, final String reference)
+    {
+        final PaymentChangedEncoder event = admin.events.begin(new PaymentChangedEncoder())
+            .previousStatus(before.status()).assetCustodianId(custody.custodianOf(before.instruction().assetId()));
+        final Payment after = new Payment(before.paymentId(), before.createdNs(), before.instruction(), status,
+            venue.lineage().events().id(venue.eventSeq()), venue.timeNs(), custodianId, reference);
+        after.encode(event.buffer(), event.offset() + PaymentChangedEncoder.paymentIdEncodingOffset());
+        custody.payments().put(after);
+
+        return after;
+    }
+
+    /** Pays an amount in or out, and emits BalanceAdjusted. */
+    void adjust(final int accountId, final int assetId, final long deltaMinor)
+    {
+        final int row = ledger.obtain(accountId, assetId);
+        ledger.adjust(row, deltaMinor);
+        admin.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(deltaMinor)
+            .balanceMinor(ledger.balance(row)).assetId(assetId);
+    }
+
+    /** Pays an account's debt from what has just become available. Emits DebtChanged. */
+    void settle(final int accountId, final int assetId)
+    {
+        moves.settle(accountId, assetId);
+    }
+
+    private long lackingMinor(final int accountId, final int assetId, final long amountMinor)
+    {
+        return Math.max(0, amountMinor - ledger.available(ledger.find(accountId, assetId)));
+    }
+
+    /** Why an amount that has left the venue can't be taken from an account now, by {@link #lend}; else NONE. */
+    RejectReason checkLend(final int accountId, final int assetId, final long amountMinor)
+    {
+        final long lentMinor = lackingMinor(accountId, assetId, amountMinor);
+        final Shards shards = venue.shards();
+
+        // Nobody gets a debt for money that only lies on another shard.
+        return 0 == lentMinor ? NONE :
+            admin.mayAskForFunds() ? admin.lacks(accountId, assetId) :
+            shards.isSharded() && !shards.usesAllShards(admin.connection) ? RejectReason.WRONG_SHARD :
+            shards.isSharded() && (shards.isAnyJoining() || !shards.mayLogCopy()) ? RejectReason.SHARD_NOT_READY :
+            moves.checkLend(accountId, assetId, lentMinor);
+    }
+
+    /**
+     * Makes an amount available. What the account lacks becomes its debt, and suspends it on all shards. Emits
+     * DebtChanged. The caller takes the amount, and then calls {@link #suspend} if this gave true.
+     */
+    boolean lend(final int accountId, final int assetId, final long amountMinor)
+    {
+        final long lentMinor = lackingMinor(accountId, assetId, amountMinor);
+        if (lentMinor > 0)
+        {
+            moves.lend(accountId, assetId, lentMinor);
+        }
+
+        return lentMinor > 0;
+    }
+
+    /** Emits AccountStatusChanged, and what comes of cancelling the account's orders. */
+    void suspend(final int accountId)
+    {
+        final AccountStatus status = venue.accounts().status(accountId);
+        if (AccountStatus.SUSPENDED == status || AccountStatus.CLOSED == status)
+        {
+            return;
+        }
+        admin.setStatus(accountId, AccountStatus.SUSPENDED);
+        if (venue.shards().isSharded())
+        {
+            venue.shards().copies.add(Commands.bytes(
+                Commands.begin(new SetAccountStatusEncoder()).accountId(accountId).status(AccountStatus.SUSPENDED)));
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.Table;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.fee.FeeTiers;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.FeeAccountSetEncoder;
+import io.gavel.schema.FeeTierRatesSetEncoder;
+import io.gavel.schema.FeeTiersSetEncoder;
+import io.gavel.schema.FeesSetEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SetFeeAccountDecoder;
+import io.gavel.schema.SetFeeTiersDecoder;
+import io.gavel.schema.SetFeesDecoder;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.gavel.schema.RejectReason.ACCOUNT_CLOSED;
+import static io.gavel.schema.RejectReason.INVALID_FEES;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.NO_FEE_ACCOUNT;
+import static io.gavel.schema.RejectReason.TOO_MANY;
+import static io.gavel.schema.RejectReason.UNKNOWN_ACCOUNT;
+
+/** Sets rates, tiers and the account that gets the fees. Open orders pay at most what held when they were accepted. */
+final class FeeCommands
+{
+    private static final int EVERYBODY = -1;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final FeeSchedule fees;
+    private final Ledger ledger;
+
+    FeeCommands(final AdminAdapter admin)
+    {
+        this.admin = admin;
+        venue = admin.venue;
+        fees = venue.fees();
+        ledger = venue.accounts().balances();
+    }
+
+    /** Emits AdminReport and FeesSet. */
+    void onSetFees(final SetFeesDecoder command)
+    {
+        final int participantId = command.participantId();
+        final int feeClass = command.feeClass();
+        final int maker = command.makerRate();
+        final int taker = command.takerRate();
+        final int auction = command.auctionRate();
+        final int rebate =
+            SetFeesDecoder.makerRebateRateNullValue() == command.makerRebateRate() ? 0 : command.makerRebateRate();
+        final RejectReason reason =
+            EVERYBODY != participantId && null == venue.participants().get(participantId) ?
+                RejectReason.UNKNOWN_PARTICIPANT :
+            !areRates(feeClass, maker, taker, auction, rebate) ? INVALID_FEES :
+            FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT : NONE;
+        if (admin.answer(0, reason))
+        {
+            fees.set(participantId, feeClass, maker - rebate, taker, auction);
+            admin.events.begin(new FeesSetEncoder()).participantId(participantId).feeClass(feeClass).makerRate(maker)
+                .takerRate(taker).auctionRate(auction).makerRebateRate(rebate);
+        }
+    }
+
+    private static boolean areRates(
+        final int feeClass, final int maker, final int taker, final int auction, final int rebate)
+    {
+        return feeClass >= 0 && feeClass < FeeSchedule.CLASSES && FeeSchedule.areRates(maker, taker, auction) &&
+            (0 == rebate || 0 == maker && rebate > 0 && rebate <= FeeSchedule.RATE_MAX);
+    }
+
+    /** Emits AdminReport, FeeTiersSet and FeeTierRatesSet. */
+    void onSetTiers(final SetFeeTiersDecoder command)
+    {
+        final int assetId = command.assetId();
+        final List<FeeTiers.Row> rows = new ArrayList<>();
+        boolean areRates = true;
+        for (final SetFeeTiersDecoder.RatesDecoder row : command.rates())
+        {
+            areRates &=
+                areRates(row.feeClass(), row.makerRate(), row.takerRate(), row.auctionRate(), row.makerRebateRate());
+            rows.add(new FeeTiers.Row(row.volumeMinor(), row.feeClass(), row.makerRate() - row.makerRebateRate(),
+                row.takerRate(), row.auctionRate()));
+        }
+        final RejectReason reason =
+            rows.isEmpty() ? (0 == assetId ? NONE : RejectReason.INVALID_FEE_TIERS) :
+            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
+            !areRates ? INVALID_FEES :
+            !FeeTiers.isTable(rows) ? RejectReason.INVALID_FEE_TIERS :
+            FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT :
+            0 != fees.tiers().assetId() || admin.capacity.hasRoomFor(
+                Table.REFERENCE_DATA, venue.participants().count() * Table.VOLUMES_BYTES) ? NONE : TOO_MANY;
+        if (admin.answer(0, reason))
+        {
+            fees.tiers().set(assetId, rows, venue.matchId());
+            admin.events.begin(new FeeTiersSetEncoder()).assetId(assetId).rows(rows.size());
+            rows.forEach((row) -> admin.events.begin(new FeeTierRatesSetEncoder()).volumeMinor(row.volumeMinor())
+                .feeClass(row.feeClass()).makerRate(FeeSchedule.paid(row.maker())).takerRate(row.taker())
+                .auctionRate(row.auction()).makerRebateRate(FeeSchedule.earned(row.maker())));
+        }
+    }
+
+    /** Emits AdminReport and FeeAccountSet. */
+    void onSetFeeAccount(final SetFeeAccountDecoder command)
+    {
+        final int accountId = (int)command.accountId();
+        final int count = venue.instruments().count();
+        int found = 0;
+        for (int id = 1; id <= count; id++)
+        {
+            found += Ledger.NIL != ledger.find(accountId, venue.instruments().get(id).quoteAssetId()) ? 1 : 0;
+        }
+        final RejectReason reason =
+            !venue.accounts().exists(command.accountId()) ? UNKNOWN_ACCOUNT :
+            AccountStatus.CLOSED == venue.accounts().status(accountId) ? ACCOUNT_CLOSED :
+            found < count && !ledger.roomFor(count) ? TOO_MANY : NONE;
+        if (admin.answer(0, reason))
+        {
+            // Every asset that a fee may come in has its row, so that no trade can fail for want of one.
+            for (int id = 1; id <= count; id++)
+            {
+                ledger.obtain(accountId, venue.instruments().get(id).quoteAssetId());
+            }
+            fees.accountId(accountId);
+            admin.events.begin(new FeeAccountSetEncoder()).accountId(accountId);
+        }
+    }
+}

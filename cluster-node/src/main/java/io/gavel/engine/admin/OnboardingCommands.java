@@ -1,0 +1,125 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Limits;
+import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.RowTable;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Accounts;
+import io.gavel.engine.participant.ApiKeys;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Participants;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.IdentityCheckedEncoder;
+import io.gavel.schema.OnboardTraderDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReportIdentityCheckDecoder;
+import io.gavel.schema.Role;
+
+import static io.gavel.schema.RejectReason.NONE;
+
+/** The commands of the operator's sign-up service. It reaches only traders that were added by such a service. */
+final class OnboardingCommands
+{
+    private static final int ITERATIONS = 4_096;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Participants participants;
+    private final ParticipantCommands access;
+    private final KeyCommands keys;
+
+    OnboardingCommands(final AdminAdapter admin, final ParticipantCommands access, final KeyCommands keys)
+    {
+        this.admin = admin;
+        this.access = access;
+        this.keys = keys;
+        venue = admin.venue;
+        participants = venue.participants();
+    }
+
+    /** Emits AdminReport, ParticipantAdded, AccountAdded, AccountStatusChanged and ApiKeyAdded. */
+    void onOnboard(final OnboardTraderDecoder command)
+    {
+        final String name = command.name();
+        final ApiKeys.ApiKey key = ApiKeys.ApiKey.of(command.keyId(), participants.count(), command.buffer(),
+            command.offset() + OnboardTraderDecoder.kindEncodingOffset(), 1 == command.mayWithdraw());
+        if (!Participants.isName(command.buffer(), command.offset() + OnboardTraderDecoder.nameEncodingOffset()))
+        {
+            admin.answer(0, RejectReason.INVALID_NAME);
+            return;
+        }
+        if (participants.hasNameLike(name))
+        {
+            answerRepeat(participants.named(name), key);
+            return;
+        }
+        final RejectReason form =
+            keys.checkNew(key, command.buffer(), command.offset() + OnboardTraderDecoder.keyIdEncodingOffset());
+        final boolean hasRoom = participants.count() < Limits.PARTICIPANTS_MAX &&
+            venue.accounts().count() < Limits.ACCOUNTS_MAX && participants.apiKeys().hasRoomFor(key.participantId());
+        final RejectReason reason = NONE != form ? form :
+            keys.hasExpired(key) ? RejectReason.INVALID_EXPIRE_TIME : hasRoom ? NONE : RejectReason.TOO_MANY;
+        if (admin.answer(RowTable.key(key.participantId(), venue.accounts().count() + 1), reason))
+        {
+            // No password has a stored key of zeros.
+            final ParticipantCredential credential = new ParticipantCredential(key.participantId(), name, ITERATIONS,
+                new byte[Participants.SALT_LENGTH], new byte[Participants.KEY_LENGTH],
+                new byte[Participants.KEY_LENGTH]);
+            command.getSalt(credential.salt(), 0, Participants.SALT_LENGTH);
+            command.getServerKey(credential.serverKey(), 0, Participants.KEY_LENGTH);
+            final Participant trader = access.add(credential, Role.TRADER, Participant.NOBODY);
+            trader.access().isOnboarded = true;
+            admin.addAccount(trader, AccountStatus.PENDING);
+            keys.add(key);
+        }
+    }
+
+    // A repeat never adds a key, or the service could take over a customer who has money by now.
+    private void answerRepeat(final Participant trader, final ApiKeys.ApiKey key)
+    {
+        final ApiKeys.ApiKey first = participants.apiKeys().get(key.keyId());
+        admin.isRepeat = true;
+        if (!isOnboarded(trader))
+        {
+            admin.answer(0, RejectReason.DUPLICATE_NAME);
+            return;
+        }
+        final boolean isSame = null != first && first.participantId() == trader.participantId() && first.isLike(key);
+        admin.answer(RowTable.key(trader.participantId(), trader.accountIds().getInt(0)),
+            isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
+    }
+
+    private static boolean isOnboarded(final Participant participant)
+    {
+        return null != participant && participant.access().isOnboarded && Role.TRADER == participant.role();
+    }
+
+    /** Emits AdminReport and IdentityChecked, and what SetAccountStatus does where the status is another. */
+    void onIdentityCheck(final ReportIdentityCheckDecoder command)
+    {
+        final AccountStatus status = AdminAdapter.known(AccountStatus.values(), command.statusRaw());
+        final int accountId = (int)command.accountId();
+        final Accounts accounts = venue.accounts();
+        final boolean isReachable = accounts.exists(command.accountId()) &&
+            (admin.isCopy() || isOnboarded(participants.get(accounts.participantId(accountId))));
+        final AccountStatus before = isReachable ? accounts.status(accountId) : AccountStatus.NULL_VAL;
+        // Staff or a debt may have caused a suspension, so only staff ends one.
+        final RejectReason reason =
+            !isReachable ? RejectReason.UNKNOWN_ACCOUNT :
+            AccountStatus.CLOSED == before ? RejectReason.ACCOUNT_CLOSED :
+            AccountStatus.NULL_VAL == status || AccountStatus.CLOSED == status ||
+                AccountStatus.SUSPENDED == before && status != before ? RejectReason.INVALID_STATUS :
+            Bookings.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
+                ReportIdentityCheckDecoder.referenceLength()) && command.reference().indexOf('@') < 0 ?
+                NONE : RejectReason.INVALID_REFERENCE;
+        if (admin.answer(0, reason))
+        {
+            admin.events.begin(new IdentityCheckedEncoder()).accountId(accountId)
+                .participantId(accounts.participantId(accountId)).status(status).reference(command.reference());
+            if (status != before)
+            {
+                admin.setStatus(accountId, status);
+            }
+        }
+    }
+}

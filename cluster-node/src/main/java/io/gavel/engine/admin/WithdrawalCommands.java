@@ -1,0 +1,389 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.Destinations;
+import io.gavel.engine.account.FundingDays;
+import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.risk.KillSwitches;
+import io.gavel.schema.CancelWithdrawalDecoder;
+import io.gavel.schema.DecideWithdrawalDecoder;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReportWithdrawalDecoder;
+import io.gavel.schema.RequestWithdrawalDecoder;
+import io.gavel.schema.RestateWithdrawalDecoder;
+import io.gavel.schema.Scope;
+import io.gavel.schema.TransferredEncoder;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+import static io.gavel.schema.PaymentStatus.AWAITING_APPROVAL;
+import static io.gavel.schema.PaymentStatus.COMPLETED;
+import static io.gavel.schema.PaymentStatus.FAILED;
+import static io.gavel.schema.PaymentStatus.REQUESTED;
+import static io.gavel.schema.PaymentStatus.TAKEN;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.NOT_RECONCILED;
+import static io.gavel.schema.RejectReason.UNKNOWN_PAYMENT;
+import static io.gavel.schema.RejectReason.WRONG_PAYMENT_STATUS;
+
+/**
+ * The life of a withdrawal. A request holds the money, and only a command ends the hold: no timeout does.
+ *
+ * <p>Invariant: the amount and the fee of each withdrawal that {@link Payment#holdsFunds()} are held on its account.
+ */
+final class WithdrawalCommands
+{
+    /** Of a trader in an asset. Payments are kept for good, so nobody may make them without end. */
+    static final int REQUESTS_PER_DAY_MAX = 256;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Custody custody;
+    private final Ledger ledger;
+    private final Bookings bookings;
+
+    WithdrawalCommands(final AdminAdapter admin, final Bookings bookings)
+    {
+        this.admin = admin;
+        this.bookings = bookings;
+        venue = admin.venue;
+        custody = venue.custody();
+        ledger = venue.accounts().balances();
+    }
+
+    /** Emits AdminReport and PaymentChanged. */
+    void onRequest(final RequestWithdrawalDecoder command)
+    {
+        final RejectReason form = checkForm(command);
+        final Payment known =
+            NONE == form ? custody.payments().withdrawal(admin.participantId, command.clientId()) : null;
+        if (null != known)
+        {
+            final Payment.Instruction first = known.instruction();
+            final boolean isSame = first.moves(command.accountId(), command.assetId(), command.amountMinor()) &&
+                first.address().equals(command.address()) && first.tag().equals(command.tag());
+            admin.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
+            return;
+        }
+        final RejectReason asset = NONE == form ? bookings.checkAsset(command.assetId()) : form;
+        final Payment.Instruction wanted = NONE != asset ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
+            admin.participantId, (int)command.accountId(), command.assetId(), command.amountMinor(),
+            terms(command.assetId()).feeMinor(), command.clientId(), command.address(), command.tag());
+        final long paymentId = bookings.nextPaymentId();
+        if (admin.answer(paymentId, NONE != asset ? asset : checkRequest(wanted)))
+        {
+            // By the day's sum, so that small parts don't get around the approval.
+            final boolean needsApproval = FundingTerms.exceeds(terms(wanted.assetId()).approvalAboveMinor(),
+                bookings.today(admin.participantId, wanted.assetId()).outMinor(), wanted.amountMinor());
+            bookings.add(paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "");
+            hold(wanted);
+        }
+    }
+
+    private FundingTerms terms(final int assetId)
+    {
+        return custody.asset(assetId).terms;
+    }
+
+    private RejectReason checkForm(final RequestWithdrawalDecoder command)
+    {
+        return !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
+            !admin.ownsAccount(command.accountId()) ? RejectReason.ACCOUNT_NOT_OWNED :
+            !admin.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
+            !Bookings.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
+            Bookings.isDestination(command, RequestWithdrawalDecoder.addressEncodingOffset()) &&
+            Bookings.isText(command, RequestWithdrawalDecoder.clientIdEncodingOffset(),
+            RequestWithdrawalDecoder.clientIdLength()) ? NONE : RejectReason.INVALID_REFERENCE;
+    }
+
+    private RejectReason checkRequest(final Payment.Instruction wanted)
+    {
+        final FundingTerms terms = terms(wanted.assetId());
+        final FundingDays.Day today = bookings.today(wanted.participantId(), wanted.assetId());
+        final RejectReason stop = checkStops(wanted);
+
+        return FundingTerms.NONE == terms.custodianId() ? RejectReason.FUNDING_NOT_OFFERED :
+            NONE != stop ? stop :
+            wanted.amountMinor() < terms.minimumMinor() ? RejectReason.BELOW_MINIMUM :
+            today.requests() >= REQUESTS_PER_DAY_MAX ||
+                FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
+                RejectReason.WITHDRAWAL_DAY_LIMIT :
+            wanted.withFeeMinor() > ledger.available(row(wanted)) ? admin.lacks(wanted.accountId(), wanted.assetId()) :
+            bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
+    }
+
+    // What stops a request stops the custodian from taking it too.
+    private RejectReason checkStops(final Payment.Instruction wanted)
+    {
+        final KillSwitches switches = venue.killSwitches();
+        final Destinations.Destination destination =
+            custody.destinations().find(wanted.participantId(), wanted.assetId(), wanted.address(), wanted.tag());
+
+        return bookings.isUnreconciled(wanted.assetId()) ? NOT_RECONCILED :
+            switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
+            switches.isKilled(Scope.PARTICIPANT, wanted.participantId()) ||
+                switches.isKilled(Scope.PARTICIPANT, admin.connection.participantId()) ?
+                RejectReason.PARTICIPANT_KILLED :
+            switches.isKilled(Scope.ACCOUNT, wanted.accountId()) ? RejectReason.ACCOUNT_KILLED :
+            venue.participants().get(wanted.participantId()).isDisabled() ? RejectReason.PARTICIPANT_DISABLED :
+            !venue.accounts().isVerified(wanted.accountId()) ? RejectReason.ACCOUNT_NOT_VERIFIED :
+            null == destination ? RejectReason.UNKNOWN_DESTINATION :
+            venue.timeNs() - destination.registeredNs() < terms(wanted.assetId()).destinationWaitNs() ?
+                RejectReason.DESTINATION_TOO_NEW : NONE;
+    }
+
+    private int row(final Payment.Instruction withdrawal)
+    {
+        return ledger.find(withdrawal.accountId(), withdrawal.assetId());
+    }
+
+    private void hold(final Payment.Instruction withdrawal)
+    {
+        ledger.hold(row(withdrawal), withdrawal.withFeeMinor());
+        bookings.count(
+            withdrawal.participantId(), withdrawal.assetId(), new FundingDays.Day(0, withdrawal.amountMinor(), 1));
+    }
+
+    /** Emits AdminReport and PaymentChanged, and DebtChanged where the released money pays a debt. */
+    void onCancel(final CancelWithdrawalDecoder command)
+    {
+        final Payment found = withdrawal(command.paymentId());
+        decide(null != found && found.instruction().participantId() == admin.participantId ? found : null,
+            PaymentStatus.CANCELED);
+    }
+
+    /** Emits what a cancel does. */
+    void onDecide(final DecideWithdrawalDecoder command)
+    {
+        final Payment found = withdrawal(command.paymentId());
+        if (null != found && found.instruction().participantId() == admin.participantId)
+        {
+            // The trader was made staff since the request.
+            admin.answer(0, RejectReason.NOT_PERMITTED);
+            return;
+        }
+        decide(found, 1 == command.approved() ? REQUESTED : PaymentStatus.DECLINED);
+    }
+
+    private Payment withdrawal(final long paymentId)
+    {
+        final Payment found = custody.payments().get(paymentId);
+
+        return null == found || found.isDeposit() ? null : found;
+    }
+
+    // After a restore, one that seems untaken may have been paid.
+    private void decide(final Payment withdrawal, final PaymentStatus status)
+    {
+        final int assetId = null == withdrawal ? 0 : withdrawal.instruction().assetId();
+        final RejectReason reason =
+            null == withdrawal ? UNKNOWN_PAYMENT :
+            status == withdrawal.status() ? NONE :
+            !withdrawal.isUntaken() ? WRONG_PAYMENT_STATUS :
+            NONE != bookings.checkAsset(assetId) ? bookings.checkAsset(assetId) :
+            bookings.isUnreconciled(assetId) ? NOT_RECONCILED : NONE;
+        if (admin.answer(null == withdrawal ? 0 : withdrawal.paymentId(), reason) && status != withdrawal.status())
+        {
+            carryOut(bookings.change(withdrawal, status, FundingTerms.NONE, ""));
+        }
+    }
+
+    /** Emits AdminReport. Where the status is news, also PaymentChanged and the events of what moves. */
+    void onReport(final ReportWithdrawalDecoder command)
+    {
+        final Payment found = withdrawal(command.paymentId());
+        final PaymentStatus status = AdminAdapter.known(PaymentStatus.values(), command.statusRaw());
+        final RejectReason custodian =
+            null == found ? UNKNOWN_PAYMENT : bookings.checkCustodian(found.instruction().assetId());
+        final RejectReason form = checkReported(status, command, ReportWithdrawalDecoder.referenceEncodingOffset());
+        final RejectReason reason =
+            RejectReason.NOT_PERMITTED == custodian ? UNKNOWN_PAYMENT :
+            NONE != custodian ? custodian :
+            NONE != form ? form :
+            TAKEN == status ? checkTake(found) :
+            status == found.status() ? checkRepeat(found, command.reference()) :
+            TAKEN == found.status() ? checkFee(found.instruction(), status) :
+            FAILED != status || REQUESTED != found.status() ? WRONG_PAYMENT_STATUS :
+            bookings.isUnreconciled(found.instruction().assetId()) ? NOT_RECONCILED : NONE;
+        if (admin.answer(command.paymentId(), reason) && status != found.status())
+        {
+            advance(found, status, command.reference());
+        }
+    }
+
+    private static RejectReason checkReported(
+        final PaymentStatus status, final MessageDecoderFlyweight command, final int referenceOffset)
+    {
+        final int length = ReportWithdrawalDecoder.referenceLength();
+        final boolean isReference = COMPLETED == status ? Bookings.isText(command, referenceOffset, length) :
+            Bookings.isTextOrEmpty(command, referenceOffset, length);
+
+        return TAKEN != status && COMPLETED != status && FAILED != status ? RejectReason.INVALID_STATUS :
+            isReference ? NONE : RejectReason.INVALID_REFERENCE;
+    }
+
+    // An accepted take tells the custodian to pay. So one that has ended is refused, and not answered as before.
+    private RejectReason checkTake(final Payment withdrawal)
+    {
+        final Payment.Instruction instruction = withdrawal.instruction();
+        if (TAKEN == withdrawal.status() && withdrawal.custodianId() == admin.participantId)
+        {
+            return bookings.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : NONE;
+        }
+        final RejectReason stop = checkStops(instruction);
+
+        return REQUESTED != withdrawal.status() ? WRONG_PAYMENT_STATUS :
+            NONE != stop ? stop :
+            bookings.exceedsCustodiansDay(instruction.assetId(), instruction.amountMinor(), false) ?
+                RejectReason.CUSTODIAN_DAY_LIMIT : NONE;
+    }
+
+    // A second reference would mean a second payment.
+    private static RejectReason checkRepeat(final Payment withdrawal, final String reference)
+    {
+        return COMPLETED != withdrawal.status() || withdrawal.reference().equals(reference) ?
+            NONE : RejectReason.REFERENCE_REUSED;
+    }
+
+    private RejectReason checkFee(final Payment.Instruction withdrawal, final PaymentStatus status)
+    {
+        return COMPLETED != status || 0 == withdrawal.feeMinor() ||
+            bookings.hasRoomForBalance(venue.fees().accountId(), withdrawal.assetId()) ? NONE : RejectReason.TOO_MANY;
+    }
+
+    private void advance(final Payment withdrawal, final PaymentStatus status, final String reference)
+    {
+        final boolean wasTaken = TAKEN == withdrawal.status();
+        if (!wasTaken && FAILED != status)
+        {
+            bookings.countForCustodian(
+                withdrawal.instruction().assetId(), withdrawal.instruction().amountMinor(), false);
+        }
+        carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : admin.participantId,
+            reference.isEmpty() ? withdrawal.reference() : reference));
+    }
+
+    // Ends the hold of a withdrawal that has just got its last status.
+    private void carryOut(final Payment withdrawal)
+    {
+        if (withdrawal.holdsFunds())
+        {
+            return;
+        }
+        final Payment.Instruction instruction = withdrawal.instruction();
+        ledger.hold(row(instruction), -instruction.withFeeMinor());
+        if (COMPLETED == withdrawal.status())
+        {
+            bookings.adjust(instruction.accountId(), instruction.assetId(), -instruction.amountMinor());
+            payFee(instruction);
+            return;
+        }
+        if (FundingDays.dateOf(withdrawal.createdNs()) == FundingDays.dateOf(venue.timeNs()))
+        {
+            bookings.count(instruction.participantId(), instruction.assetId(),
+                new FundingDays.Day(0, -instruction.amountMinor(), 0));
+        }
+        bookings.settle(instruction.accountId(), instruction.assetId());
+    }
+
+    private void payFee(final Payment.Instruction withdrawal)
+    {
+        final int feeAccountId = venue.fees().accountId();
+        if (0 == withdrawal.feeMinor() || feeAccountId == withdrawal.accountId())
+        {
+            return;
+        }
+        final int to = ledger.obtain(feeAccountId, withdrawal.assetId());
+        ledger.debit(row(withdrawal), withdrawal.feeMinor(), 0);
+        ledger.credit(to, withdrawal.feeMinor());
+        admin.events.begin(new TransferredEncoder()).fromAccountId(withdrawal.accountId()).toAccountId(feeAccountId)
+            .amountMinor(withdrawal.feeMinor()).fromBalanceMinor(ledger.balance(row(withdrawal)))
+            .toBalanceMinor(ledger.balance(to)).assetId(withdrawal.assetId());
+    }
+
+    /**
+     * Emits what a report does. The money has left or is leaving, so no switch or limit stops this. A withdrawal whose
+     * request the restore has lost is made again under its id, and what the account lacks becomes its debt.
+     */
+    void onRestate(final RestateWithdrawalDecoder command)
+    {
+        final PaymentStatus status = AdminAdapter.known(PaymentStatus.values(), command.statusRaw());
+        final RejectReason form = checkForm(command, status);
+        final Payment known = custody.payments().get(command.paymentId());
+        if (NONE != form || null == known)
+        {
+            restateLost(command, status, form);
+            return;
+        }
+        final boolean isNews = known.holdsFunds() && status != known.status();
+        final RejectReason reason =
+            known.isDeposit() ||
+                !known.instruction().moves(command.accountId(), command.assetId(), command.amountMinor()) ?
+                UNKNOWN_PAYMENT :
+            isNews ? checkFee(known.instruction(), status) :
+            status == known.status() ? checkRepeat(known, command.reference()) :
+            TAKEN == status && (COMPLETED == known.status() || FAILED == known.status()) ? NONE : WRONG_PAYMENT_STATUS;
+        if (admin.answer(known.paymentId(), reason) && isNews)
+        {
+            advance(known, status, command.reference());
+        }
+    }
+
+    private RejectReason checkForm(final RestateWithdrawalDecoder command, final PaymentStatus status)
+    {
+        final RejectReason asset = bookings.checkCustodian(command.assetId());
+
+        return NONE != asset ? asset :
+            !bookings.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
+            !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
+            !Bookings.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
+                command.feeMinor() > FundingTerms.FEE_MAX_MINOR ? RejectReason.INVALID_AMOUNT :
+            !Bookings.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
+                !Bookings.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
+                RestateWithdrawalDecoder.clientIdLength()) ? RejectReason.INVALID_REFERENCE :
+            checkReported(status, command, RestateWithdrawalDecoder.referenceEncodingOffset());
+    }
+
+    private void restateLost(
+        final RestateWithdrawalDecoder command, final PaymentStatus status, final RejectReason form)
+    {
+        final int accountId = (int)command.accountId();
+        final Payment.Instruction lost = NONE != form ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
+            venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(),
+            command.feeMinor(), command.clientId(), command.address(), command.tag());
+        if (!admin.answer(command.paymentId(), NONE != form ? form : checkLost(command.paymentId(), lost, status)))
+        {
+            return;
+        }
+        final Payment restated =
+            bookings.add(command.paymentId(), lost, status, admin.participantId, command.reference());
+        if (FAILED != status)
+        {
+            final boolean hasDebt = bookings.lend(accountId, lost.assetId(), lost.withFeeMinor());
+            bookings.countForCustodian(lost.assetId(), lost.amountMinor(), false);
+            hold(lost);
+            carryOut(restated);
+            if (hasDebt)
+            {
+                bookings.suspend(accountId);
+            }
+        }
+    }
+
+    private RejectReason checkLost(final long paymentId, final Payment.Instruction lost, final PaymentStatus status)
+    {
+        return paymentId <= 0 || !venue.lineage().events().isLost(paymentId) ? UNKNOWN_PAYMENT :
+            null != custody.payments().withdrawal(lost.participantId(), lost.clientId()) ?
+                RejectReason.REQUEST_KEY_REUSED :
+            !bookings.hasRoomForPayment(lost.accountId(), lost.assetId()) ? RejectReason.TOO_MANY :
+            FAILED == status ? NONE :
+            lost.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? RejectReason.NO_FEE_ACCOUNT :
+            NONE != checkFee(lost, status) ? checkFee(lost, status) :
+            bookings.checkLend(lost.accountId(), lost.assetId(), lost.withFeeMinor());
+    }
+}

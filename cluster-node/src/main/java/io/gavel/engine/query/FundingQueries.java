@@ -1,0 +1,172 @@
+package io.gavel.engine.query;
+
+import io.gavel.engine.Ints;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.Destinations;
+import io.gavel.engine.account.FundingDays;
+import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Payments;
+import io.gavel.engine.admin.Permissions;
+import io.gavel.engine.participant.Participant;
+import io.gavel.schema.DestinationReplyEncoder;
+import io.gavel.schema.FundingTermsReplyEncoder;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentQueryDecoder;
+import io.gavel.schema.PaymentReplyEncoder;
+import io.gavel.schema.PaymentView;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Answers the questions on payments, funding terms and destinations, a bounded page at a time. */
+final class FundingQueries
+{
+    private static final int PAGE_PAYMENTS = 16;
+    // Payments that one page looks at, so that no query holds trading up for long.
+    private static final int PAGE_LOOKS = 4_096;
+
+    private final Venue venue;
+    private final Custody custody;
+    private final Participant asker;
+    private final boolean seesAll;
+    // Of the page of payments that is being gathered.
+    private final List<Payment> found = new ArrayList<>();
+    private int looks;
+    private long nextCursor;
+    private boolean hasMore;
+
+    /** For one query. */
+    FundingQueries(final Venue venue, final Participant asker)
+    {
+        this.venue = venue;
+        this.asker = asker;
+        custody = venue.custody();
+        seesAll = Permissions.seesAll(asker.role());
+    }
+
+    /** Gathers a page. Gives why there is none; else NONE. */
+    RejectReason find(final PaymentQueryDecoder query)
+    {
+        final boolean isTrader = Role.TRADER == asker.role();
+        final int view = query.viewRaw();
+        final int kind = query.kindRaw();
+        final boolean isKind = PaymentKind.NULL_VAL.value() == kind || PaymentKind.DEPOSIT.value() == kind ||
+            PaymentKind.WITHDRAWAL.value() == kind;
+        final boolean isOfOthers = PaymentView.CHANGED.value() == view || PaymentView.OPEN.value() == view ||
+            PaymentView.OF_TRADER.value() == view && query.participantId() != asker.participantId();
+        final RejectReason reason =
+            !seesAll && Role.CUSTODIAN != asker.role() && (!isTrader || isOfOthers) ? RejectReason.NOT_PERMITTED :
+            0 != venue.shards().ownId ? RejectReason.WRONG_SHARD :
+            !isKind || view < PaymentView.BY_ID.value() || view > PaymentView.OPEN.value() ?
+                RejectReason.MALFORMED_COMMAND : RejectReason.NONE;
+        if (RejectReason.NONE == reason)
+        {
+            gather(query);
+        }
+        final boolean asksForOne = PaymentView.BY_ID.value() == view || PaymentView.BY_REFERENCE.value() == view;
+
+        return RejectReason.NONE == reason && asksForOne && found.isEmpty() ? RejectReason.UNKNOWN_PAYMENT : reason;
+    }
+
+    private void gather(final PaymentQueryDecoder query)
+    {
+        final Payments payments = custody.payments();
+        final long cursor = query.cursor();
+        nextCursor = cursor;
+        switch (query.view())
+        {
+            case BY_ID -> look(query, payments.get(cursor), 0);
+            case BY_REFERENCE -> look(query, payments.deposit(query.assetId(), query.reference()), 0);
+            case OF_TRADER -> payments.forEachOf(query.participantId(), cursor <= 0 ? Long.MAX_VALUE : cursor - 1,
+                (row, each) -> look(query, each, row + 1));
+            case CHANGED -> payments.forEachChanged(cursor, (each) -> look(query, each, each.changeId()));
+            default -> payments.forEachOpen(cursor, (row, each) -> look(query, each, row + 1));
+        }
+    }
+
+    // Gives false, and leaves the payment to the next page, where this one is full.
+    private boolean look(final PaymentQueryDecoder query, final Payment payment, final long cursorAfter)
+    {
+        hasMore = PAGE_PAYMENTS == found.size() || PAGE_LOOKS == looks++;
+        if (hasMore || null == payment)
+        {
+            return false;
+        }
+        nextCursor = cursorAfter;
+        final Payment.Instruction instruction = payment.instruction();
+        final boolean isWanted = (0 == query.assetId() || query.assetId() == instruction.assetId()) &&
+            (PaymentKind.NULL_VAL == query.kind() || query.kind() == instruction.kind());
+        final int ownerId =
+            Role.CUSTODIAN == asker.role() ? custody.custodianOf(instruction.assetId()) : instruction.participantId();
+        if (isWanted && (seesAll || ownerId == asker.participantId()))
+        {
+            found.add(payment);
+        }
+
+        return true;
+    }
+
+    /** Writes the page that {@link #find} has gathered. */
+    PaymentReplyEncoder payments(final PaymentReplyEncoder reply)
+    {
+        final PaymentReplyEncoder.PaymentsEncoder rows =
+            reply.nextCursor(nextCursor).more((short)(hasMore ? 1 : 0)).paymentsCount(found.size());
+        for (final Payment payment : found)
+        {
+            final int at = reply.limit();
+            rows.next();
+            payment.encode(reply.buffer(), at);
+        }
+
+        return reply;
+    }
+
+    FundingTermsReplyEncoder terms(final int afterAssetId, final FundingTermsReplyEncoder reply)
+    {
+        final int count = venue.assets().count();
+        final int[] ids = Ints.first(Queries.PAGE_ROWS, Math.min(Math.max(0, afterAssetId), count) + 1, count + 1,
+            (id) -> null != custody.asset(id));
+        final FundingTermsReplyEncoder.TermsEncoder rows =
+            reply.nextAssetId(Queries.PAGE_ROWS == ids.length ? ids[ids.length - 1] : 0).termsCount(ids.length);
+        for (final int id : ids)
+        {
+            final Custody.FundedAsset asset = custody.asset(id);
+            final FundingDays.Day today = custody.days().today(asker.participantId(), id, venue.timeNs());
+            final int epoch = venue.lineage().epoch();
+            final int at = reply.limit();
+            rows.next().unreconciledEpoch(asset.reconciledEpoch == epoch ? 0 : epoch)
+                .withdrawnTodayMinor(today.outMinor()).creditedTodayMinor(today.inMinor());
+            asset.terms.encode(reply.buffer(), at);
+            if (!seesAll && asset.terms.custodianId() != asker.participantId())
+            {
+                rows.custodianDayLimitMinor(FundingTerms.NONE);
+            }
+        }
+
+        return reply;
+    }
+
+    /** Why the asker gets no list of a participant's destinations; else NONE. */
+    RejectReason checkDestinations(final int participantId)
+    {
+        return !seesAll && (Role.TRADER != asker.role() || participantId != asker.participantId()) ?
+            RejectReason.NOT_PERMITTED :
+            0 != venue.shards().ownId ? RejectReason.WRONG_SHARD :
+            null == venue.participants().get(participantId) ? RejectReason.UNKNOWN_PARTICIPANT : RejectReason.NONE;
+    }
+
+    DestinationReplyEncoder destinations(final int participantId, final DestinationReplyEncoder reply)
+    {
+        final List<Destinations.Destination> all = custody.destinations().of(participantId);
+        final DestinationReplyEncoder.DestinationsEncoder rows = reply.destinationsCount(all.size());
+        all.forEach((each) -> rows.next().registeredNs(each.registeredNs())
+            .usableNs(each.registeredNs() + custody.asset(each.assetId()).terms.destinationWaitNs())
+            .assetId(each.assetId()).address(each.address()).tag(each.tag()));
+
+        return reply;
+    }
+}

@@ -1,0 +1,70 @@
+package io.gavel.engine.snapshot;
+
+import io.gavel.engine.Ints;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.Destinations;
+import io.gavel.engine.account.FundingDays;
+import io.gavel.engine.account.FundingTerms;
+import io.gavel.schema.SnapshotDestinationDecoder;
+import io.gavel.schema.SnapshotDestinationEncoder;
+import io.gavel.schema.SnapshotFundingDaysDecoder;
+import io.gavel.schema.SnapshotFundingDaysEncoder;
+import io.gavel.schema.SnapshotFundingTermsDecoder;
+import io.gavel.schema.SnapshotFundingTermsEncoder;
+
+/** Writes and loads funding terms, destinations and the sums of the day. {@link TableWriter} writes the payments. */
+final class FundingRecords
+{
+    private final Venue venue;
+    private final Custody custody;
+
+    FundingRecords(final Venue venue)
+    {
+        this.venue = venue;
+        custody = venue.custody();
+    }
+
+    void write(final RecordWriter writer)
+    {
+        for (final int assetId : Ints.all(1, venue.assets().count() + 1, (id) -> null != custody.asset(id)))
+        {
+            final Custody.FundedAsset asset = custody.asset(assetId);
+            final SnapshotFundingTermsEncoder record = writer.begin(new SnapshotFundingTermsEncoder())
+                .reconciledEpoch(asset.reconciledEpoch).splitChangeId(asset.splitChangeId);
+            asset.terms.encode(record.buffer(), record.offset());
+            writer.send(record);
+        }
+        for (int id = 0; id < venue.participants().count(); id++)
+        {
+            for (final Destinations.Destination each : custody.destinations().of(id))
+            {
+                writer.send(writer.begin(new SnapshotDestinationEncoder()).registeredNs(each.registeredNs())
+                    .participantId(id).assetId(each.assetId()).address(each.address()).tag(each.tag()));
+            }
+        }
+        final FundingDays days = custody.days();
+        writer.writeRows(new SnapshotFundingDaysEncoder(), SnapshotFundingDaysEncoder::rowsCount, days.rowCount(),
+            (rows, row) -> rows.next().inMinor(days.day(row).inMinor()).outMinor(days.day(row).outMinor())
+            .participantId(days.owner(row)).assetId(days.item(row)).date(days.date(row))
+            .requests(days.day(row).requests()));
+    }
+
+    void load(final SnapshotFundingTermsDecoder from)
+    {
+        custody.set(FundingTerms.of(from.buffer(), from.offset()), from.reconciledEpoch()).splitChangeId =
+            from.splitChangeId();
+    }
+
+    void load(final SnapshotDestinationDecoder from)
+    {
+        custody.destinations().add(from.participantId(),
+            new Destinations.Destination(from.assetId(), from.address(), from.tag(), from.registeredNs()));
+    }
+
+    void load(final SnapshotFundingDaysDecoder from)
+    {
+        from.rows().forEach((row) -> custody.days().put(row.participantId(), row.assetId(), row.date(),
+            new FundingDays.Day(row.inMinor(), row.outMinor(), row.requests())));
+    }
+}
