@@ -29,10 +29,17 @@ public record Account(
      *
      * @param asset   money, shares or coins.
      * @param balance held part included, with the asset's decimals.
-     * @param held    for open orders.
+     * @param held    for open orders and withdrawals.
+     * @param debt    what the account owes, such as a reversed deposit that it had spent. Known from behaviour 10 on.
      */
-    public record Balance(Asset asset, BigDecimal balance, BigDecimal held)
+    public record Balance(Asset asset, BigDecimal balance, BigDecimal held, BigDecimal debt)
     {
+        /** Without a debt. */
+        public Balance(final Asset asset, final BigDecimal balance, final BigDecimal held)
+        {
+            this(asset, balance, held, asset.toDecimal(0));
+        }
+
         /** What new orders and withdrawals may use: balance less what is held. */
         public BigDecimal available()
         {

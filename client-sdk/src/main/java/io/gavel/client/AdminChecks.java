@@ -7,6 +7,7 @@ import io.gavel.venue.Symbols;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Arrays;
 
 /** What can be told wrong about an operator's command before anything is sent. */
 final class AdminChecks
@@ -71,6 +72,31 @@ final class AdminChecks
         check(outsideId == null || outsideId.matches("[!-~]{0,64}"),
             "outside id '" + outsideId + "': expected up to 64 printable ASCII characters without spaces");
         return outsideId == null ? "" : outsideId;
+    }
+
+    /** Printable ASCII without spaces. Null counts as empty. */
+    static String text(final String what, final String text, final int lengthMin, final int lengthMax)
+    {
+        final String given = text == null ? "" : text;
+        check(given.length() >= lengthMin && given.length() <= lengthMax && given.matches("[!-~]*"),
+            what + " '" + given + "': expected " + lengthMin + " to " + lengthMax +
+            " printable ASCII characters without spaces");
+        return given;
+    }
+
+    static String name(final String what, final String name)
+    {
+        check(name != null && name.matches("[a-zA-Z0-9._-]{1,32}"),
+            what + " '" + name + "': expected 1 to 32 of a-z, A-Z, 0-9, '.', '_' and '-'");
+        return name;
+    }
+
+    /** A key's credential, with zeros up to the length that the venue keeps. */
+    static byte[] credential(final ApiKey key)
+    {
+        check(key.credential().length <= ApiKey.CREDENTIAL_LENGTH, "a credential of " + key.credential().length +
+            " bytes: expected at most " + ApiKey.CREDENTIAL_LENGTH);
+        return Arrays.copyOf(key.credential(), ApiKey.CREDENTIAL_LENGTH);
     }
 
     static long amountMinor(final BigDecimal amount, final Asset asset)

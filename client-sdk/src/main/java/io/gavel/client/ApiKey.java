@@ -14,6 +14,7 @@ import io.gavel.schema.KeyRights;
  * @param addresses     from where it may be used, separated by commas, up to 128 characters; empty for anywhere.
  * @param credential    up to {@link #CREDENTIAL_LENGTH} bytes: the public key, or the secret as a gateway sealed it,
  *                      never in plain. The venue gives it back with zeros up to that length.
+ * @param mayWithdraw   whether it may register destinations and ask for withdrawals. Needs behaviour 10.
  */
 public record ApiKey(
     String keyId,
@@ -22,8 +23,16 @@ public record ApiKey(
     KeyRights rights,
     long expireTimeNs,
     String addresses,
-    byte[] credential)
+    byte[] credential,
+    boolean mayWithdraw)
 {
     /** Bytes that the venue keeps of a credential. */
     public static final int CREDENTIAL_LENGTH = 64;
+
+    /** A key that may not withdraw. */
+    public ApiKey(final String keyId, final int participantId, final KeyKind kind, final KeyRights rights,
+        final long expireTimeNs, final String addresses, final byte[] credential)
+    {
+        this(keyId, participantId, kind, rights, expireTimeNs, addresses, credential, false);
+    }
 }

@@ -27,7 +27,6 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -271,12 +270,12 @@ public final class GavelClient implements AutoCloseable
             core.newCommandFuture());
     }
 
-    private <T extends Report> CommandFuture<T> submit(final MessageEncoderFlyweight message, final Listing instrument)
+    <T extends Report> CommandFuture<T> submit(final MessageEncoderFlyweight message, final Listing instrument)
     {
         return submit(message, instrument, core.newCommandFuture());
     }
 
-    private <T> CompletableFuture<T> ask(final Query<?, ?, T> query)
+    <T> CompletableFuture<T> ask(final Query<?, ?, T> query)
     {
         query.onBehalfOf(onBehalfOf);
         return core.ask(query);
@@ -671,6 +670,30 @@ public final class GavelClient implements AutoCloseable
         return ask(Queries.fees());
     }
 
+    /** This participant's fee tier and volume; empty where the venue has no tiers. */
+    public CompletableFuture<Optional<FeeStanding>> feeStanding()
+    {
+        return ask(Queries.feeStanding());
+    }
+
+    /** The rates of each tier. Needs behaviour 10. */
+    public CompletableFuture<FeeTiers> feeTiers()
+    {
+        return ask(Queries.feeTiers());
+    }
+
+    /** Deposits and withdrawals, for traders, custodians and staff. */
+    public FundingDesk funding()
+    {
+        return new FundingDesk(this, core, GavelOperator.UNSPECIFIED);
+    }
+
+    /** New customers, for the operator's sign-up service. */
+    public OnboardingDesk onboarding()
+    {
+        return new OnboardingDesk(this);
+    }
+
     /** The API keys of this trader, of everybody for operators and gateways; by ascending id. */
     public CompletableFuture<List<ApiKey>> apiKeys()
     {
@@ -685,12 +708,10 @@ public final class GavelClient implements AutoCloseable
      */
     public CommandFuture<AdminReport> addApiKey(final ApiKey key)
     {
-        AdminChecks.check(key.credential().length <= ApiKey.CREDENTIAL_LENGTH, "a credential of " +
-            key.credential().length + " bytes: expected at most " + ApiKey.CREDENTIAL_LENGTH);
-        final byte[] credential = Arrays.copyOf(key.credential(), ApiKey.CREDENTIAL_LENGTH);
         return submit(message(new AddApiKeyEncoder()).keyId(key.keyId()).participantId(key.participantId())
             .kind(key.kind()).rights(key.rights()).expireTimeNs(key.expireTimeNs()).addresses(key.addresses())
-            .putCredential(credential, 0, credential.length).why(GavelOperator.UNSPECIFIED), null);
+            .putCredential(AdminChecks.credential(key), 0, ApiKey.CREDENTIAL_LENGTH)
+            .mayWithdraw(Message.flag(key.mayWithdraw())).why(GavelOperator.UNSPECIFIED), null);
     }
 
     /** Revokes an API key for good; one that is not there, or not one's own, is rejected as {@code ALREADY_SO}. */

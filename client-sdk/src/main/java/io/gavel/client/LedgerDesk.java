@@ -1,12 +1,14 @@
 package io.gavel.client;
 
 import io.gavel.client.query.Queries;
+import io.gavel.schema.SetFeeTiersEncoder;
 import io.gavel.venue.Listing;
 import static io.gavel.client.transport.Message.message;
 
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -19,6 +21,8 @@ public final class LedgerDesk
 {
     /** For no request key. */
     public static final long NO_KEY = 0;
+
+    private static final int TIER_ROWS_MAX = 128;
 
     private final GavelOperator operator;
 
@@ -104,7 +108,30 @@ public final class LedgerDesk
     {
         return operator.submit(message(new SetFeesEncoder())
             .participantId(fees.participantId()).feeClass(fees.feeClass()).makerRate(fees.makerRate())
-            .takerRate(fees.takerRate()).auctionRate(fees.auctionRate()).why(operator.why()));
+            .takerRate(fees.takerRate()).auctionRate(fees.auctionRate()).why(operator.why())
+            .makerRebateRate(fees.makerRebateRate()));
+    }
+
+    /** Replaces the fee tiers. With another asset than before, all volumes begin at zero. Needs behaviour 10. */
+    public CompletableFuture<AdminReport> setFeeTiers(final FeeTiers tiers)
+    {
+        AdminChecks.check(tiers.rows().size() <= TIER_ROWS_MAX,
+            tiers.rows().size() + " rates of tiers: expected at most " + TIER_ROWS_MAX);
+        final Asset asset = tiers.rows().isEmpty() ? null : operator.asset(tiers.asset());
+        final SetFeeTiersEncoder command =
+            message(new SetFeeTiersEncoder()).assetId(asset == null ? 0 : asset.assetId()).why(operator.why());
+        final SetFeeTiersEncoder.RatesEncoder rows = command.ratesCount(tiers.rows().size());
+        for (final FeeTier tier : tiers.rows().stream()
+            .sorted(Comparator.comparing(FeeTier::volume).thenComparingInt((row) -> row.rates().feeClass())).toList())
+        {
+            final FeeRates rates = tier.rates();
+            AdminChecks.check(rates.participantId() == GavelOperator.NO_PARTICIPANT,
+                "a tier's rates are for everybody, and not for participant " + rates.participantId());
+            rows.next().volumeMinor(AdminChecks.amountMinor(tier.volume(), asset)).feeClass(rates.feeClass())
+                .makerRate(rates.makerRate()).takerRate(rates.takerRate()).auctionRate(rates.auctionRate())
+                .makerRebateRate(rates.makerRebateRate());
+        }
+        return operator.submit(command);
     }
 
     /** Says to which account, of the venue's own, fees go. */

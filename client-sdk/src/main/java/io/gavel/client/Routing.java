@@ -2,10 +2,14 @@ package io.gavel.client;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ActivateBehaviourDecoder;
+import io.gavel.schema.AddDestinationDecoder;
 import io.gavel.schema.AdjustBalanceDecoder;
 import io.gavel.schema.BustTradeDecoder;
 import io.gavel.schema.CancelOrdersDecoder;
+import io.gavel.schema.CancelWithdrawalDecoder;
 import io.gavel.schema.CorrectTradeDecoder;
+import io.gavel.schema.DecideWithdrawalDecoder;
+import io.gavel.schema.EndReconciliationDecoder;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.HashStateDecoder;
 import io.gavel.schema.KillDecoder;
@@ -16,6 +20,11 @@ import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
 import io.gavel.schema.PayDividendDecoder;
 import io.gavel.schema.ReleaseDecoder;
+import io.gavel.schema.RemoveDestinationDecoder;
+import io.gavel.schema.ReportDepositDecoder;
+import io.gavel.schema.ReportWithdrawalDecoder;
+import io.gavel.schema.RequestWithdrawalDecoder;
+import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetCapacityDecoder;
@@ -156,6 +165,11 @@ final class Routing
             case HashStateDecoder.TEMPLATE_ID, TakeSnapshotDecoder.TEMPLATE_ID, SetCapacityDecoder.TEMPLATE_ID,
                 SetStrictDecoder.TEMPLATE_ID, ActivateBehaviourDecoder.TEMPLATE_ID,
                 SettleDebtDecoder.TEMPLATE_ID -> way = Way.FIRST;
+            case AddDestinationDecoder.TEMPLATE_ID, RemoveDestinationDecoder.TEMPLATE_ID,
+                RequestWithdrawalDecoder.TEMPLATE_ID, CancelWithdrawalDecoder.TEMPLATE_ID,
+                DecideWithdrawalDecoder.TEMPLATE_ID, ReportWithdrawalDecoder.TEMPLATE_ID,
+                RestateWithdrawalDecoder.TEMPLATE_ID, ReportDepositDecoder.TEMPLATE_ID,
+                EndReconciliationDecoder.TEMPLATE_ID -> way = Way.FIRST;
             case SetAccountStatusDecoder.TEMPLATE_ID ->
             {
                 final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());

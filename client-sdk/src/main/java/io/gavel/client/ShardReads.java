@@ -61,13 +61,14 @@ final class ShardReads
         {
             final Map<Integer, Account.Balance> sums = new TreeMap<>();
             parts.forEach((part) -> part.balances().forEach((each) -> sums.merge(each.asset().assetId(), each,
-                (sum, more) ->
-                new Account.Balance(sum.asset(), sum.balance().add(more.balance()), sum.held().add(more.held())))));
+                (sum, more) -> new Account.Balance(sum.asset(), sum.balance().add(more.balance()),
+                sum.held().add(more.held()), sum.debt().add(more.debt())))));
             final Account first = parts.get(0);
 
             return new Account(
                 accountId, first.participantId(), first.status(), parts.stream().anyMatch(Account::isKilled),
-                sums.values().stream().filter((each) -> each.balance().signum() != 0).toList());
+                sums.values().stream().filter((each) -> each.balance().signum() != 0 || each.debt().signum() != 0)
+                .toList());
         });
     }
 

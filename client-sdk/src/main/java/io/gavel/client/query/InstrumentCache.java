@@ -45,6 +45,28 @@ public final class InstrumentCache
         return assetsById.get(assetId);
     }
 
+    /** For a reply that names an asset. The reply is read again once the assets have been asked for. */
+    Asset requireAsset(final int assetId)
+    {
+        final Asset asset = asset(assetId);
+        if (asset == null)
+        {
+            throw new UnknownAsset(assetId);
+        }
+        return asset;
+    }
+
+    /** Asking for the instruments would not help, as the asset may have none. */
+    static final class UnknownAsset extends NoSuchElementException
+    {
+        private static final long serialVersionUID = 1;
+
+        UnknownAsset(final int assetId)
+        {
+            super("asset " + assetId);
+        }
+    }
+
     void update(final Asset asset)
     {
         assets.put(asset.symbol(), asset);

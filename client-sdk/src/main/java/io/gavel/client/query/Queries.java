@@ -7,7 +7,11 @@ import io.gavel.client.CorporateAction;
 import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.DayRoll;
 import io.gavel.client.FeeRates;
+import io.gavel.client.FeeStanding;
 import io.gavel.client.FeeTable;
+import io.gavel.client.FeeTier;
+import io.gavel.client.FeeTiers;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.Identity;
 import io.gavel.client.InstrumentGroup;
 import io.gavel.client.ListingStatus;
@@ -27,9 +31,13 @@ import io.gavel.schema.FeeQueryEncoder;
 import io.gavel.schema.FeeReplyDecoder;
 import io.gavel.schema.FeeTableQueryEncoder;
 import io.gavel.schema.FeeTableReplyDecoder;
+import io.gavel.schema.FeeTierQueryEncoder;
+import io.gavel.schema.FeeTierReplyDecoder;
+import io.gavel.schema.Role;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
+import io.gavel.venue.Roles;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.math.BigDecimal;
@@ -79,8 +87,8 @@ public final class Queries
                 for (final AccountReplyDecoder.BalancesDecoder row : reply.balances())
                 {
                     final Asset asset = new Asset(row.assetId(), row.symbol(), row.decimals());
-                    balances.add(new Account.Balance(
-                        asset, asset.toDecimal(row.balanceMinor()), asset.toDecimal(row.heldMinor())));
+                    balances.add(new Account.Balance(asset, asset.toDecimal(row.balanceMinor()),
+                        asset.toDecimal(row.heldMinor()), asset.toDecimal(Math.max(0, row.debtMinor()))));
                 }
                 pages.add(new Account(accountId, reply.participantId(), WireEnum.ACCOUNT_STATUS.get(reply.statusRaw()),
                     reply.killed() == 1, balances));
@@ -228,8 +236,8 @@ public final class Queries
             (reply, instruments, pages) ->
             {
                 final List<FeeRates> rates = new ArrayList<>();
-                reply.rates().forEach((row) -> rates.add(new FeeRates(
-                    row.participantId(), row.feeClass(), row.makerRate(), row.takerRate(), row.auctionRate())));
+                reply.rates().forEach((row) -> rates.add(new FeeRates(row.participantId(), row.feeClass(),
+                    row.makerRate(), row.takerRate(), row.auctionRate(), Math.max(0, row.makerRebateRate()))));
                 pages.add(new FeeTable(reply.feeAccountId(), rates));
                 return reply.nextRow();
             },
@@ -322,11 +330,16 @@ public final class Queries
             (reply, instruments, rows) ->
             {
                 reply.participants().forEach((row) -> rows.add(new Participant(row.participantId(), row.name(),
-                    WireEnum.ROLE.get(row.roleRaw()), row.ofParticipantId(), row.killed() == 1,
+                    role(row.roleRaw(), row.exactRoleRaw()), row.ofParticipantId(), row.killed() == 1,
                     BitSet.valueOf(new long[]{row.connections()}).stream().boxed().toList(), row.disabled() == 1)));
                 return reply.nextParticipantId();
             },
             List::copyOf);
+    }
+
+    private static Role role(final int raw, final int exactRaw)
+    {
+        return Roles.exact(WireEnum.ROLE.get(raw), WireEnum.ROLE.get(exactRaw));
     }
 
     /** The API keys that the asker may see. */
@@ -345,7 +358,8 @@ public final class Queries
                     final byte[] credential = new byte[ApiKey.CREDENTIAL_LENGTH];
                     row.getCredential(credential, 0, credential.length);
                     rows.add(new ApiKey(row.keyId(), row.participantId(), WireEnum.KEY_KIND.get(row.kindRaw()),
-                        WireEnum.KEY_RIGHTS.get(row.rightsRaw()), row.expireTimeNs(), row.addresses(), credential));
+                        WireEnum.KEY_RIGHTS.get(row.rightsRaw()), row.expireTimeNs(), row.addresses(), credential,
+                        row.mayWithdraw() == 1));
                 }
                 afterKeyId[0] = reply.nextKeyId();
                 return afterKeyId[0].isEmpty() ? 0 : 1;
@@ -359,7 +373,7 @@ public final class Queries
         return single("the query for who is logged on",
             (id, after) -> message(new SelfQueryEncoder()).correlationId(id),
             new SelfReplyDecoder(),
-            (reply) -> new Identity(reply.participantId(), reply.name(), WireEnum.ROLE.get(reply.roleRaw()),
+            (reply) -> new Identity(reply.participantId(), reply.name(), role(reply.roleRaw(), reply.exactRoleRaw()),
             reply.ofParticipantId(), reply.timeNs(), reply.eventSeq(), reply.killed() == 1,
             Math.max(0, reply.epoch())));
     }
@@ -387,11 +401,52 @@ public final class Queries
             new FeeReplyDecoder(),
             (reply, instruments, rows) ->
             {
-                reply.rates().forEach((row) -> rows.add(new FeeRates(
-                    reply.participantId(), rows.size(), row.makerRate(), row.takerRate(), row.auctionRate())));
+                reply.rates().forEach((row) -> rows.add(new FeeRates(reply.participantId(), rows.size(),
+                    row.makerRate(), row.takerRate(), row.auctionRate(), Math.max(0, row.makerRebateRate()))));
                 return 0;
             },
             List::copyOf);
+    }
+
+    /** The asker's tier. */
+    public static Query<?, ?, Optional<FeeStanding>> feeStanding()
+    {
+        return new Query<FeeReplyDecoder, FeeStanding, Optional<FeeStanding>>(
+            "the query for the fee tier", 0,
+            (id, after) -> message(new FeeQueryEncoder()).correlationId(id),
+            new FeeReplyDecoder(),
+            (reply, instruments, rows) ->
+            {
+                if (reply.volumeAssetId() > 0)
+                {
+                    final Asset asset = instruments.requireAsset(reply.volumeAssetId());
+                    rows.add(new FeeStanding(reply.tier(), asset, asset.toDecimal(reply.volumeMinor()),
+                        reply.nextTierVolumeMinor() == 0 ? null : asset.toDecimal(reply.nextTierVolumeMinor())));
+                }
+                return 0;
+            },
+            (rows) -> rows.stream().findFirst());
+    }
+
+    /** The rates of all tiers. */
+    public static Query<?, ?, FeeTiers> feeTiers()
+    {
+        return new Query<FeeTierReplyDecoder, FeeTiers, FeeTiers>(
+            "the query for the fee tiers", 0,
+            (id, after) -> message(new FeeTierQueryEncoder()).correlationId(id),
+            new FeeTierReplyDecoder(),
+            (reply, instruments, pages) ->
+            {
+                final List<FeeTier> rows = new ArrayList<>();
+                reply.rates().forEach((row) -> rows.add(new FeeTier(
+                    instruments.requireAsset(reply.assetId()).toDecimal(row.volumeMinor()),
+                    new FeeRates(GavelOperator.NO_PARTICIPANT, row.feeClass(), row.makerRate(), row.takerRate(),
+                    row.auctionRate(), row.makerRebateRate()))));
+                pages.add(
+                    new FeeTiers(rows.isEmpty() ? null : instruments.requireAsset(reply.assetId()).symbol(), rows));
+                return 0;
+            },
+            (pages) -> pages.get(0));
     }
 
     /** The calendar of a group. */

@@ -37,6 +37,7 @@ public final class QueryDesk
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstrumentCache instruments;
     private boolean isRefreshing;
+    private boolean lacksAsset;
     private long nextCorrelationId = 1;
 
     /** A page that names an instrument which is not known yet. */
@@ -137,6 +138,7 @@ public final class QueryDesk
         }
         catch (final NoSuchElementException e)
         {
+            lacksAsset |= e instanceof InstrumentCache.UnknownAsset;
             return false;
         }
     }
@@ -159,9 +161,22 @@ public final class QueryDesk
         {
             isRefreshing = true;
             final Query<?, ?, List<ListingStatus>> refresh = Queries.listings();
-            refresh.future().whenComplete((listed, failure) -> readHeld());
+            refresh.future().whenComplete((listed, failure) -> onRefreshed(failure));
             ask(refresh);
         }
+    }
+
+    private void onRefreshed(final Throwable failure)
+    {
+        if (!lacksAsset || failure != null)
+        {
+            readHeld();
+            return;
+        }
+        lacksAsset = false;
+        final Query<?, ?, ?> refresh = Queries.assets();
+        refresh.future().whenComplete((assets, assetsFailure) -> onRefreshed(assetsFailure));
+        ask(refresh);
     }
 
     private void readHeld()
@@ -174,7 +189,7 @@ public final class QueryDesk
             if (!read(each.query, each.page, 0))
             {
                 each.query.fail(new GavelException(
-                    each.query + " named an instrument that the venue does not list"));
+                    each.query + " named an instrument or an asset that the venue does not list"));
             }
         }
     }

@@ -2,6 +2,8 @@ package io.gavel.client.query;
 
 import io.gavel.schema.*;
 import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -34,6 +36,10 @@ public final class WireEnum<E>
         new WireEnum<>((raw) -> OrdType.get((short)raw), OrdType.NULL_VAL);
     public static final WireEnum<RejectReason> REJECT_REASON =
         new WireEnum<>(RejectReason::get, RejectReason.NULL_VAL);
+    static final WireEnum<PaymentKind> PAYMENT_KIND =
+        new WireEnum<>((raw) -> PaymentKind.get((short)raw), PaymentKind.NULL_VAL);
+    static final WireEnum<PaymentStatus> PAYMENT_STATUS =
+        new WireEnum<>((raw) -> PaymentStatus.get((short)raw), PaymentStatus.NULL_VAL);
     static final WireEnum<Role> ROLE =
         new WireEnum<>((raw) -> Role.get((short)raw), Role.NULL_VAL);
     public static final WireEnum<Side> SIDE =

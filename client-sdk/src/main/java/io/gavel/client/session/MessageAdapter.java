@@ -11,17 +11,22 @@ import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.CopyReplyDecoder;
 import io.gavel.schema.CorporateActionReplyDecoder;
 import io.gavel.schema.DayRollReplyDecoder;
+import io.gavel.schema.DestinationReplyDecoder;
 import io.gavel.schema.FeeReplyDecoder;
 import io.gavel.schema.FeeTableReplyDecoder;
+import io.gavel.schema.FeeTierReplyDecoder;
+import io.gavel.schema.FundingTermsReplyDecoder;
 import io.gavel.schema.FundsReplyDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.MergeReplyDecoder;
+import io.gavel.schema.PaymentReplyDecoder;
 import io.gavel.schema.ShardMapReplyDecoder;
 import io.gavel.schema.ShardResultDecoder;
 import io.gavel.schema.ShardStatusReplyDecoder;
 import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.schema.TotalsReplyDecoder;
+import io.gavel.schema.VolumeReplyDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
@@ -207,7 +212,9 @@ public final class MessageAdapter
                 CorporateActionReplyDecoder.TEMPLATE_ID, ActionLogReplyDecoder.TEMPLATE_ID,
                 FeeReplyDecoder.TEMPLATE_ID, EpochReplyDecoder.TEMPLATE_ID, ShardMapReplyDecoder.TEMPLATE_ID,
                 ShardStatusReplyDecoder.TEMPLATE_ID, CopyReplyDecoder.TEMPLATE_ID, ShardResultDecoder.TEMPLATE_ID,
-                FundsReplyDecoder.TEMPLATE_ID, MergeReplyDecoder.TEMPLATE_ID, TotalsReplyDecoder.TEMPLATE_ID ->
+                FundsReplyDecoder.TEMPLATE_ID, MergeReplyDecoder.TEMPLATE_ID, TotalsReplyDecoder.TEMPLATE_ID,
+                PaymentReplyDecoder.TEMPLATE_ID, FundingTermsReplyDecoder.TEMPLATE_ID, FeeTierReplyDecoder.TEMPLATE_ID,
+                DestinationReplyDecoder.TEMPLATE_ID, VolumeReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);
             default ->
             {

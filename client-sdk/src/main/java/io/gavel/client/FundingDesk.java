@@ -1,0 +1,296 @@
+package io.gavel.client;
+
+import io.gavel.client.query.FundingQueries;
+import io.gavel.schema.AddDestinationEncoder;
+import io.gavel.schema.CancelWithdrawalEncoder;
+import io.gavel.schema.DecideWithdrawalEncoder;
+import io.gavel.schema.EndReconciliationEncoder;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.PaymentView;
+import io.gavel.schema.RemoveDestinationEncoder;
+import io.gavel.schema.ReportDepositEncoder;
+import io.gavel.schema.ReportWithdrawalEncoder;
+import io.gavel.schema.RequestWithdrawalEncoder;
+import io.gavel.schema.RestateWithdrawalEncoder;
+import io.gavel.schema.SetFundingTermsEncoder;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Why;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.client.transport.Message.flag;
+import static io.gavel.client.transport.Message.message;
+
+/**
+ * Deposits and withdrawals through a custodian. Each call says whose it is: a trader's, the custodian's, or that of
+ * staff. An operator may stand in for the custodian. Calls fail as those of {@link GavelOperator} do, and need
+ * behaviour 10. The resultId of a command on a payment is its paymentId.
+ */
+public final class FundingDesk
+{
+    private static final Duration WAIT_MAX = Duration.ofDays(365);
+
+    private final GavelClient client;
+    private final ClientCore core;
+    private final String why;
+
+    FundingDesk(final GavelClient client, final ClientCore core, final String why)
+    {
+        this.client = client;
+        this.core = core;
+        this.why = why;
+    }
+
+    /** The same calls with a reason, which the venue keeps in its events: one line of 1 to 64 bytes. */
+    public FundingDesk because(final String newWhy)
+    {
+        return new FundingDesk(client, core, Why.check(newWhy));
+    }
+
+    /** An operator gives an asset a custodian and terms, or changes them. */
+    public CommandFuture<AdminReport> setTerms(final FundingTerms terms)
+    {
+        final Asset asset = core.asset(terms.asset());
+        AdminChecks.check(terms.minimum() != null && terms.fee() != null, "the minimum or the fee is missing");
+
+        return client.submit(message(new SetFundingTermsEncoder()).assetId(asset.assetId())
+            .custodianId(terms.custodianId()).minimumMinor(limitMinor(terms.minimum(), asset, "minimum"))
+            .feeMinor(limitMinor(terms.fee(), asset, "fee"))
+            .dayLimitMinor(limitMinor(terms.dayLimit(), asset, "daily limit"))
+            .approvalAboveMinor(limitMinor(terms.approvalAbove(), asset, "threshold of approval"))
+            .custodianDayLimitMinor(limitMinor(terms.custodianDayLimit(), asset, "custodian's daily amount"))
+            .destinationWaitNs(
+            AdminChecks.nanosOrZero(terms.destinationWait(), Duration.ofNanos(1), WAIT_MAX, "waiting time"))
+            .why(why), null);
+    }
+
+    private static long limitMinor(final BigDecimal amount, final Asset asset, final String what)
+    {
+        AdminChecks.check(amount == null || amount.signum() >= 0, "the " + what + " must not be below zero");
+
+        return amount == null ? -1 : asset.toMinor(amount, what);
+    }
+
+    /** The assets that have funding terms; for everybody. */
+    public CompletableFuture<List<FundedAsset>> assets()
+    {
+        return client.ask(FundingQueries.assets());
+    }
+
+    /**
+     * A trader registers where he may withdraw to, once the asset's waiting time is over. It is safe to repeat.
+     *
+     * @param address stays in the venue's log for good. For a bank account, give the custodian's token for it.
+     * @param keyId   of one of the trader's API keys that has the right to withdraw.
+     */
+    public CommandFuture<AdminReport> addDestination(
+        final String asset, final String address, final String tag, final String keyId)
+    {
+        return client.submit(message(new AddDestinationEncoder()).assetId(core.asset(asset).assetId())
+            .address(address(address)).tag(tag(tag)).keyId(AdminChecks.name("keyId", keyId)).why(why), null);
+    }
+
+    /** A trader removes his own destination, or staff anybody's. The custodian can't take a withdrawal to it then. */
+    public CommandFuture<AdminReport> removeDestination(
+        final int participantId, final String asset, final String address, final String tag)
+    {
+        return client.submit(message(new RemoveDestinationEncoder()).participantId(participantId)
+            .assetId(core.asset(asset).assetId()).address(address(address)).tag(tag(tag)).why(why), null);
+    }
+
+    /** A trader's own destinations, or anybody's for staff; oldest first. */
+    public CompletableFuture<List<Destination>> destinations(final int participantId)
+    {
+        return client.ask(FundingQueries.destinations(participantId));
+    }
+
+    /**
+     * A trader asks for a withdrawal, which holds its amount and its fee.
+     *
+     * @param keyId of one of the trader's API keys that has the right to withdraw.
+     */
+    public CommandFuture<AdminReport> withdraw(final Withdrawal withdrawal, final String keyId)
+    {
+        AdminChecks.account(withdrawal.accountId());
+        final Asset asset = core.asset(withdrawal.asset());
+
+        return client.submit(message(new RequestWithdrawalEncoder()).accountId(withdrawal.accountId())
+            .amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset)).assetId(asset.assetId())
+            .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
+            .keyId(AdminChecks.name("keyId", keyId)).why(why), null);
+    }
+
+    /** A trader cancels a withdrawal that the custodian has not taken. */
+    public CommandFuture<AdminReport> cancel(final long paymentId)
+    {
+        return client.submit(message(new CancelWithdrawalEncoder()).paymentId(paymentId).why(why), null);
+    }
+
+    /** Staff lets the custodian take a withdrawal that awaits approval. */
+    public CommandFuture<AdminReport> approve(final long paymentId)
+    {
+        return decide(paymentId, true);
+    }
+
+    /** Staff ends a withdrawal that the custodian has not taken, and releases its hold. */
+    public CommandFuture<AdminReport> decline(final long paymentId)
+    {
+        return decide(paymentId, false);
+    }
+
+    private CommandFuture<AdminReport> decide(final long paymentId, final boolean isApproved)
+    {
+        return client.submit(
+            message(new DecideWithdrawalEncoder()).paymentId(paymentId).approved(flag(isApproved)).why(why), null);
+    }
+
+    /**
+     * The custodian reports a deposit. It is safe to repeat for good, and in any order, because a deposit never goes
+     * back to an earlier status. On a venue with shards, a reversal needs a client of all shards.
+     *
+     * @param reference names it among the asset's deposits: 1 to 96 printable ASCII characters without spaces.
+     * @param status    PENDING, CREDITED or REVERSED.
+     */
+    public CommandFuture<AdminReport> reportDeposit(final String reference, final long accountId, final String asset,
+        final BigDecimal amount, final PaymentStatus status)
+    {
+        AdminChecks.account(accountId);
+        AdminChecks.check(status != null, "the status is missing");
+        final Asset of = core.asset(asset);
+
+        return client.submit(message(new ReportDepositEncoder()).accountId(accountId)
+            .amountMinor(AdminChecks.amountMinor(amount, of)).assetId(of.assetId()).status(status)
+            .reference(reference(reference, 1)).why(why), null);
+    }
+
+    /**
+     * The custodian takes a withdrawal, which the trader then can't cancel. It may pay only after this was accepted.
+     * A repeat is accepted until the withdrawal has ended.
+     */
+    public CommandFuture<AdminReport> take(final long paymentId)
+    {
+        return report(paymentId, PaymentStatus.TAKEN, "");
+    }
+
+    /** The custodian has paid a withdrawal that it took, and gives its own reference. */
+    public CommandFuture<AdminReport> complete(final long paymentId, final String reference)
+    {
+        return report(paymentId, PaymentStatus.COMPLETED, reference(reference, 1));
+    }
+
+    /** The custodian will never pay a withdrawal, so its hold is released. The reference may be empty. */
+    public CommandFuture<AdminReport> fail(final long paymentId, final String reference)
+    {
+        return report(paymentId, PaymentStatus.FAILED, reference(reference, 0));
+    }
+
+    private CommandFuture<AdminReport> report(final long paymentId, final PaymentStatus status, final String reference)
+    {
+        return client.submit(message(new ReportWithdrawalEncoder()).paymentId(paymentId).status(status)
+            .reference(reference).why(why), null);
+    }
+
+    /**
+     * After a restore, the custodian tells the venue of a withdrawal that it has taken. It reports its deposits again
+     * first, as an account that lacks the money gets a debt.
+     *
+     * @param withdrawal as the venue gave it before the restore.
+     * @param status     TAKEN, COMPLETED or FAILED, as the custodian's own list has it.
+     * @param reference  which COMPLETED needs; else it may be empty.
+     */
+    public CommandFuture<AdminReport> restate(
+        final Payment withdrawal, final PaymentStatus status, final String reference)
+    {
+        AdminChecks.check(status != null, "the status is missing");
+        final Asset asset = withdrawal.asset();
+
+        return client.submit(message(new RestateWithdrawalEncoder()).paymentId(withdrawal.paymentId())
+            .accountId(withdrawal.accountId()).amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset))
+            .feeMinor(limitMinor(withdrawal.fee(), asset, "fee")).assetId(asset.assetId())
+            .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
+            .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0)).why(why), null);
+    }
+
+    /**
+     * The custodian has restated all withdrawals of an asset, so they may go on.
+     *
+     * @param epoch {@link FundedAsset#unreconciledEpoch()}, as it was before the first was restated.
+     */
+    public CommandFuture<AdminReport> endReconciliation(final String asset, final int epoch)
+    {
+        return client.submit(
+            message(new EndReconciliationEncoder()).assetId(core.asset(asset).assetId()).epoch(epoch).why(why), null);
+    }
+
+    /** One payment. It fails with {@code UNKNOWN_PAYMENT} where the asker has none of this id. */
+    public CompletableFuture<Payment> payment(final long paymentId)
+    {
+        return client.ask(FundingQueries.payment(PaymentView.BY_ID, paymentId, 0, ""));
+    }
+
+    /** The same for the deposit of an asset that has a reference. */
+    public CompletableFuture<Payment> deposit(final String asset, final String reference)
+    {
+        return client.ask(
+            FundingQueries.payment(PaymentView.BY_REFERENCE, 0, core.asset(asset).assetId(), reference(reference, 1)));
+    }
+
+    /**
+     * A page of a trader's payments, newest first.
+     *
+     * @param kind   null for both.
+     * @param asset  null for all.
+     * @param cursor 0 for the first page.
+     */
+    public CompletableFuture<PaymentPage> history(
+        final int participantId, final PaymentKind kind, final String asset, final long cursor)
+    {
+        return page(PaymentView.OF_TRADER, participantId, kind, asset, cursor);
+    }
+
+    /**
+     * For the custodian and staff: a page of the payments that have changed since a cursor, each as it stands now.
+     * The arguments are those of {@link #history}.
+     */
+    public CompletableFuture<PaymentPage> changes(final PaymentKind kind, final String asset, final long cursor)
+    {
+        return page(PaymentView.CHANGED, 0, kind, asset, cursor);
+    }
+
+    /** For the custodian and staff: a page of the payments that have not ended, oldest first. */
+    public CompletableFuture<PaymentPage> open(final PaymentKind kind, final String asset, final long cursor)
+    {
+        return page(PaymentView.OPEN, 0, kind, asset, cursor);
+    }
+
+    private CompletableFuture<PaymentPage> page(
+        final PaymentView view, final int participantId, final PaymentKind kind, final String asset, final long cursor)
+    {
+        return client.ask(FundingQueries.payments(view, participantId, kind == null ? PaymentKind.NULL_VAL : kind,
+            asset == null ? 0 : core.asset(asset).assetId(), cursor));
+    }
+
+    private static String address(final String address)
+    {
+        return AdminChecks.text("address", address, 1, AddDestinationEncoder.addressLength());
+    }
+
+    private static String tag(final String tag)
+    {
+        return AdminChecks.text("tag", tag, 0, AddDestinationEncoder.tagLength());
+    }
+
+    private static String clientId(final String clientId)
+    {
+        return AdminChecks.text("clientId", clientId, 1, RequestWithdrawalEncoder.clientIdLength());
+    }
+
+    private static String reference(final String reference, final int lengthMin)
+    {
+        return AdminChecks.text("reference", reference, lengthMin, ReportDepositEncoder.referenceLength());
+    }
+}
