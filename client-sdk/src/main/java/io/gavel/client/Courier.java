@@ -22,10 +22,9 @@ import java.util.function.Supplier;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Copies reference data from shard 0 to the others, carries funds between all, and takes a move to its end. It stores
- * nothing, and several may run at once. Each of its tasks goes on by itself, so a shard that is down holds up only
- * those
- * that need it.
+ * Copies reference data from shard 0 to the others, carries funds and the volumes for fee tiers between all, and takes
+ * a move to its end. It stores nothing, and several may run at once. Each of its tasks goes on by itself, so a shard
+ * that is down holds up only those that need it.
  */
 public final class Courier implements AutoCloseable
 {
@@ -38,6 +37,8 @@ public final class Courier implements AutoCloseable
     private final BiConsumer<String, Throwable> listener;
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
+    // By shard, as each was when it was last tended.
+    private final Map<Integer, ShardStatus> statuses = new ConcurrentHashMap<>();
     private volatile int shardCount;
     private volatile int filledCount;
     private volatile boolean isClosed;
@@ -161,8 +162,34 @@ public final class Courier implements AutoCloseable
             {
                 run("funds from shard " + id + " to shard " + shardId, Math.max(id, shardId),
                     new Carrying(id, shardId)::step);
+                startVolumes(id, shardId);
             }
         }
+    }
+
+    // A venue without fee tiers is spared these tasks.
+    private void startVolumes(final int sourceId, final int targetId)
+    {
+        if (statuses.containsKey(sourceId) && statuses.get(sourceId).volumeRollNs() > 0)
+        {
+            run("volumes from shard " + sourceId + " to shard " + targetId, Math.max(sourceId, targetId),
+                () -> carryVolumes(sourceId, targetId).thenCompose((done) -> links.after(PAUSE)));
+        }
+    }
+
+    private CompletableFuture<?> carryVolumes(final int sourceId, final int targetId)
+    {
+        final ShardStatus target = statuses.get(targetId);
+        final long[] next = {target != null && target.lacksVolumesOf(statuses.get(sourceId)) ? 0 : -1};
+
+        return Futures.repeat(() -> next[0] < 0 ? completedFuture(false) :
+            links.ask(sourceId, ShardQueries.volumes((int)next[0]))
+            .thenCompose((page) -> links.ask(targetId, ShardQueries.receive(sourceId, page))).thenApply((progress) ->
+            {
+                next[0] = progress.value();
+
+                return true;
+            }));
     }
 
     private final class Carrying
@@ -250,6 +277,7 @@ public final class Courier implements AutoCloseable
     {
         return links.ask(shardId, ShardQueries.status()).thenCompose((status) ->
         {
+            statuses.put(shardId, status);
             final boolean isReady = !status.isRestored() && status.copyCursor() >= 0 && !status.sentSeqs().isEmpty();
 
             return (isReady && status.strayAssets() > 0 ? deliveries.sweep(shardId) : completedFuture((Void)null))

@@ -11,10 +11,27 @@ import java.util.List;
  * @param strayAssets  of so many assets it has balances that belong on another shard.
  * @param sentSeqs     by shard: how often it has sent funds there.
  * @param receivedSeqs by shard: up to which of that shard's sendings it has credited all.
+ * @param volumeRollNs the log time at which it last added up the volumes for the fee tiers; 0 for never.
+ * @param rollsNs      by shard: the same time of that shard's newest volumes that it has whole.
  */
 public record ShardStatus(int shardId, long venueId, int epoch, long eventSeq, long copyCursor, boolean isRestored,
-    Move move, int strayAssets, List<Long> sentSeqs, List<Long> receivedSeqs)
+    Move move, int strayAssets, List<Long> sentSeqs, List<Long> receivedSeqs, long volumeRollNs, List<Long> rollsNs)
 {
+    /** Of a venue without fee tiers. */
+    public ShardStatus(final int shardId, final long venueId, final int epoch, final long eventSeq,
+        final long copyCursor, final boolean isRestored, final Move move, final int strayAssets,
+        final List<Long> sentSeqs, final List<Long> receivedSeqs)
+    {
+        this(shardId, venueId, epoch, eventSeq, copyCursor, isRestored, move, strayAssets, sentSeqs, receivedSeqs, 0,
+            List.of());
+    }
+
+    /** Whether another shard has newer volumes for the fee tiers than this one has got from it. */
+    public boolean lacksVolumesOf(final ShardStatus source)
+    {
+        return source.shardId < rollsNs.size() && rollsNs.get(source.shardId) < source.volumeRollNs;
+    }
+
     /** @param termsCursor on the target, how much it has of the terms of the instruments. */
     public record Move(long moveId, int assetId, int sourceId, int targetId, long termsCursor)
     {

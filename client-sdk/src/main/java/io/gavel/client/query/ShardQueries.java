@@ -13,6 +13,7 @@ import io.gavel.schema.FundsReplyDecoder;
 import io.gavel.schema.MergePointEncoder;
 import io.gavel.schema.MergeReplyDecoder;
 import io.gavel.schema.ReceiveFundsEncoder;
+import io.gavel.schema.ReceiveVolumesEncoder;
 import io.gavel.schema.RequestKeyQueryEncoder;
 import io.gavel.schema.SendFundsEncoder;
 import io.gavel.schema.ShardMapQueryEncoder;
@@ -24,6 +25,8 @@ import io.gavel.schema.ShardStepEncoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.schema.TotalsQueryEncoder;
 import io.gavel.schema.TotalsReplyDecoder;
+import io.gavel.schema.VolumeQueryEncoder;
+import io.gavel.schema.VolumeReplyDecoder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.FundsTotal;
 import io.gavel.venue.ShardMap;
@@ -104,17 +107,19 @@ public final class ShardQueries
             {
                 final List<Long> sent = new ArrayList<>();
                 final List<Long> received = new ArrayList<>();
+                final List<Long> rollsNs = new ArrayList<>();
                 for (final ShardStatusReplyDecoder.ShardsDecoder row : reply.shards())
                 {
                     sent.add(row.sentSeq());
                     received.add(row.receivedSeq());
+                    rollsNs.add(Math.max(0, row.volumeRollNs()));
                 }
 
                 return new ShardStatus(reply.shardId(), reply.venueId(), reply.epoch(), reply.eventSeq(),
                     reply.copyCursor(), reply.restored() != 0, reply.moveId() == 0 ? null :
                     new ShardStatus.Move(reply.moveId(),
                     reply.movingAssetId(), reply.moveSourceId(), reply.moveTargetId(), reply.termsCursor()),
-                    reply.strayAssets(), sent, received);
+                    reply.strayAssets(), sent, received, Math.max(0, reply.volumeRollNs()), rollsNs);
             });
     }
 
@@ -131,6 +136,35 @@ public final class ShardQueries
                 return reply.nextAssetId();
             },
             List::copyOf);
+    }
+
+    public static Query<?, ?, VolumePage> volumes(final int fromParticipantId)
+    {
+        return single("the query for the volumes",
+            (id) -> message(new VolumeQueryEncoder()).correlationId(id).fromParticipantId(fromParticipantId),
+            new VolumeReplyDecoder(), (reply) ->
+            {
+                final List<Long> minor = new ArrayList<>();
+                reply.volumes().forEach((row) -> minor.add(row.volumeMinor()));
+
+                return new VolumePage(
+                    reply.rollNs(), reply.assetId(), fromParticipantId, reply.nextParticipantId(), minor);
+            });
+    }
+
+    /** The value is the participant that the next page has to begin with, or -1 where no more is needed. */
+    public static Query<?, ?, Progress> receive(final int sourceId, final VolumePage page)
+    {
+        return progress("the delivery of volumes from shard " + sourceId, (id) ->
+        {
+            final ReceiveVolumesEncoder message = message(new ReceiveVolumesEncoder()).correlationId(id)
+                .sourceShardId(sourceId).rollNs(page.rollNs()).assetId(page.assetId())
+                .fromParticipantId(page.fromParticipantId()).nextParticipantId(page.nextParticipantId());
+            final ReceiveVolumesEncoder.VolumesEncoder rows = message.volumesCount(page.minor().size());
+            page.minor().forEach((minor) -> rows.next().volumeMinor(minor));
+
+            return message;
+        });
     }
 
     /** The changes behind a cursor, or with a moveId the terms of that move. */
