@@ -178,7 +178,7 @@ public final class Market
         return symbol;
     }
 
-    private static BigDecimal positive(final String what, final String text)
+    static BigDecimal positive(final String what, final String text)
     {
         final String digits = "\\d{1," + DIGITS_MAX + "}";
         check(text != null && text.matches(digits + "(\\." + digits + ")?") &&

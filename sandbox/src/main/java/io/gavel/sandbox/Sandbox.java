@@ -7,11 +7,13 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Limits;
 import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
+import io.gavel.schema.Role;
 import io.gavel.venue.Listing;
 import org.agrona.CloseHelper;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -187,6 +189,22 @@ public final class Sandbox implements AutoCloseable
     public Trader trader(final String name, final Map<String, BigDecimal> funds)
     {
         return setup.add(name, funds);
+    }
+
+    /**
+     * The custodian of this name, who is added where it is new, and gets these assets. An asset keeps its funding
+     * terms. One without any gets no minimum, fee, limit or waiting time.
+     */
+    public Custodian custodian(final String name, final String... assets)
+    {
+        return setup.custodian(name, List.of(assets));
+    }
+
+    /** How a sign-up service of this name connects. It is added with the role ONBOARDING where it is new. */
+    public GavelClient.Context onboarding(final String name)
+    {
+        setup.system(name, Role.ONBOARDING);
+        return context(name);
     }
 
     public long seed()

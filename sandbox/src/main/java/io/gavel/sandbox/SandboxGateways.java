@@ -20,11 +20,11 @@ import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
-import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.trading.notices.TraderNotices;
 import io.gavel.trading.v1.TraderReports;
 import io.gavel.venue.ProcessDirectory;
+import io.gavel.venue.Roles;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -60,7 +60,6 @@ public final class SandboxGateways implements AutoCloseable
 {
     static final String PARTICIPANT = "sandbox-gateway";
 
-    private static final MasterKey MASTER_KEY = new MasterKey("the keys of a sandbox are no secret");
     // A client may stand at a breakpoint, or wait for a long step of the clock.
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
 
@@ -185,7 +184,7 @@ public final class SandboxGateways implements AutoCloseable
         gateway.embedded = new Embedded();
         gateway.logon = sandbox.context(PARTICIPANT);
         gateway.directory = directory.path().resolve("trading");
-        gateway.masterKey = MASTER_KEY;
+        gateway.masterKey = Keys.MASTER_KEY;
         gateway.marketData = URI.create(marketData.get(0).url());
         for (int id = 1; id < marketData.size(); id++)
         {
@@ -230,21 +229,35 @@ public final class SandboxGateways implements AutoCloseable
     }
 
     /**
-     * Gives a trader an API key and a FIX session, unless he has them already.
+     * Gives a trader an API key and a FIX session, unless he has them already. A custodian or a sign-up service gets
+     * only the key.
      *
-     * @throws IllegalArgumentException where the venue has no such trader.
+     * @throws IllegalArgumentException where the venue has no such participant.
      */
-    public synchronized Access access(final String trader)
+    public synchronized Access access(final String name)
+    {
+        return participant(name).filter(each -> Roles.isOutsideSystem(each.role()))
+            .map(each -> access(name, each.participantId(), false, null)).orElseGet(() -> traderAccess(name, false));
+    }
+
+    /** As {@link #access}, with a trader's second key, which also has the right to withdraw. */
+    public synchronized Access accessToWithdraw(final String trader)
+    {
+        return traderAccess(trader, true);
+    }
+
+    private Access traderAccess(final String trader, final boolean mayWithdraw)
     {
         final int id = traderId(trader);
-        final NewKey key = NewKey.guessable(trader, MASTER_KEY.sealingKey(), id);
-        if (trading.service().keys().find(key.key().keyId()) == null)
-        {
-            accepted(sandbox.operatorClient().addApiKey(key.key()));
-            trading.service().keys().refresh(id).join();
-        }
-        return new Access(url(), key.key().keyId(), key.secret(), URI.create(url()).getHost() + ":" + fixPort(),
-            fixCompId(trader, id));
+        return access(trader, id, mayWithdraw, fixCompId(trader, id));
+    }
+
+    private Access access(final String name, final int id, final boolean mayWithdraw, final String fixCompId)
+    {
+        final NewKey key = Keys.obtain(sandbox, name, id, mayWithdraw);
+        trading.service().keys().refresh(id).join();
+        return new Access(url(), key.key().keyId(), key.secret(),
+            fixCompId == null ? null : URI.create(url()).getHost() + ":" + fixPort(), fixCompId);
     }
 
     private int traderId(final String trader)

@@ -1,9 +1,12 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.ListingStatus;
+import io.gavel.client.Participant;
 import io.gavel.schema.Role;
 import io.gavel.symbols.AssetUses;
 import io.gavel.symbols.Pair;
@@ -11,6 +14,7 @@ import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import static io.gavel.client.session.ClientSettings.check;
 import static java.util.Objects.requireNonNullElse;
 
-/** Lists instruments and adds traders, as an operator would. It checks what it can before the first command. */
+/** Lists instruments and adds participants, as an operator would. It checks what it can before the first command. */
 final class Setup
 {
     private static final int FIRST_PORT = 20_000;
@@ -30,6 +34,7 @@ final class Setup
     private static final BigDecimal SHARES = BigDecimal.valueOf(10_000);
 
     private final Map<String, Trader> traders = new HashMap<>();
+    private final Map<String, Custodian> custodians = new HashMap<>();
     private final Sandbox sandbox;
     private final Engine engine;
     private final GavelClient client;
@@ -142,7 +147,7 @@ final class Setup
 
     synchronized Trader add(final String name, final Map<String, BigDecimal> funds)
     {
-        check(!name.startsWith("sandbox-"), "name '" + name + "': those that begin so are the sandbox's own");
+        checkName(name);
         final List<Asset> assets = client.assets().join();
         funds.forEach((symbol, amount) ->
         {
@@ -163,7 +168,45 @@ final class Setup
         return trader;
     }
 
-    private static long done(final String what, final CompletableFuture<AdminReport> answer)
+    synchronized Custodian custodian(final String name, final List<String> assets)
+    {
+        final List<Asset> known = client.assets().join();
+        assets.forEach((symbol) -> check(known.contains(asset(known, symbol, 0)),
+            "asset '" + symbol + "': the sandbox has none of this symbol"));
+        final List<FundedAsset> funded = client.funding().assets().join();
+        final int id = system(name, Role.CUSTODIAN);
+        for (final String asset : assets)
+        {
+            final FundingTerms terms = funded.stream().map(FundedAsset::terms)
+                .filter((each) -> each.asset().equals(asset)).findAny().orElseGet(() ->
+                new FundingTerms(asset, id, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null));
+            done("give " + asset + " a custodian", client.funding().because(HouseTrader.WHY).setTerms(
+                new FundingTerms(asset, id, terms.minimum(), terms.fee(), terms.dayLimit(), terms.approvalAbove(),
+                terms.destinationWait(), terms.custodianDayLimit())));
+        }
+        return custodians.computeIfAbsent(name, (key) -> new Custodian(sandbox, name, id));
+    }
+
+    /** The id of an outside system, which is added where it is new. */
+    synchronized int system(final String name, final Role role)
+    {
+        checkName(name);
+        final Participant known =
+            operator.participants().join().stream().filter((each) -> each.name().equals(name)).findAny().orElse(null);
+        if (known == null)
+        {
+            return (int)done("add " + name, operator.addParticipant(name, Sandbox.PASSWORD.toCharArray(), role));
+        }
+        check(known.role() == role, name + " has the role " + known.role() + ": expected " + role + ", or a new name");
+        return known.participantId();
+    }
+
+    private static void checkName(final String name)
+    {
+        check(!name.startsWith("sandbox-"), "name '" + name + "': those that begin so are the sandbox's own");
+    }
+
+    static long done(final String what, final CompletableFuture<AdminReport> answer)
     {
         final AdminReport report = answer.join();
         check(!report.isRejected(), "the sandbox could not " + what + ": " + report.rejectReason());

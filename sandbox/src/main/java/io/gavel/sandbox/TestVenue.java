@@ -129,6 +129,12 @@ public final class TestVenue implements BeforeEachCallback, AfterEachCallback
         return sandbox().trader(name);
     }
 
+    /** As {@link Sandbox#custodian}. */
+    public Custodian custodian(final String name, final String... assets)
+    {
+        return sandbox().custodian(name, assets);
+    }
+
     /** As {@link Sandbox#book}. */
     public void book(final Market market)
     {

@@ -1,15 +1,18 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.CommandFuture;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
+import io.gavel.client.Withdrawal;
 import io.gavel.schema.Side;
 
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A participant with one funded account. Its password is {@link Sandbox#PASSWORD}. */
 public final class Trader
@@ -21,6 +24,7 @@ public final class Trader
     private static final int CONNECTION_ID = 15;
 
     private final Deque<ExecutionReport> reports = new ArrayDeque<>();
+    private final AtomicLong withdrawalCount = new AtomicLong();
     private final Sandbox sandbox;
     private final String name;
     private final int participantId;
@@ -82,6 +86,27 @@ public final class Trader
     public CommandFuture<ExecutionReport> sell(final String symbol, final long quantity, final String price)
     {
         return place(NewOrder.limit(symbol, Side.SELL, quantity, price));
+    }
+
+    /** The id of an API key with the right to withdraw, as {@link GavelClient#funding()} needs it. */
+    public synchronized String withdrawalKeyId()
+    {
+        return Keys.obtain(sandbox, name, participantId, true).key().keyId();
+    }
+
+    /**
+     * Registers an address where it is new, and asks for a withdrawal to it. An asset's waiting time counts on the
+     * sandbox's clock from the first call, which is then rejected as {@code DESTINATION_TOO_NEW}.
+     *
+     * @return the report, whose resultId is the paymentId.
+     */
+    public AdminReport withdraw(final String asset, final String amount, final String address)
+    {
+        final Withdrawal withdrawal = new Withdrawal("sandbox-" + withdrawalCount.incrementAndGet(), accountId, asset,
+            Market.positive("amount", amount), address, "");
+        final String keyId = withdrawalKeyId();
+        final AdminReport registered = client().funding().addDestination(asset, address, "", keyId).join();
+        return registered.isRejected() ? registered : client().funding().withdraw(withdrawal, keyId).join();
     }
 
     /** What the account has after everything that was submitted, the held part included. No trailing zeros. */

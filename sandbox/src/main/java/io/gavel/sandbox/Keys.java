@@ -1,0 +1,35 @@
+package io.gavel.sandbox;
+
+import io.gavel.client.ApiKey;
+import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.keys.NewKey;
+
+/** The API keys of a sandbox. A name has the same ones in every sandbox, so they are no secret. */
+final class Keys
+{
+    static final MasterKey MASTER_KEY = new MasterKey("the keys of a sandbox are no secret");
+
+    private Keys()
+    {
+    }
+
+    /** A participant's key, which the venue gets if it lacks it. */
+    static NewKey obtain(
+        final Sandbox sandbox, final String name, final int participantId, final boolean mayWithdraw)
+    {
+        final NewKey made =
+            NewKey.guessable(mayWithdraw ? name + " withdraws" : name, MASTER_KEY.sealingKey(), participantId);
+        final ApiKey key = new ApiKey(made.key().keyId(), participantId, made.key().kind(), made.key().rights(), 0, "",
+            made.key().credential(), mayWithdraw);
+        final boolean isThere;
+        synchronized (sandbox.engine)
+        {
+            isThere = sandbox.engine.venue().participants().apiKeys().get(key.keyId()) != null;
+        }
+        if (!isThere)
+        {
+            Setup.done("add a key for " + name, sandbox.operatorClient().addApiKey(key));
+        }
+        return new NewKey(key, made.secret());
+    }
+}
