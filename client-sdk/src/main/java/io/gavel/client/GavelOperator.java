@@ -48,7 +48,8 @@ public final class GavelOperator
         this.why = why;
     }
 
-    String why()
+    /** The reason that its commands carry. */
+    public String why()
     {
         return why;
     }
@@ -290,7 +291,8 @@ public final class GavelOperator
     {
         AdminChecks.check(role != null && role != Role.NULL_VAL,
             "role " + role +
-            ": expected TRADER, OPERATOR, RISK_OFFICER, GATEWAY, DROP_COPY_READER or MARKET_DATA_READER");
+            ": expected TRADER, OPERATOR, RISK_OFFICER, GATEWAY, DROP_COPY_READER, MARKET_DATA_READER, CUSTODIAN or " +
+            "ONBOARDING");
         AdminChecks.check(role == Role.DROP_COPY_READER ? ofParticipantId >= 0 : ofParticipantId == NO_PARTICIPANT,
             "ofParticipantId " + ofParticipantId + ": a DROP_COPY_READER reads what one participant does, and no " +
             "other role takes one");

@@ -4,24 +4,23 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTable;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.AccountStatus;
+import io.gavel.venue.SchemaVersion;
 
-import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
+
+import static io.gavel.ops.action.FeeTexts.bps;
 
 /** What trades cost, in basis points, and which account gets it. */
 final class Fees implements Part
 {
-    // The venue counts millionths.
-    private static final int BPS_DECIMALS = 2;
-    private static final FeeRates FREE = new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 0, 0, 0);
-
     private final GavelClient client;
     private final People people;
     private final Accounts accounts;
@@ -60,7 +59,7 @@ final class Fees implements Part
         {
             // A venue of older rules can't list its fees, and still takes a file that has none.
             if (root.text(MarketFile.FEE_ACCOUNT) != null || !plan.file().entries(Section.FEES).isEmpty() ||
-                !accounts.closing().isEmpty())
+                !accounts.closing().isEmpty() || Behaviours.has(client, SchemaVersion.FUNDING))
             {
                 ask();
                 planAccount(plan, root);
@@ -93,48 +92,36 @@ final class Fees implements Part
 
     private void planRates(final Plan plan, final Entry entry)
     {
-        final int feeClass = entry.whole("class", 0, Instruments.FEE_CLASS_MAX, 0);
+        final int feeClass = Rates.feeClass(entry);
         final String payer = entry.text("participant");
         final Id id = payer == null ? null : people.named(entry, "participant", payer);
         final String title = title(feeClass, payer);
         plan.once(entry, "fee class " + title);
-        // Who has no rates of its own pays the common ones.
-        final FeeRates now = rates.getOrDefault(title, FREE);
-        final boolean isNew = payer != null && !rates.containsKey(title);
-        final int maker = millionths(entry, "maker", now.makerRate(), isNew);
-        final int taker = millionths(entry, "taker", now.takerRate(), isNew);
-        final int auction = millionths(entry, "auction", now.auctionRate(), isNew);
-        if (!isNew && maker == now.makerRate() && taker == now.takerRate() && auction == now.auctionRate())
+        // Who has no rates of its own pays the common ones, so its first entry gives all.
+        final FeeRates now = rates.getOrDefault(title, payer == null ? free(feeClass) : null);
+        final FeeRates next = Rates.of(plan, entry, now);
+        if (next.equals(now))
         {
             return;
         }
+        requireAccount(entry);
+        plan.add(Stage.FEES, entry, "set fee class " + title + ": " + FeeTexts.of(next),
+            operator -> operator.ledger().setFees(new FeeRates(People.idOrNone(id), feeClass, next.makerRate(),
+            next.takerRate(), next.auctionRate(), next.makerRebateRate())));
+    }
+
+    private static FeeRates free(final int feeClass)
+    {
+        return new FeeRates(GavelOperator.NO_PARTICIPANT, feeClass, 0, 0, 0);
+    }
+
+    /** Refuses an entry with a fee where the plan leaves no account that gets it. */
+    void requireAccount(final Entry entry)
+    {
         if (account == null)
         {
             throw entry.mistake(null, "fees need an account to go to: name it by " + MarketFile.FEE_ACCOUNT);
         }
-        plan.add(Stage.FEES, entry, "set fee class " + title + ": maker " + bps(maker).toPlainString() + ", taker " +
-            bps(taker).toPlainString() + ", auction " + bps(auction).toPlainString() + " bps",
-            operator -> operator.ledger().setFees(new FeeRates(People.idOrNone(id), feeClass, maker, taker, auction)));
-    }
-
-    private static int millionths(final Entry entry, final String key, final int otherwise, final boolean isRequired)
-    {
-        if (isRequired)
-        {
-            entry.required(key);
-        }
-        final BigDecimal rate = entry.decimal(key, bps(otherwise)).movePointRight(BPS_DECIMALS);
-        if (rate.signum() < 0 || rate.stripTrailingZeros().scale() > 0 ||
-            rate.compareTo(BigDecimal.valueOf(FeeSchedule.RATE_MAX)) > 0)
-        {
-            throw entry.expected(key, "0 to 1000 basis points, with at most two decimals");
-        }
-        return rate.intValueExact();
-    }
-
-    private static BigDecimal bps(final int millionths)
-    {
-        return BigDecimal.valueOf(millionths, BPS_DECIMALS);
     }
 
     @Override
@@ -145,7 +132,8 @@ final class Fees implements Part
         {
             export.put(MarketFile.FEE_ACCOUNT, account);
         }
+        final boolean hasRebates = Behaviours.has(client, SchemaVersion.FUNDING);
         rates.values().forEach(each -> export.add(Section.FEES, each.feeClass(), payer(each), bps(each.makerRate()),
-            bps(each.takerRate()), bps(each.auctionRate())));
+            bps(each.takerRate()), bps(each.auctionRate()), hasRebates ? bps(each.makerRebateRate()) : null));
     }
 }

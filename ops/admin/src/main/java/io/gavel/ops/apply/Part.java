@@ -30,7 +30,9 @@ interface Part
         final Instruments instruments = new Instruments(client, assets);
         final People people = new People(client);
         final Accounts accounts = new Accounts(client, people, assets);
-        return List.of(assets, new Days(client), instruments, people, accounts, new Fees(client, people, accounts),
+        final Fees fees = new Fees(client, people, accounts);
+        return List.of(assets, new Days(client), instruments, people, accounts, fees, new Tiers(client, assets, fees),
+            new Funding(client, assets, people, fees),
             new RiskLimits(client, instruments, people, accounts), new FixSessions(fixDirectory, people));
     }
 

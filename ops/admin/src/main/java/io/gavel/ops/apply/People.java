@@ -9,6 +9,8 @@ import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.Role;
+import io.gavel.venue.Roles;
+import io.gavel.venue.SchemaVersion;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -80,6 +82,11 @@ final class People implements Part
         return people.get(name).role;
     }
 
+    boolean is(final String name, final Role role)
+    {
+        return people.containsKey(name) && role(name) == role;
+    }
+
     @Override
     public void plan(final Plan plan) throws InterruptedException
     {
@@ -128,6 +135,10 @@ final class People implements Part
     {
         final Person now = people.get(name);
         final Role role = entry.choice("role", ROLES, now.role);
+        if (Roles.isOutsideSystem(role))
+        {
+            plan.require(SchemaVersion.FUNDING, entry, "the role " + role);
+        }
         final boolean isReader = role == Role.DROP_COPY_READER;
         final String of = entry.text("of", isReader ? now.of : null);
         if (isReader == (of == null))

@@ -4,10 +4,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.ops.yaml.Mistake;
+import io.gavel.venue.SchemaVersion;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +37,7 @@ public final class Plan
     private final List<String> notes = new ArrayList<>();
     private final Map<String, Entry> seen = new HashMap<>();
     private final Path fixDirectory;
+    private int behaviour;
     private int done;
 
     /** Checks an entry, and adds its steps. An {@link IllegalArgumentException} says what is wrong. */
@@ -72,6 +75,7 @@ public final class Plan
 
     private Plan compareWith(final GavelClient client) throws InterruptedException
     {
+        behaviour = client.behaviourVersion();
         for (final Part part : Part.allOf(client, fixDirectory))
         {
             part.plan(this);
@@ -110,6 +114,15 @@ public final class Plan
         catch (final IllegalArgumentException e)
         {
             mistakes.add((e instanceof Mistake ? e : entry.mistake(null, e.getMessage())).getMessage());
+        }
+    }
+
+    /** Refuses what came with a {@link SchemaVersion} that the venue has not activated. */
+    void require(final int version, final Entry entry, final String what)
+    {
+        if (behaviour < SchemaVersion.behaviourOf(version))
+        {
+            throw entry.mistake(null, Behaviours.needed(version, what));
         }
     }
 

@@ -15,7 +15,9 @@ enum Section
     PARTICIPANTS("participants", "name", "role of disabled"),
     ACCOUNTS("accounts", "name", "status"),
     OPENING_BALANCES("openingBalances", "account asset amount", ""),
-    FEES("fees", "class", "participant maker taker auction"),
+    FEES("fees", "class", "participant maker taker auction makerRebate"),
+    FEE_TIERS("feeTiers", "volume", "class maker taker auction makerRebate removed"),
+    FUNDING("funding", "asset", "custodian minimum fee dayLimit approvalAbove destinationWait custodianDayLimit"),
     LIMITS("limits", "type", "participant account symbol value burst"),
     FIX_SESSIONS("fixSessions", "compId", "participant venueCompId dropCopy versions heartbeat resetTime " +
         "resetOnDisconnect cancelOnDisconnect addresses certificateSha256 apiKeyOnly removed");

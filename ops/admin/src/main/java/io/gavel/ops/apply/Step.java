@@ -24,6 +24,7 @@ final class Step
         ACCOUNTS("accounts"),
         BALANCES("opening balances"),
         FEES("fees"),
+        FUNDING("funding terms"),
         LIMITS("limits"),
         STATUSES("statuses of accounts"),
         DELISTINGS("delistings"),

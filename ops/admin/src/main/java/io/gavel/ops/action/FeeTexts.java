@@ -1,0 +1,29 @@
+package io.gavel.ops.action;
+
+import io.gavel.client.FeeRates;
+
+import java.math.BigDecimal;
+
+/** Fee rates as people read them. */
+public final class FeeTexts
+{
+    /** Of a basis point, as the venue counts millionths. */
+    public static final int BPS_DECIMALS = 2;
+
+    private FeeTexts()
+    {
+    }
+
+    public static BigDecimal bps(final int millionths)
+    {
+        return BigDecimal.valueOf(millionths, BPS_DECIMALS);
+    }
+
+    /** Such as {@code maker 1.00, taker 2.00, auction 1.00 bps}. */
+    public static String of(final FeeRates rates)
+    {
+        return (rates.makerRebateRate() == 0 ?
+            "maker " + bps(rates.makerRate()) : "maker rebate " + bps(rates.makerRebateRate())) +
+            ", taker " + bps(rates.takerRate()) + ", auction " + bps(rates.auctionRate()) + " bps";
+    }
+}
