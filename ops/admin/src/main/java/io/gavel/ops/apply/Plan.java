@@ -165,7 +165,7 @@ public final class Plan
         final List<String> others = new ArrayList<>();
         names.forEach(others::add);
         others.removeIf(name -> file.entries(section).isEmpty() || seen.containsKey(kind + " " + name));
-        note(section.key + " that the file leaves out stay", others);
+        note(section.key + (section == Section.FUNDING ? " terms" : "") + " that the file leaves out stay", others);
     }
 
     List<String> mistakes()
