@@ -134,6 +134,16 @@ public final class LedgerDesk
         return operator.submit(command);
     }
 
+    /**
+     * Pays as much of a debt as the account has available. The report's resultId is what is left of it, in minor units.
+     * A venue with shards has {@link ShardDesk#settleDebt}.
+     */
+    public CompletableFuture<AdminReport> settleDebt(final long accountId, final String asset)
+    {
+        return operator.submit(message(new SettleDebtEncoder())
+            .accountId(accountId).assetId(operator.asset(asset).assetId()).why(operator.why()));
+    }
+
     /** Says to which account, of the venue's own, fees go. */
     public CompletableFuture<AdminReport> setFeeAccount(final long accountId)
     {

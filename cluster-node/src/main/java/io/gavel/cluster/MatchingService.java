@@ -390,6 +390,7 @@ final class MatchingService implements NodeService
             figures.tables().look(exchange.venue());
             figures.capacity().look(exchange.venue());
             figures.shards().look(exchange.venue());
+            figures.funding().look(exchange.venue());
             snapshots.poll(exchange.venue());
             room.poll(exchange.venue(), System.nanoTime());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);

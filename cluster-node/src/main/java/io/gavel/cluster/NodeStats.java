@@ -4,6 +4,7 @@ import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.metrics.CapacityUse;
 import io.gavel.cluster.metrics.CommandCounts;
 import io.gavel.cluster.metrics.CommandTimes;
+import io.gavel.cluster.metrics.FundingFigures;
 import io.gavel.cluster.metrics.Hops;
 import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
@@ -35,6 +36,7 @@ final class NodeStats
     private final TableUse tables = new TableUse();
     private final CapacityUse capacity = new CapacityUse();
     private final ShardFigures shards = new ShardFigures();
+    private final FundingFigures funding = new FundingFigures();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
     private final AtomicLong eventSeq = new AtomicLong();
@@ -121,6 +123,11 @@ final class NodeStats
     CapacityUse capacity()
     {
         return capacity;
+    }
+
+    FundingFigures funding()
+    {
+        return funding;
     }
 
     ShardFigures shards()

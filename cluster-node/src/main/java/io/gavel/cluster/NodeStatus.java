@@ -177,6 +177,7 @@ final class NodeStatus implements AutoCloseable
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
         figures.shards().appendTo(json);
+        figures.funding().appendTo(json);
         return json
             .append(",\"logon\":").append(logon())
             .append(",\"strict\":").append(strictness.isStrict())

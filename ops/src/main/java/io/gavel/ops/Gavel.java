@@ -34,6 +34,7 @@ import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
+import io.gavel.ops.funding.FundingCommand;
 import io.gavel.ops.itch.ItchCommand;
 import io.gavel.ops.kafka.KafkaExportCommand;
 import io.gavel.ops.maker.VenueMakerCommand;
@@ -169,6 +170,7 @@ import java.util.function.Function;
         OrderCommand.class,
         WhyCommand.class,
         AccountCommand.class,
+        FundingCommand.class,
         AssetCommand.class,
         ParticipantCommand.class,
         KeyCommand.class,

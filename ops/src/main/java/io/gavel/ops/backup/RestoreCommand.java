@@ -103,7 +103,9 @@ public final class RestoreCommand extends GavelCommand
             "the venue begins no epoch, which takes behaviour 4: lost ids will come again. Start its client gateways " +
             "on blank directories, and tell the participants") + (result.shardId().isEmpty() ? "" :
             "\nthis is shard " + result.shardId().getAsInt() + ": it refuses orders and payments until you run " +
-            "./gavel shard reconcile, with all shards running"));
+            "./gavel shard reconcile, with all shards running") + (!beginsEpoch || result.shardId().orElse(0) > 0 ? "" :
+            "\nif assets have funding terms, their withdrawals wait until the custodian has reconciled: " +
+            "./gavel status names them, and ./gavel funding reconcile does it by hand"));
         return 0;
     }
 

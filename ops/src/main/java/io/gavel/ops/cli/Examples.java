@@ -126,7 +126,29 @@ public final class Examples
         account withdraw 5 1000.00 USD --why "wire 88-2"
         account transfer 5 6 50.00 USD --why "as bob asked"
         account status 5 SUSPENDED --why "identity in doubt"
+        account settle 5 USD --why "reversed deposit"
+        funding set USD --custodian bank --minimum 10 --fee 1 --approval-above 10000 --why "new bank"
+        funding set USD --custodian none --why "the bank is down"
+        funding terms
+        funding list
+        funding list --of bob --asset USD
+        funding show 4711
+        funding destination add USD token-17
+        funding destination list --for bob
+        funding destination remove USD token-17 --for bob --why "stolen key"
+        funding withdraw 250.00 USD token-17 --id rent-march
+        funding cancel 4711
+        funding approve 4711 --why "called bob back"
+        funding decline 4711 --why "bob did not ask for it"
+        funding deposit 5 1000.00 USD --reference wire-88-1 --why "by hand"
+        funding deposit 5 1000.00 USD --reference wire-88-1 --status REVERSED --why "recalled"
+        funding take 4711 --why "by hand"
+        funding complete 4711 --reference wire-88-2 --why "by hand"
+        funding fail 4711 --why "no such account"
+        funding reconcile USD bank.csv --why "restore of 3 March"
+        funding reconcile USD bank.csv --end --why "restore of 3 March"
         participant add bob
+        participant add bank --role CUSTODIAN
         participant add alice-copy --role DROP_COPY_READER --of alice
         participant list
         participant password --participant alice
@@ -136,6 +158,8 @@ public final class Examples
         participant role rita RISK_OFFICER --why "moved to risk"
         key new
         key new --for bob --rights read --address 10.1.0.0/16 --expires 2030-12-31T21:00:00Z
+        key new --withdraw
+        key new --for bank
         key new --ed25519 public.pem
         key list
         key list --participant operator
@@ -171,6 +195,8 @@ public final class Examples
         collar set AAPL --reference 320.00 --static 1000 --dynamic 300 --pause 2m --why "listing"
         collar list
         fees set --maker 0.20 --taker 0.50 --auction 0.30 --why "fee schedule"
+        fees set --maker-rebate 0.10 --taker 0.50 --auction 0.30 --why "fee schedule"
+        fees show --participant bob
         fees account 1 --why "fee schedule"
         fees list
         bust 90210 --why "clearly erroneous, ruling 17"

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTable;
+import io.gavel.client.FeeTier;
+import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
@@ -16,8 +19,8 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.stream.Collectors;
 import io.gavel.ops.cli.QueryCommand;
-import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,6 +33,7 @@ import picocli.CommandLine.Parameters;
         FeesCommand.Set.class,
         FeesCommand.Account.class,
         FeesCommand.ListAll.class,
+        FeesShowCommand.class,
     })
 public final class FeesCommand extends CommandGroup
 {
@@ -48,9 +52,12 @@ public final class FeesCommand extends CommandGroup
             description = "For this participant, name or id (default: for all who have no rates of their own).")
         private String who;
 
-        @Option(names = "--maker", required = true, paramLabel = "BPS",
-            description = "Of the order that rested, such as 0.50.")
+        @Option(names = "--maker", paramLabel = "BPS", description = "Of the order that rested, such as 0.50.")
         private BigDecimal maker;
+
+        @Option(names = "--maker-rebate", paramLabel = "BPS",
+            description = "What that order earns instead, up to the taker's fee of the trade (default: 0).")
+        private BigDecimal rebate = BigDecimal.ZERO;
 
         @Option(names = "--taker", required = true, paramLabel = "BPS", description = "Of the order that arrived.")
         private BigDecimal taker;
@@ -63,8 +70,17 @@ public final class FeesCommand extends CommandGroup
         @Override
         protected void check()
         {
+            if (maker == null && rebate.signum() == 0)
+            {
+                throw new IllegalArgumentException("give --maker, or a --maker-rebate above 0");
+            }
+            maker = maker == null ? BigDecimal.ZERO : maker;
+            if (maker.signum() < 0)
+            {
+                throw new IllegalArgumentException("--maker " + maker + ": expected 0 or more; see --maker-rebate");
+            }
             rates = new FeeRates(GavelOperator.NO_PARTICIPANT, feeClass, millionths("--maker", maker),
-                millionths("--taker", taker), millionths("--auction", auction));
+                millionths("--taker", taker), millionths("--auction", auction), millionths("--maker-rebate", rebate));
         }
 
         private static int millionths(final String name, final BigDecimal bps)
@@ -83,14 +99,20 @@ public final class FeesCommand extends CommandGroup
         @Override
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
+            final boolean hasRebate = rates.makerRebateRate() > 0;
+            if (hasRebate)
+            {
+                Behaviours.require(client, SchemaVersion.FUNDING, "a rebate");
+            }
             final int participantId = who == null ?
                 GavelOperator.NO_PARTICIPANT : Participants.idOf(client, who, output, "--for");
-            AdminReports.resultOf(operator.ledger().setFees(new FeeRates(
-                participantId, feeClass, rates.makerRate(), rates.takerRate(), rates.auctionRate())));
+            AdminReports.resultOf(operator.ledger().setFees(new FeeRates(participantId, feeClass, rates.makerRate(),
+                rates.takerRate(), rates.auctionRate(), rates.makerRebateRate())));
             done(Output.object().put("participantId", participantId).put("feeClass", feeClass)
                 .put("makerBps", maker.toPlainString()).put("takerBps", taker.toPlainString())
-                .put("auctionBps", auction.toPlainString()),
-                "fee class " + feeClass + (who == null ? "" : " for " + who) + ": maker " + maker.toPlainString() +
+                .put("auctionBps", auction.toPlainString()).put("makerRebateBps", rebate.toPlainString()),
+                "fee class " + feeClass + (who == null ? "" : " for " + who) + ": maker " +
+                (hasRebate ? "rebate " + rebate.toPlainString() : maker.toPlainString()) +
                 ", taker " + taker.toPlainString() + ", auction " + auction.toPlainString() + " bps");
         }
     }
@@ -111,7 +133,7 @@ public final class FeesCommand extends CommandGroup
     }
 
     /** Lists what was set. */
-    @Command(name = "list", description = "List the rates, in basis points of the notional, and the fee account.")
+    @Command(name = "list", description = "List the rates and the tiers, in basis points, and the fee account.")
     static final class ListAll extends QueryCommand
     {
         @Override
@@ -126,23 +148,31 @@ public final class FeesCommand extends CommandGroup
             final ObjectNode document =
                 Output.object().put("accountId", accountId == 0 ? null : accountId).put("accountOwner", owner);
             final ArrayNode rows = document.putArray("fees");
-            final Table table = new Table("FOR", ">CLASS", ">MAKER_BPS", ">TAKER_BPS", ">AUCTION_BPS");
+            final RatesTable table = new RatesTable("FOR");
             for (final FeeRates rates : fees.rates())
             {
                 final String name = names.get(rates.participantId());
-                rows.addObject().put("participantId", rates.participantId()).put("participant", name)
-                    .put("feeClass", rates.feeClass()).put("makerBps", bps(rates.makerRate()))
-                    .put("takerBps", bps(rates.takerRate())).put("auctionBps", bps(rates.auctionRate()));
-                table.row(name == null ? "(everybody)" : name, rates.feeClass(), bps(rates.makerRate()),
-                    bps(rates.takerRate()), bps(rates.auctionRate()));
+                table.add(name == null ? "(everybody)" : name, rates,
+                    rows.addObject().put("participantId", rates.participantId()).put("participant", name));
             }
-            output.print(document, (rows.isEmpty() ? "no fees" : table) + "\n" + (accountId == 0 ?
+            final String tiers = tiers(client, document);
+            output.print(document, (rows.isEmpty() ? "no fees" : table) + "\n" + tiers + (accountId == 0 ?
                 "no account takes fees" : "fees go to account " + accountId + " of " + owner));
         }
 
-        private static String bps(final int millionths)
+        /** Adds them to the document, and gives them as lines. */
+        private static String tiers(final GavelClient client, final ObjectNode document) throws InterruptedException
         {
-            return BigDecimal.valueOf(millionths, 2).toPlainString();
+            final FeeTiers tiers =
+                Behaviours.has(client, SchemaVersion.FUNDING) ? VenueOptions.await(client.feeTiers()) : FeeTiers.NONE;
+            final ArrayNode rows = document.put("tierAsset", tiers.asset()).putArray("tiers");
+            final RatesTable table = new RatesTable(">VOLUME");
+            for (final FeeTier tier : tiers.rows())
+            {
+                final String volume = tier.volume().toPlainString();
+                table.add(volume, tier.rates(), rows.addObject().put("volume", volume));
+            }
+            return rows.isEmpty() ? "" : "tiers, by the " + tiers.asset() + " traded in 30 days:\n" + table + "\n";
         }
     }
 }

@@ -48,6 +48,7 @@ final class ShardAddCommand extends SetupCommand
     private Timeout timeout;
 
     private long venueId;
+    private int behaviour;
     private boolean isEmpty;
     private ForgottenShards forgotten;
 
@@ -78,6 +79,7 @@ final class ShardAddCommand extends SetupCommand
                     "the cluster at " + members + " follows behaviour " + cluster.behaviourVersion() +
                     ", and a shard needs " + Behaviour.NINTH + ": see ./gavel activate");
             }
+            behaviour = cluster.behaviourVersion();
             venueId = VenueOptions.await(cluster.epochs()).venueId();
             isEmpty = VenueOptions.await(cluster.assets()).isEmpty() &&
                 VenueOptions.await(cluster.accounts()).isEmpty() &&
@@ -115,6 +117,11 @@ final class ShardAddCommand extends SetupCommand
         if (venueId == VenueOptions.await(client.shard(0).epochs()).venueId())
         {
             throw output.wrongArgument(members + " is the venue's own first cluster: name an empty one");
+        }
+        if (known.isEmpty() && behaviour < client.behaviourVersion())
+        {
+            throw new CommandFailure("the cluster at " + members + " follows behaviour " + behaviour + ", and could " +
+                "not take the changes of a venue of " + client.behaviourVersion() + ": see ./gavel activate");
         }
         if (known.isEmpty())
         {

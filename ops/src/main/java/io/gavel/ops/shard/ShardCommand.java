@@ -6,6 +6,7 @@ import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.trading.SettleCommand;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 /** Accounts and what is in them. */
 @Command(
     name = "account",
-    description = "Show, list, add, suspend, deposit to, withdraw from, and transfer between accounts.",
+    description = "Show, list, add, suspend, deposit to, withdraw from, transfer between, and settle accounts.",
     subcommands = {
         AccountCommand.Show.class,
         AccountCommand.ListAll.class,
@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
         AccountAdjustCommand.Deposit.class,
         AccountAdjustCommand.Withdraw.class,
         AccountTransferCommand.class,
+        SettleCommand.class,
     })
 public final class AccountCommand extends CommandGroup
 {
@@ -74,6 +75,7 @@ public final class AccountCommand extends CommandGroup
                 .put("status", EnumNames.of(account.status())).put("killed", account.isKilled());
             final ArrayNode balances = document.putArray("balances");
             final Table table = new Table("ASSET", ">BALANCE", ">HELD", ">AVAILABLE");
+            final StringBuilder debts = new StringBuilder();
             for (final Account.Balance each : account.balances())
             {
                 final String symbol = each.asset().symbol();
@@ -81,14 +83,18 @@ public final class AccountCommand extends CommandGroup
                 final String held = each.held().toPlainString();
                 final String available = each.available().toPlainString();
                 balances.addObject().put("asset", symbol).put("balance", balance).put("held", held)
-                    .put("available", available);
+                    .put("available", available).put("debt", each.debt().toPlainString());
+                if (each.debt().signum() > 0)
+                {
+                    debts.append("\nit owes ").append(each.debt().toPlainString()).append(' ').append(symbol);
+                }
                 table.row(symbol, balance, held, available);
             }
             final String title = "account " + account.accountId() + " of " +
                 Participants.shown(names, account.participantId()) +
                 (account.status() == AccountStatus.VERIFIED || account.status() == AccountStatus.NULL_VAL ?
                 "" : ", " + account.status()) + (account.isKilled() ? ", KILLED" : "");
-            output.print(document, balances.isEmpty() ? title + " is empty" : title + "\n" + table);
+            output.print(document, balances.isEmpty() ? title + " is empty" : title + "\n" + table + debts);
         }
     }
 

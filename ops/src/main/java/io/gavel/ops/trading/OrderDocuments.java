@@ -14,7 +14,7 @@ import io.gavel.venue.EnumNames;
 import java.util.List;
 
 /** The JSON forms of orders and reports. Order ids are strings, as they go beyond what a JSON number surely carries. */
-final class OrderDocuments
+public final class OrderDocuments
 {
     private OrderDocuments()
     {
@@ -94,7 +94,7 @@ final class OrderDocuments
      * @return the one that was given, or the participant's only one.
      * @throws CommandFailure with status 2 where none was given and the participant has not exactly one.
      */
-    static long accountOf(final GavelClient client, final long accountId) throws InterruptedException
+    public static long accountOf(final GavelClient client, final long accountId) throws InterruptedException
     {
         if (accountId != 0)
         {

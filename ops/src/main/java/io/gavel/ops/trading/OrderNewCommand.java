@@ -7,6 +7,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.QueryRejectedException;
+import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
@@ -114,7 +115,7 @@ public final class OrderNewCommand extends VenueCommand
                     .put("price", report.lastPx().toPlainString()).put("quantity", report.lastQty().toPlainString())
                     .put("fee", report.fee().toPlainString());
                 lines.add("  traded " + report.lastQty().toPlainString() + " @ " + report.lastPx().toPlainString() +
-                    (report.feeMinor() == 0 ? "" : ", fee " + report.fee().toPlainString()));
+                    (report.feeMinor() == 0 ? "" : ", " + FeeTexts.paid(report.fee())));
             }
             else
             {

@@ -52,7 +52,7 @@ public final class ParticipantCommand extends CommandGroup
     /** What a participant may do, as people write it. */
     enum RoleName
     {
-        TRADER, OPERATOR, RISK_OFFICER, GATEWAY, DROP_COPY_READER, MARKET_DATA_READER;
+        TRADER, OPERATOR, RISK_OFFICER, GATEWAY, DROP_COPY_READER, MARKET_DATA_READER, CUSTODIAN, ONBOARDING;
 
         Role role()
         {
@@ -71,8 +71,7 @@ public final class ParticipantCommand extends CommandGroup
         private String name;
 
         @Option(names = "--role", defaultValue = "TRADER", paramLabel = "ROLE",
-            description = "TRADER, OPERATOR, RISK_OFFICER, GATEWAY, DROP_COPY_READER or MARKET_DATA_READER " +
-            "(default: ${DEFAULT-VALUE}).")
+            description = "One of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
         private RoleName role;
 
         @Option(names = "--of", paramLabel = "PARTICIPANT",
@@ -90,6 +89,7 @@ public final class ParticipantCommand extends CommandGroup
             final char[] password = Secrets.newPassword(newPasswordFile, name, output);
             try (GavelClient client = venue.connectOperator(output))
             {
+                AccessChanges.requireRole(client, role.role());
                 final int ofParticipantId = of == null ?
                     GavelOperator.NO_PARTICIPANT : Participants.idOf(client, of, output, "--of");
                 final long participantId = AdminReports.resultOf(reason.of(client.operator())

@@ -22,15 +22,18 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Puts the rules of a newer build into force, once every node runs one that has them. */
-@Command(name = "activate", description = "Put a newer build's rules into force, for good, once every node runs one.")
+@Command(name = "activate", description = "Put a newer build's rules into force, for good, once every node runs one.",
+    footer = {"", "On a venue with shards it does so on all of them, unless --shard names one."})
 public final class ActivateCommand extends OperatorCommand
 {
     private static final long POLL_MS = 100;
 
     @Mixin
-    private ShardOption cluster;
+    private ShardOption shard;
 
     @Parameters(index = "0", paramLabel = "VERSION",
         description = "A behaviour version above the one that ./gavel status shows.")
@@ -40,8 +43,9 @@ public final class ActivateCommand extends OperatorCommand
         description = "For every node to follow them (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
 
-    private Members members;
-    private int knownUpTo;
+    // By their ids, where there are several.
+    private final List<Members> clusters = new ArrayList<>();
+    private int knownUpTo = Integer.MAX_VALUE;
 
     @Override
     protected void check() throws IOException, InterruptedException
@@ -50,21 +54,60 @@ public final class ActivateCommand extends OperatorCommand
         {
             throw output.wrongArgument("VERSION " + version + ": expected 2 or more, as every venue begins with 1");
         }
-        members = venue.members(output);
-        knownUpTo = knownUpTo(VenueStatus.ask(members, null));
+        clusters.add(venue.members(output));
+        final List<String> all = venue.shardMembers(output);
+        for (int id = 1; id < all.size(); id++)
+        {
+            final Members other = Members.parse(all.get(id));
+            if (!shard.isGiven())
+            {
+                clusters.add(other);
+            }
+            else if (VenueStatus.ask(other, null).answers().stream().noneMatch(is -> is.behaviourVersion() >= version))
+            {
+                throw new CommandFailure("shard " + id + " does not show behaviour " + version + ", and could not take " +
+                    "shard 0's changes: leave out --shard, or activate shard 0 last; nothing was changed");
+            }
+        }
+        for (int id = 0; id < clusters.size(); id++)
+        {
+            try
+            {
+                knownUpTo = Math.min(knownUpTo, knownUpTo(VenueStatus.ask(clusters.get(id), null)));
+            }
+            catch (final CommandFailure e)
+            {
+                throw clusters.size() == 1 ? e : new CommandFailure("shard " + id + ": " + e.getMessage(), e);
+            }
+        }
     }
 
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        // The venue takes one step at a time.
-        for (int next = Math.min(client.behaviourVersion() + 1, version); next <= version; next++)
+        // The other shards copy the commands of shard 0, so they must know the new ones before it takes any.
+        for (int id = clusters.size() - 1; id > 0; id--)
         {
-            AdminReports.resultOf(operator.activateBehaviour(next, knownUpTo));
+            if (client.shard(id).behaviourVersion() < version)
+            {
+                activate(client.shard(id));
+            }
+            awaitNodes(clusters.get(id));
         }
-        awaitNodes();
-        done(Output.object().put("behaviourVersion", version).put("nodes", members.nodes().size()),
-            "behaviour " + version + " holds on all " + members.nodes().size() + " nodes");
+        activate(client);
+        awaitNodes(clusters.get(0));
+        final int nodes = clusters.stream().mapToInt(members -> members.nodes().size()).sum();
+        done(Output.object().put("behaviourVersion", version).put("nodes", nodes),
+            "behaviour " + version + " holds on all " + nodes + " nodes");
+    }
+
+    // A cluster takes one step at a time.
+    private void activate(final GavelClient cluster) throws InterruptedException
+    {
+        for (int next = Math.min(cluster.behaviourVersion() + 1, version); next <= version; next++)
+        {
+            AdminReports.resultOf(operator(cluster).activateBehaviour(next, knownUpTo));
+        }
     }
 
     // A node that does not answer may run any build, and would stop where that is too old.
@@ -103,7 +146,7 @@ public final class ActivateCommand extends OperatorCommand
         }
     }
 
-    private void awaitNodes() throws InterruptedException
+    private void awaitNodes(final Members members) throws InterruptedException
     {
         final Patience patience = new Patience(timeout, POLL_MS);
         for (final Members.Node node : members.nodes())

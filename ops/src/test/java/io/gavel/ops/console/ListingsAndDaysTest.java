@@ -185,9 +185,9 @@ class ListingsAndDaysTest
     {
         done("fees set --for rita --class 3 --maker 0.05 --taker 2.5 --auction 0 --why rebate");
         assertEquals("""
-            FOR CLASS MAKER_BPS TAKER_BPS AUCTION_BPS
-            (everybody) 0 10.00 20.00 10.00
-            rita 3 0.05 2.50 0.00
+            FOR CLASS MAKER_BPS TAKER_BPS AUCTION_BPS MAKER_REBATE_BPS
+            (everybody) 0 10.00 20.00 10.00 0.00
+            rita 3 0.05 2.50 0.00 0.00
             fees go to account 1 of operator""", done("fees list"));
     }
 }

@@ -1,11 +1,15 @@
 package io.gavel.ops.action;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.schema.Role;
+import io.gavel.venue.Roles;
+import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
 
@@ -58,12 +62,22 @@ public final class AccessChanges
             List.of("Its sessions end, and its API keys are revoked.",
             "Its open orders are cancelled if that role may not trade."), actor ->
         {
+            requireRole(actor.client(), role);
             final int id = id(who, actor);
             final int ofId = of == null ? GavelOperator.NO_PARTICIPANT : id(of, actor);
             actor.send(operator -> operator.setRole(id, role, ofId));
             return new Outcome(document(id).put("role", role.name()).put("ofParticipantId", of == null ? null : ofId),
                 who.name() + " is " + role);
         });
+    }
+
+    /** Refuses a role that the venue does not have yet. */
+    public static void requireRole(final GavelClient client, final Role role)
+    {
+        if (Roles.isOutsideSystem(role))
+        {
+            Behaviours.require(client, SchemaVersion.FUNDING, "the role " + role);
+        }
     }
 
     /** A drop copy reader reads the orders of one participant, and no other role does. */

@@ -5,13 +5,19 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateAction;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.CorporateActionDesk.Payment;
+import io.gavel.client.FundedAsset;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.Patience;
 import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SplitAssetDecoder;
 import io.gavel.venue.Asset;
+import io.gavel.venue.SchemaVersion;
 
 import java.time.Duration;
 import java.util.List;
@@ -74,9 +80,38 @@ public final class CorporateChanges
     {
         return new Change(sentence, reach, actor ->
         {
-            final long actionId = actor.send(operator -> command.apply(operator.corporateActions()));
+            final CompletableFuture<AdminReport> answer = command.apply(actor.operator().corporateActions());
+            explainFunding(actor.client(), asset, VenueOptions.await(answer));
+            final long actionId = actor.send(operator -> answer);
             return awaitEnd(home(actor.client(), asset), actionId);
         });
+    }
+
+    // These two reasons are older than funding, and their usual sentences would mislead.
+    private static void explainFunding(final GavelClient client, final String symbol, final AdminReport report)
+        throws InterruptedException
+    {
+        final RejectReason reason = report.rejectReason();
+        if (reason != RejectReason.ACTION_UNDER_WAY && reason != RejectReason.WRONG_SHARD ||
+            !Behaviours.has(client, SchemaVersion.FUNDING))
+        {
+            return;
+        }
+        final Optional<Asset> funded = VenueOptions.await(client.funding().assets()).stream().map(FundedAsset::asset)
+            .filter(asset -> asset.symbol().equals(symbol)).findAny();
+        if (funded.isPresent() && reason == RejectReason.WRONG_SHARD && client.isSharded() &&
+            client.shards().placement().home(funded.get().assetId()).shardId() != 0)
+        {
+            throw new CommandFailure(reason + ": " + symbol + " has funding terms, so it must be on shard 0 for this: " +
+                "move it by ./gavel shard move " + symbol + " 0");
+        }
+        if (funded.isPresent() && reason == RejectReason.ACTION_UNDER_WAY &&
+            report.commandTemplateId() == SplitAssetDecoder.TEMPLATE_ID &&
+            newest(home(client, symbol)).filter(CorporateAction::isUnderWay).isEmpty())
+        {
+            throw new CommandFailure(reason + ": " + symbol + " has open payments or debts, which count in the old " +
+                "shares: end those of ./gavel funding list --asset " + symbol + ", and settle the debts");
+        }
     }
 
     // Each shard counts its own actions.

@@ -19,6 +19,12 @@ public final class FeeTexts
         return BigDecimal.valueOf(millionths, BPS_DECIMALS);
     }
 
+    /** What an execution cost, as {@code fee 0.10}. Below zero it is a rebate. */
+    public static String paid(final BigDecimal fee)
+    {
+        return (fee.signum() < 0 ? "rebate " : "fee ") + fee.abs().toPlainString();
+    }
+
     /** Such as {@code maker 1.00, taker 2.00, auction 1.00 bps}. */
     public static String of(final FeeRates rates)
     {

@@ -1,5 +1,6 @@
 package io.gavel.ops.action;
 
+import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.ops.cli.DurationConverter;
 
@@ -48,6 +49,17 @@ public final class FundingTexts
     public static String limit(final BigDecimal amount)
     {
         return amount == null ? NONE : amount.toPlainString();
+    }
+
+    public static String destination(final String address, final String tag)
+    {
+        return address + (tag.isEmpty() ? "" : " tag " + tag);
+    }
+
+    /** Whether traders can withdraw an asset now, in a few words. */
+    public static String withdrawals(final FundedAsset funded)
+    {
+        return funded.isUnreconciled() ? "wait after a restore" : funded.terms().custodianId() < 0 ? "stopped" : "open";
     }
 
     /** All terms in a line. The custodian is a name, or {@link #NONE}. */

@@ -1,6 +1,7 @@
 package io.gavel.ops.trading;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
@@ -45,7 +46,7 @@ public final class OrderLife
         {
             final String lastQty = report.lastQty().toPlainString();
             final String fill = lastQty + " at " + report.lastPx().toPlainString();
-            final String fee = ", fee " + report.fee().toPlainString();
+            final String fee = ", " + FeeTexts.paid(report.fee());
             return switch (report.execType())
             {
                 case NEW -> "Accepted: " + terms(report);

@@ -207,7 +207,7 @@ final class ShardFindings
     private static Stream<Verdict> debts(final List<JsonNode> led)
     {
         return led.stream().filter((each) -> each.path("assetsOwed").asLong() > 0).map((each) -> warning(
-            "Accounts have debts since a restore.",
+            "Accounts have debts since a restore or a reversed deposit.",
             "Shard " + each.path("id") + " has lent what accounts could not pay.",
             "List the debts by ./gavel shard reconcile, and collect each by ./gavel shard settle."));
     }

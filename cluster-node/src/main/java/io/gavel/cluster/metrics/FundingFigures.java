@@ -1,0 +1,45 @@
+package io.gavel.cluster.metrics;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.monitoring.LogFormat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The assets whose withdrawals wait after a restore, noted by the service's thread and read by any. */
+public final class FundingFigures
+{
+    private static final int SYMBOLS_MAX = 16;
+
+    private volatile List<String> unreconciled = List.of();
+    private int epochSeen = -1;
+    private int assetsSeen;
+
+    /** Notes the figures of the one venue. Only shard 0 keeps payments. */
+    public void look(final Venue venue)
+    {
+        final Custody custody = venue.custody();
+        final int epoch = venue.lineage().epoch();
+        // An asset begins to wait only with a new epoch, or when a shard brings its lost terms back.
+        if (0 == venue.shards().ownId &&
+            (epoch != epochSeen || custody.assetCount() != assetsSeen || !unreconciled.isEmpty()))
+        {
+            epochSeen = epoch;
+            assetsSeen = custody.assetCount();
+            unreconciled = IntStream.rangeClosed(1, venue.assets().count())
+                .filter((id) -> null != custody.asset(id) && custody.asset(id).reconciledEpoch != epoch)
+                .limit(SYMBOLS_MAX).mapToObj((id) -> LogFormat.quote(venue.assets().symbols().symbol(id))).toList();
+        }
+    }
+
+    /** Adds the field {@code unreconciledAssets} after a comma, with the first symbols, where any asset waits. */
+    public void appendTo(final StringBuilder json)
+    {
+        final List<String> symbols = unreconciled;
+        if (!symbols.isEmpty())
+        {
+            json.append(",\"unreconciledAssets\":").append(symbols);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.gavel.ops.action;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AdminReport;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.Payment;
+import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.venue.EnumNames;
+import io.gavel.venue.SchemaVersion;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** What staff and custodians do to payments. Each outcome is the payment as the venue has it afterwards. */
+public final class FundingChanges
+{
+    private FundingChanges()
+    {
+    }
+
+    public static Change approve(final long paymentId)
+    {
+        return change("Withdrawal " + paymentId + " will be approved.", "The custodian may then pay it.",
+            desk -> desk.approve(paymentId));
+    }
+
+    public static Change decline(final long paymentId)
+    {
+        return change("Withdrawal " + paymentId + " will be declined.",
+            "Its amount and its fee are available to the trader again.", desk -> desk.decline(paymentId));
+    }
+
+    public static Change take(final long paymentId)
+    {
+        return change("Withdrawal " + paymentId + " will be taken.",
+            "The trader can no longer cancel it. Pay it once, then complete it.", desk -> desk.take(paymentId));
+    }
+
+    public static Change complete(final long paymentId, final String reference)
+    {
+        return change("Withdrawal " + paymentId + " will be booked as paid.",
+            "Its amount and its fee leave the account. This can't be undone.",
+            desk -> desk.complete(paymentId, reference));
+    }
+
+    public static Change fail(final long paymentId, final String reference)
+    {
+        return change("Withdrawal " + paymentId + " will be booked as failed.",
+            "Its money is available to the trader again, so it must never be paid.",
+            desk -> desk.fail(paymentId, reference));
+    }
+
+    public static Change deposit(final String reference, final long accountId, final String asset,
+        final BigDecimal amount, final PaymentStatus status)
+    {
+        return change("The deposit " + reference + " of " + amount + " " + asset + " into account " + accountId +
+            " will be " + status + ".", status == PaymentStatus.REVERSED ?
+            "What the account has spent of it becomes a debt, and suspends the account." : "It is safe to repeat.",
+            desk -> desk.reportDeposit(reference, accountId, asset, amount, status));
+    }
+
+    private static Change change(
+        final String sentence, final String reach, final Function<FundingDesk, CompletableFuture<AdminReport>> command)
+    {
+        return new Change(sentence, List.of(reach), actor ->
+        {
+            Behaviours.require(actor.client(), SchemaVersion.FUNDING, "funding");
+            final FundingDesk desk = actor.client().funding();
+            final long paymentId = actor.send(operator -> command.apply(desk.because(operator.why())));
+            return outcome(VenueOptions.await(desk.payment(paymentId)));
+        });
+    }
+
+    /** Says how a payment stands. */
+    public static Outcome outcome(final Payment payment)
+    {
+        final boolean isDeposit = payment.kind() == PaymentKind.DEPOSIT;
+        return new Outcome(document(payment), "the " + (isDeposit ? "deposit " : "withdrawal ") + payment.paymentId() +
+            " of " + payment.amount().toPlainString() + " " + payment.asset().symbol() +
+            (isDeposit ? " into" : " from") + " account " + payment.accountId() +
+            (isDeposit ? "" : " to " + FundingTexts.destination(payment.address(), payment.tag())) + " is " +
+            EnumNames.of(payment.status()));
+    }
+
+    /** The ids are text, as many readers of JSON would round them. */
+    public static ObjectNode document(final Payment payment)
+    {
+        return Output.object().put("paymentId", Long.toString(payment.paymentId()))
+            .put("kind", EnumNames.of(payment.kind())).put("status", EnumNames.of(payment.status()))
+            .put("participantId", payment.participantId()).put("accountId", payment.accountId())
+            .put("asset", payment.asset().symbol()).put("amount", payment.amount().toPlainString())
+            .put("fee", payment.fee().toPlainString()).put("reference", payment.reference())
+            .put("clientId", payment.clientId()).put("address", payment.address()).put("tag", payment.tag())
+            .put("created", Instant.EPOCH.plusNanos(payment.createdNs()).toString())
+            .put("changed", Instant.EPOCH.plusNanos(payment.changedNs()).toString());
+    }
+}

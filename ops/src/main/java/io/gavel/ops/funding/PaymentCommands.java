@@ -1,0 +1,139 @@
+package io.gavel.ops.funding;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.Payment;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
+import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.PaymentStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.math.BigDecimal;
+
+/** The commands of staff and of custodians on one payment. An operator may stand in for a custodian. */
+final class PaymentCommands
+{
+    static final String ID = "Its id, as 'funding list' shows it.";
+
+    private PaymentCommands()
+    {
+    }
+
+    @Command(name = "show", description = "Show how one deposit or withdrawal stands.")
+    static final class Show extends QueryCommand
+    {
+        @Parameters(index = "0", paramLabel = "PAYMENT", description = ID)
+        private long paymentId;
+
+        @Override
+        protected void run(final GavelClient client) throws InterruptedException
+        {
+            final Payment payment = VenueOptions.await(FundingCommand.desk(client).payment(paymentId));
+            final Change.Outcome outcome = FundingChanges.outcome(payment);
+            output.print(outcome.document(), outcome.text() +
+                (payment.fee().signum() == 0 ? "" : "\nfee        " + payment.fee().toPlainString()) +
+                (payment.clientId().isEmpty() ? "" : "\nclient id  " + payment.clientId()) +
+                (payment.reference().isEmpty() ? "" : "\nreference  " + payment.reference()));
+        }
+    }
+
+    /** A command on a withdrawal. */
+    abstract static class OnWithdrawal extends ChangeCommand
+    {
+        @Parameters(index = "0", paramLabel = "PAYMENT", description = ID)
+        long paymentId;
+    }
+
+    @Command(name = "approve", description = "As an operator or a risk officer, let the custodian pay a withdrawal.")
+    static final class Approve extends OnWithdrawal
+    {
+        @Override
+        protected Change change()
+        {
+            return FundingChanges.approve(paymentId);
+        }
+    }
+
+    @Command(name = "decline", description = "As an operator or a risk officer, end a withdrawal that is not taken.")
+    static final class Decline extends OnWithdrawal
+    {
+        @Override
+        protected Change change()
+        {
+            return FundingChanges.decline(paymentId);
+        }
+    }
+
+    @Command(name = "take", description = "As the custodian or an operator, take a withdrawal before you pay it.")
+    static final class Take extends OnWithdrawal
+    {
+        @Override
+        protected Change change()
+        {
+            return FundingChanges.take(paymentId);
+        }
+    }
+
+    @Command(name = "complete", description = "As the custodian or an operator, book a taken withdrawal as paid.")
+    static final class Complete extends OnWithdrawal
+    {
+        @Option(names = "--reference", required = true, paramLabel = "TEXT", description = "The bank's or the chain's.")
+        private String reference;
+
+        @Override
+        protected Change change()
+        {
+            return FundingChanges.complete(paymentId, reference);
+        }
+    }
+
+    @Command(name = "fail", description = "As the custodian or an operator, say that a withdrawal will never be paid.")
+    static final class Fail extends OnWithdrawal
+    {
+        @Option(names = "--reference", paramLabel = "TEXT", description = "The bank's, if it gave one.")
+        private String reference = "";
+
+        @Override
+        protected Change change()
+        {
+            return FundingChanges.fail(paymentId, reference);
+        }
+    }
+
+    /** What a deposit may be. */
+    enum DepositStatus
+    {
+        PENDING, CREDITED, REVERSED
+    }
+
+    @Command(name = "deposit", description = "As the custodian or an operator, report a deposit. It is safe to repeat.")
+    static final class Deposit extends ChangeCommand
+    {
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
+        private long accountId;
+
+        @Parameters(index = "1", paramLabel = "AMOUNT", description = "With at most the asset's decimals.")
+        private BigDecimal amount;
+
+        @Parameters(index = "2", paramLabel = "ASSET", description = "Its symbol.")
+        private String asset;
+
+        @Option(names = "--reference", required = true, paramLabel = "TEXT",
+            description = "The bank's or the chain's, which no other deposit of the asset has.")
+        private String reference;
+
+        @Option(names = "--status", defaultValue = "CREDITED", paramLabel = "STATUS",
+            description = "One of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+        private DepositStatus status;
+
+        @Override
+        protected Change change()
+        {
+            return FundingChanges.deposit(reference, accountId, asset, amount, PaymentStatus.valueOf(status.name()));
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.gavel.ops.funding;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingTerms;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.ops.action.FundingTexts;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.OperatorCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.venue.Asset;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+import static io.gavel.ops.action.FundingTexts.NONE;
+
+/** Who pays each asset in and out, and what holds for its withdrawals. */
+final class TermsCommands
+{
+    private TermsCommands()
+    {
+    }
+
+    private static ObjectNode document(final FundedAsset funded, final Map<Integer, String> names)
+    {
+        final FundingTerms terms = funded.terms();
+        return Output.object().put("asset", terms.asset())
+            .put("custodianId", terms.custodianId() < 0 ? null : terms.custodianId())
+            .put("custodian", names.get(terms.custodianId())).put("minimum", plain(terms.minimum()))
+            .put("fee", plain(terms.fee())).put("dayLimit", plain(terms.dayLimit()))
+            .put("approvalAbove", plain(terms.approvalAbove()))
+            .put("destinationWait", FundingTexts.of(terms.destinationWait()))
+            .put("custodianDayLimit", plain(terms.custodianDayLimit())).put("unreconciled", funded.isUnreconciled());
+    }
+
+    private static String plain(final BigDecimal amount)
+    {
+        return amount == null ? null : amount.toPlainString();
+    }
+
+    @Command(name = "set", description = "Give an asset a custodian and terms. What you leave out stays as it is.")
+    static final class Set extends OperatorCommand
+    {
+        @Parameters(index = "0", paramLabel = "ASSET", description = "Its symbol.")
+        private String asset;
+
+        @Option(names = "--custodian", paramLabel = "NAME",
+            description = "A participant of the role CUSTODIAN, or none, which stops new withdrawals.")
+        private String custodian;
+
+        @Option(names = "--minimum", paramLabel = "AMOUNT", description = "Of a withdrawal (at first: 0).")
+        private BigDecimal minimum;
+
+        @Option(names = "--fee", paramLabel = "AMOUNT", description = "On top of each withdrawal (at first: 0).")
+        private BigDecimal fee;
+
+        @Option(names = "--day-limit", paramLabel = "AMOUNT",
+            description = "Of a trader's withdrawals in a day of UTC, or none (at first: none).")
+        private String dayLimit;
+
+        @Option(names = "--approval-above", paramLabel = "AMOUNT",
+            description = "A trader's withdrawals beyond this in a day need approval, or none (at first: none).")
+        private String approvalAbove;
+
+        @Option(names = "--destination-wait", paramLabel = "DURATION",
+            description = "Until a new destination may be used: 0s to 365d (at first: 24h).")
+        private String destinationWait;
+
+        @Option(names = "--custodian-day-limit", paramLabel = "AMOUNT", description =
+            "Of what the custodian credits in a day, and again of what it takes and reverses, or none (at first: none).")
+        private String custodianDayLimit;
+
+        @Override
+        protected void check()
+        {
+            changed(FundingTexts.defaults(asset), GavelOperator.NO_PARTICIPANT);
+        }
+
+        private FundingTerms changed(final FundingTerms now, final int custodianId)
+        {
+            return new FundingTerms(asset, custodianId, Objects.requireNonNullElse(minimum, now.minimum()),
+                Objects.requireNonNullElse(fee, now.fee()), limit("--day-limit", dayLimit, now.dayLimit()),
+                limit("--approval-above", approvalAbove, now.approvalAbove()), waitingTime(now.destinationWait()),
+                limit("--custodian-day-limit", custodianDayLimit, now.custodianDayLimit()));
+        }
+
+        private static BigDecimal limit(final String option, final String text, final BigDecimal otherwise)
+        {
+            return text == null ? otherwise : NONE.equalsIgnoreCase(text) ? null : Asset.decimal(text, option);
+        }
+
+        private Duration waitingTime(final Duration otherwise)
+        {
+            try
+            {
+                return destinationWait == null ? otherwise : FundingTexts.waitingTime(destinationWait);
+            }
+            catch (final TypeConversionException e)
+            {
+                throw new IllegalArgumentException("--destination-wait " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+        {
+            final Optional<FundingTerms> known = FundingCommand.funded(client, asset).map(FundedAsset::terms);
+            if (known.isEmpty() && custodian == null)
+            {
+                throw output.wrongArgument(asset + " has no funding terms yet: name its --custodian");
+            }
+            final FundingTerms now = known.orElse(FundingTexts.defaults(asset));
+            final int custodianId = custodian == null ? now.custodianId() : NONE.equalsIgnoreCase(custodian) ?
+                GavelOperator.NO_PARTICIPANT : Participants.idOf(client, custodian, output, "--custodian");
+            AdminReports.accepted(client.funding().because(operator.why()).setTerms(changed(now, custodianId)));
+            final FundedAsset funded = FundingCommand.funded(client, asset).orElseThrow();
+            final Map<Integer, String> names = Participants.names(client);
+            done(document(funded, names),
+                asset + ": " + FundingTexts.of(funded.terms(), names.getOrDefault(custodianId, NONE)));
+        }
+    }
+
+    @Command(name = "terms", description = "List the assets that have funding terms.")
+    static final class ListAll extends QueryCommand
+    {
+        @Override
+        protected void run(final GavelClient client) throws InterruptedException
+        {
+            final Map<Integer, String> names = Participants.names(client);
+            final ObjectNode document = Output.object();
+            final ArrayNode rows = document.putArray("assets");
+            final Table table = new Table("ASSET", "CUSTODIAN", ">MINIMUM", ">FEE", ">DAY LIMIT", ">APPROVAL ABOVE",
+                ">WAIT", ">CUSTODIAN'S LIMIT", "WITHDRAWALS");
+            for (final FundedAsset funded : VenueOptions.await(FundingCommand.desk(client).assets()))
+            {
+                final FundingTerms terms = funded.terms();
+                rows.add(document(funded, names));
+                table.row(terms.asset(), terms.custodianId() < 0 ? null : Participants.shown(names, terms.custodianId()),
+                    plain(terms.minimum()), plain(terms.fee()), plain(terms.dayLimit()), plain(terms.approvalAbove()),
+                    FundingTexts.of(terms.destinationWait()), plain(terms.custodianDayLimit()),
+                    FundingTexts.withdrawals(funded));
+            }
+            output.print(document, rows.isEmpty() ? "no asset has funding terms" : table.toString());
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.gavel.ops.funding;
+
+import io.gavel.client.ApiKey;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.GavelClient;
+import io.gavel.client.Withdrawal;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.trading.OrderDocuments;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.UUID;
+
+/** A trader's commands on his withdrawals. */
+final class TraderCommands
+{
+    private TraderCommands()
+    {
+    }
+
+    /** The trader's key with the right to withdraw that lasts longest. The venue checks that it has not expired. */
+    static String keyToWithdraw(final GavelClient client) throws InterruptedException
+    {
+        return VenueOptions.await(client.apiKeys()).stream()
+            .filter(key -> key.mayWithdraw() && key.participantId() == client.participantId())
+            .max(Comparator.comparingLong(key -> key.expireTimeNs() == 0 ? Long.MAX_VALUE : key.expireTimeNs()))
+            .map(ApiKey::keyId).orElseThrow(() -> new CommandFailure(
+                "this participant has no API key that may withdraw: a trader makes one by ./gavel key new --withdraw"));
+    }
+
+    private static void print(final Output output, final FundingDesk desk, final long paymentId)
+        throws InterruptedException
+    {
+        final Change.Outcome outcome = FundingChanges.outcome(VenueOptions.await(desk.payment(paymentId)));
+        output.print(outcome.document(), outcome.text());
+    }
+
+    @Command(name = "withdraw", description = "As a trader, ask for a withdrawal. It needs a key that may withdraw.")
+    static final class Withdraw extends VenueCommand
+    {
+        @Parameters(index = "0", paramLabel = "AMOUNT", description = "What the destination gets; the fee comes on top.")
+        private BigDecimal amount;
+
+        @Parameters(index = "1", paramLabel = "ASSET", description = "Its symbol.")
+        private String asset;
+
+        @Parameters(index = "2", paramLabel = "ADDRESS", description = "That of one of the trader's destinations.")
+        private String address;
+
+        @Option(names = "--tag", paramLabel = "TAG", description = "That of the destination, if it has one.")
+        private String tag = "";
+
+        @Option(names = "--account", paramLabel = "ID", description = "From this one (default: the trader's only one).")
+        private long accountId;
+
+        @Option(names = "--id", paramLabel = "TEXT",
+            description = "Up to 36 characters. With the same one it is done once (default: a random one).")
+        private String clientId;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            try (GavelClient client = venue.connectTrader(output))
+            {
+                final FundingDesk desk = FundingCommand.desk(client);
+                final String keyId = keyToWithdraw(client);
+                final Withdrawal withdrawal = new Withdrawal(clientId == null ? UUID.randomUUID().toString() : clientId,
+                    OrderDocuments.accountOf(client, accountId), asset, amount, address, tag);
+                if (clientId == null)
+                {
+                    output.progress("if no answer comes, repeat it with --id " + withdrawal.clientId());
+                }
+                print(output, desk, AdminReports.resultOf(desk.withdraw(withdrawal, keyId)));
+                return 0;
+            }
+        }
+    }
+
+    @Command(name = "cancel", description = "As a trader, cancel a withdrawal that the custodian has not taken.")
+    static final class Cancel extends VenueCommand
+    {
+        @Parameters(index = "0", paramLabel = "PAYMENT", description = PaymentCommands.ID)
+        private long paymentId;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            try (GavelClient client = venue.connectTrader(output))
+            {
+                final FundingDesk desk = FundingCommand.desk(client);
+                print(output, desk, AdminReports.resultOf(desk.cancel(paymentId)));
+                return 0;
+            }
+        }
+    }
+}
