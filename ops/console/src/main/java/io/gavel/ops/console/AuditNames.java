@@ -104,7 +104,20 @@ final class AuditNames
             return corporateAction(event);
         }
         final ObjectNode shown =
-            event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs", "elsewhere", "ownShardId"));
+            event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs", "elsewhere", "ownShardId", "exactRole"));
+        if (event.path("exactRole").asText().matches("CUSTODIAN|ONBOARDING"))
+        {
+            shown.set("role", event.get("exactRole"));
+        }
+        if (0 == event.path("makerRebateRate").asInt())
+        {
+            shown.remove("makerRebateRate");
+        }
+        if (event.has("paymentId"))
+        {
+            shown.retain("paymentId", "accountId", "amountMinor", "assetId", "kind", "status", "reference", "address",
+                "tag").properties().removeIf(field -> field.getValue().asText().isEmpty());
+        }
         if (event.has("homeShardId"))
         {
             return field(event, "assetId", event.path("assetId")) + ", shard=" + event.path("homeShardId");
@@ -168,7 +181,7 @@ final class AuditNames
         return switch (word)
         {
             case "participant" -> id < 0 ? "all" : participant(id);
-            case "ofParticipant" -> id < 0 ? "nobody" : participant(id);
+            case "ofParticipant", "custodian" -> id < 0 ? "nobody" : participant(id);
             case "account", "fromAccount", "toAccount", "buyAccount", "sellAccount" -> account(id);
             case "asset", "baseAsset", "quoteAsset" -> name("asset", id);
             case "instrument" -> 0 == id ? "each" : name("instrument", id);
@@ -185,15 +198,15 @@ final class AuditNames
 
     private String measured(final JsonNode event, final String key, final long value)
     {
-        if ("value".equals(key) && value < 0)
+        if (key.matches("value|(dayLimit|approvalAbove|custodianDayLimit)Minor") && value < 0)
         {
             return "none";
         }
-        if (key.matches("(maker|taker|auction)Rate"))
+        if (key.matches("(maker|makerRebate|taker|auction)Rate"))
         {
             return BigDecimal.valueOf(value, 2).toPlainString() + " bps";
         }
-        if (key.matches("(pause|duration)Ns"))
+        if (key.matches("(pause|duration|destinationWait)Ns"))
         {
             return BigDecimal.valueOf(value, 9).stripTrailingZeros().toPlainString() + " s";
         }

@@ -195,7 +195,8 @@ final class OrdersView implements View
             final ExecutionReport trade = life.trade(matchId);
             return life.owner() + " (account " + trade.accountId() +
                 (trade.side() == Side.BUY ? ") bought " : ") sold ") + Cell.words(trade.lastQty()) + " " +
-                trade.symbol() + " at " + Cell.words(trade.lastPx()) + ", for a fee of " + Cell.words(trade.fee()) +
+                trade.symbol() + " at " + Cell.words(trade.lastPx()) +
+                (trade.feeMinor() < 0 ? ", for a rebate of " : ", for a fee of ") + Cell.words(trade.fee().abs()) +
                 " " + trade.instrument().quote().symbol() + ".";
         }).toArray(String[]::new);
     }

@@ -67,7 +67,8 @@ final class ParticipantsView implements View
             Cell.button(participant.isDisabled() ? "Enable" : "Disable",
                 participant.isDisabled() ? "enable" : "disable", "participant", participant.name()),
             Cell.button("Change the password", "password", "participant", participant.name()),
-            Cell.button("Change the role", "role", "participant", participant.name(), "role", participant.role()));
+            Cell.button("Change the role", "role", "participant", participant.name(), "role", participant.role()),
+            Cell.link("Payments", "payments", "participant", participant.name()));
         page.panel("Participant").fact("Status", status(participant)).fact("Id", participant.participantId())
             .fact("Role", participant.role()).fact("Sessions", sessions(participant))
             .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)
@@ -117,8 +118,14 @@ final class ParticipantsView implements View
         {
             panel.buttons(Cell.button("Kill the account", "kill", "scope", Scope.ACCOUNT, "account", id));
         }
-        account.balances()
-            .forEach(each -> panel.row(each.asset().symbol(), each.balance(), each.held(), each.available()));
+        for (final Account.Balance each : account.balances())
+        {
+            panel.row(each.asset().symbol(), each.balance(), each.held(), each.available());
+            if (each.debt().signum() > 0)
+            {
+                panel.fact("Debt in " + each.asset().symbol(), Cell.badge(each.debt(), Tone.BAD));
+            }
+        }
     }
 
     private static void orders(final Page page, final long accountId, final List<OpenOrder> orders)
@@ -146,7 +153,7 @@ final class ParticipantsView implements View
             return;
         }
         Call.await(call.client().apiKeys()).stream().filter(key -> key.participantId() == participant.participantId())
-            .forEach(key -> panel.row(key.keyId(), key.rights(),
+            .forEach(key -> panel.row(key.keyId(), Cell.words(key.rights()) + (key.mayWithdraw() ? ", withdraw" : ""),
                 key.expireTimeNs() == 0 ? "Never" : Instant.EPOCH.plusNanos(key.expireTimeNs()),
                 key.addresses().isEmpty() ? "Anywhere" : key.addresses(),
                 Cell.button("Revoke", "revoke-key", "key", key.keyId())));

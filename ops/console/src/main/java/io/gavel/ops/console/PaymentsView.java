@@ -1,0 +1,152 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
+import io.gavel.client.Participant;
+import io.gavel.client.Payment;
+import io.gavel.client.PaymentPage;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.action.FundingTexts;
+import io.gavel.ops.action.PaymentList;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.Participants;
+import io.gavel.ops.console.Action.Plan;
+import io.gavel.ops.console.Cell.Tone;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.Role;
+import io.gavel.venue.SchemaVersion;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import static io.gavel.schema.PaymentStatus.AWAITING_APPROVAL;
+
+/** Deposits and withdrawals, where a second person approves or declines. */
+final class PaymentsView implements View
+{
+    private static final int ROWS = 100;
+    private static final String PAYMENT = "payment";
+
+    @Override
+    public String title()
+    {
+        return "Payments";
+    }
+
+    @Override
+    public List<Action> actions()
+    {
+        return List.of(
+            new Action("approve-withdrawal", "Approve a withdrawal", Role.RISK_OFFICER, List.of(),
+                call -> plan(call, true)),
+            new Action("decline-withdrawal", "Decline a withdrawal", Role.RISK_OFFICER, List.of(),
+                call -> plan(call, false)));
+    }
+
+    @Override
+    public Page page(final Call call) throws InterruptedException
+    {
+        final Page page = new Page(title(), 10);
+        if (!Behaviours.has(call.client(), SchemaVersion.FUNDING))
+        {
+            return page.banner(Tone.PLAIN, "The venue has no funding yet.",
+                List.of(Behaviours.needed(SchemaVersion.FUNDING, "It")));
+        }
+        final FundingDesk desk = call.client().funding();
+        final Map<Integer, String> names = Participants.names(call.client());
+        final List<FundedAsset> assets = Call.await(desk.assets());
+        final List<String> waiting =
+            assets.stream().filter(FundedAsset::isUnreconciled).map(each -> each.asset().symbol()).toList();
+        if (!waiting.isEmpty())
+        {
+            page.banner(Tone.WARN, "Withdrawals wait since a restore.", List.of("Nobody can approve or decline those " +
+                "of " + String.join(", ", waiting) + " until the custodian has reconciled."));
+        }
+        final PaymentPage awaiting = PaymentList.read(cursor -> desk.open(PaymentKind.WITHDRAWAL, null, cursor), 0,
+            payment -> payment.status() == AWAITING_APPROVAL, ROWS);
+        rows(page.panel("Awaiting approval").note(awaiting.hasMore() ? "These are the oldest. More may wait." : null),
+            awaiting, names);
+        payments(page, call, names);
+        terms(page, assets, names);
+        return page;
+    }
+
+    private static void payments(final Page page, final Call call, final Map<Integer, String> names)
+        throws InterruptedException
+    {
+        final FundingDesk desk = call.client().funding();
+        final Participant trader = call.has("participant") ? RiskActions.participant(call) : null;
+        final long cursor = call.has("cursor") ? call.number("cursor", 0, Long.MAX_VALUE) : 0;
+        final PaymentPage found = trader == null ?
+            PaymentList.read(at -> desk.open(null, null, at), cursor, each -> each.status() != AWAITING_APPROVAL, ROWS) :
+            PaymentList.read(at -> desk.history(trader.participantId(), null, null, at), cursor, each -> true, ROWS);
+        final Page.Panel panel = page.panel(trader == null ? "Under way" : "Payments of " + trader.name())
+            .search(Field.text("participant", "Trader", "a name, for all his payments"));
+        rows(panel, found, names);
+        if (found.hasMore())
+        {
+            panel.buttons(Cell.link("More", "payments", "participant", trader == null ? null : trader.name(),
+                "cursor", found.nextCursor()));
+        }
+        if (trader != null)
+        {
+            final Page.Panel places = page.panel("Destinations of " + trader.name())
+                .columns("Asset", "Address", "Registered (UTC)", "Usable from (UTC)");
+            Call.await(desk.destinations(trader.participantId())).forEach(each -> places.row(each.asset().symbol(),
+                FundingTexts.destination(each.address(), each.tag()), Instant.EPOCH.plusNanos(each.registeredNs()),
+                Instant.EPOCH.plusNanos(each.usableNs())));
+        }
+    }
+
+    private static void rows(final Page.Panel panel, final PaymentPage found, final Map<Integer, String> names)
+    {
+        panel.columns("Payment", "Since (UTC)", "Trader", "Kind", "#Amount", "Asset", "To", "Reference", "Status", "");
+        for (final Payment each : found.payments())
+        {
+            final String trader = Participants.shown(names, each.participantId());
+            panel.row(each.paymentId(), Instant.EPOCH.plusNanos(each.createdNs()),
+                Cell.link(trader, "payments", "participant", trader), each.kind(), each.amount(), each.asset().symbol(),
+                each.kind() == PaymentKind.DEPOSIT ? null : FundingTexts.destination(each.address(), each.tag()),
+                each.reference().isEmpty() ? null : each.reference(), each.status(), buttons(each));
+        }
+    }
+
+    private static List<Cell> buttons(final Payment payment)
+    {
+        final Cell decline = Cell.button("Decline", "decline-withdrawal", PAYMENT, payment.paymentId());
+        return payment.status() == AWAITING_APPROVAL ?
+            List.of(Cell.button("Approve", "approve-withdrawal", PAYMENT, payment.paymentId()), decline) :
+            payment.status() == PaymentStatus.REQUESTED ? List.of(decline) : List.of();
+    }
+
+    private static void terms(final Page page, final List<FundedAsset> assets, final Map<Integer, String> names)
+    {
+        final Page.Panel panel = page.panel("Funding terms").empty("No asset has any. The market file sets them.")
+            .columns("Asset", "Custodian", "#Minimum", "#Fee", "#Daily limit", "#Approval above",
+                "#New destinations wait", "#Custodian's daily limit", "Withdrawals");
+        for (final FundedAsset funded : assets)
+        {
+            final FundingTerms terms = funded.terms();
+            panel.row(terms.asset(), names.get(terms.custodianId()), terms.minimum(), terms.fee(),
+                Objects.requireNonNullElse(terms.dayLimit(), "None"),
+                Objects.requireNonNullElse(terms.approvalAbove(), "Never"), FundingTexts.of(terms.destinationWait()),
+                Objects.requireNonNullElse(terms.custodianDayLimit(), "None"), FundingTexts.withdrawals(funded));
+        }
+    }
+
+    private static Plan plan(final Call call, final boolean approves) throws InterruptedException
+    {
+        Behaviours.require(call.client(), SchemaVersion.FUNDING, "funding");
+        final Payment payment = Call.await(call.client().funding().payment(call.number(PAYMENT, 1, Long.MAX_VALUE)));
+        final String trader = Participants.shown(Participants.names(call.client()), payment.participantId());
+        final Change change =
+            approves ? FundingChanges.approve(payment.paymentId()) : FundingChanges.decline(payment.paymentId());
+        return call.plan(change, approves ? "pay " + trader : null, outcome -> outcome,
+            "For " + trader + ", " + FundingChanges.outcome(payment).text() + ".");
+    }
+}
