@@ -165,6 +165,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
             {
                 relay = new SdkRelay(settings, settings.sdkPort, Members.parse(settings.logon.members()));
             }
+            settings.newestKeys = service.subscriptions()::newestKeys;
             final WebServer server = new WebServer(settings, marketData, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);

@@ -3,6 +3,7 @@ package io.gavel.trading;
 import io.gavel.client.AdminReport;
 import io.gavel.client.Courier;
 import io.gavel.client.FeeRates;
+import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.TestCluster;
@@ -298,6 +299,17 @@ public final class TradedVenue implements AutoCloseable
     public GavelOperator operator()
     {
         return operator.operator();
+    }
+
+    public GavelClient operatorClient()
+    {
+        return operator;
+    }
+
+    /** The operator's. */
+    public FundingDesk funding()
+    {
+        return operator.funding();
     }
 
     public Path directory()

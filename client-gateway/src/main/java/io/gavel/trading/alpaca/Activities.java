@@ -148,7 +148,8 @@ final class Activities
                 .put("description", ExecType.TRADE_CANCEL == report.execType() ? "trade busted" : "trade corrected")));
         }
         final Activity fee = activity(Kind.FEE.of(execId), report.timeNs(), "FEE",
-            json.deepCopy().put("net_amount", decimal(report.fee().negate())).put("description", "trading fee"));
+            json.deepCopy().put("net_amount", decimal(report.fee().negate()))
+            .put("description", report.feeMinor() < 0 ? "maker rebate" : "trading fee"));
         final boolean isWhole = 0 == report.leavesQtyLots();
         final Activity filled = activity(Kind.ACTIVITY.of(execId), report.timeNs(), "FILL", json
             .put("transaction_time", time(report.timeNs())).put("type", isWhole ? "fill" : "partial_fill")

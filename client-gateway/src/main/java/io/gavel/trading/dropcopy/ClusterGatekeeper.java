@@ -11,6 +11,7 @@ import io.gavel.proof.ProvedSession;
 import io.gavel.proof.SessionKeys;
 import io.gavel.schema.*;
 import io.gavel.venue.KnownMembers;
+import io.gavel.venue.Roles;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -189,8 +190,9 @@ final class ClusterGatekeeper implements Gatekeeper
             {
                 case SelfReplyDecoder.TEMPLATE_ID:
                     selfReply.wrapAndApplyHeader(message, offset, header);
-                    reader = new Reader(selfReply.participantId(), selfReply.ofParticipantId(), selfReply.role(),
-                        selfReply.name(), selfReply.eventSeq(), Math.max(0, selfReply.epoch()));
+                    reader = new Reader(selfReply.participantId(), selfReply.ofParticipantId(),
+                        Roles.exact(selfReply.role(), selfReply.exactRole()), selfReply.name(),
+                        selfReply.eventSeq(), Math.max(0, selfReply.epoch()));
                     answeredId = selfReply.correlationId();
                     break;
 

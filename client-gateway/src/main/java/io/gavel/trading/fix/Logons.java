@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.trading.keys.Key;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
@@ -90,6 +91,7 @@ final class Logons
             return new Proof(null, 0);
         }
         expect(key.participantId() == session.participantId, "the API key is another participant's");
+        expect(key.role() == Role.TRADER, "the API key is not a trader's");
         expect(!key.isUnopened(), Key.UNOPENED);
         expect(!key.isExpired() && key.allows(address), "the API key has expired, or is not for this address");
         expect(session.isDropCopy || key.rights() == KeyRights.TRADE, "the API key may only read");

@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.QueryRejectedException;
+import io.gavel.schema.Role;
 import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 
@@ -55,7 +56,7 @@ final class OwnerWatch
         {
             askedAt = changes;
             isRefused = CompletableFuture.completedFuture(participantId).thenCompose(lookups::identityNow)
-                .handle((identity, failure) -> failure == null ? Boolean.FALSE :
+                .handle((identity, failure) -> failure == null ? Boolean.valueOf(identity.role() != Role.TRADER) :
                     failure.getCause() instanceof QueryRejectedException ? Boolean.TRUE : null);
         }
         return false;

@@ -172,7 +172,25 @@ public final class Errors
             case NOT_PERMITTED -> new ApiException(403, reason.name(), message);
             case RATE_EXCEEDED -> new ApiException(429, reason.name(), message + ": send it again later")
                 .withHeader("Retry-After", 1);
-            default -> new ApiException(422, reason.name(), message);
+            case NO_WITHDRAWAL_RIGHT ->
+                new ApiException(403, reason.name(), "the key may not withdraw: use one that has that right");
+            case UNKNOWN_PAYMENT -> new ApiException(404, reason.name(), "you have no such deposit or withdrawal");
+            default -> new ApiException(422, reason.name(), message + advice(reason));
+        };
+    }
+
+    private static String advice(final RejectReason reason)
+    {
+        return switch (reason)
+        {
+            case FUNDING_NOT_OFFERED -> ". The asset has no custodian";
+            case UNKNOWN_DESTINATION -> ". This address and tag are not registered for the asset, or were removed";
+            case DESTINATION_TOO_NEW -> ". The waiting time since its registration is not over";
+            case WITHDRAWAL_DAY_LIMIT, CUSTODIAN_DAY_LIMIT -> ". A new day begins at 00:00 UTC";
+            case REFERENCE_REUSED -> ". The venue has this payment with another reference, account or amount";
+            case WRONG_PAYMENT_STATUS -> ". Read the payment to see how it stands";
+            case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait until the custodian has reconciled";
+            default -> "";
         };
     }
 

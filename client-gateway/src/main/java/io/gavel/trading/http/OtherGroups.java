@@ -2,6 +2,7 @@ package io.gavel.trading.http;
 
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.monitoring.Meters;
+import io.gavel.schema.Role;
 import io.gavel.trading.groups.Group;
 import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.keys.Key;
@@ -132,7 +133,8 @@ final class OtherGroups extends ContainerLifeCycle
     /** Empty where this gateway answers by itself: it serves the key's owner, or nobody does, or there is no key. */
     Optional<Route> routeOf(final String keyId)
     {
-        return Optional.ofNullable(keys.apply(keyId)).map(Key::participantId).filter(id -> !settings.serves.has(id))
+        return Optional.ofNullable(keys.apply(keyId)).filter(key -> key.role() == Role.TRADER)
+            .map(Key::participantId).filter(id -> !settings.serves.has(id))
             .flatMap(id -> file.of(id).map(group -> new Route(group, id)));
     }
 

@@ -4,6 +4,7 @@ import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.keys.Key;
 import io.javalin.config.RoutesConfig;
@@ -163,12 +164,19 @@ public final class Requests
     }
 
     /**
-     * Finds out whom a request is from, and whether he may send it. Only a request with a good proof counts against
-     * the key's limit.
+     * Finds out which trader a request is from, and whether he may send it. Only a request with a good proof counts
+     * against the key's limit.
      *
      * @param proof whether the request shows that its sender holds the key.
      */
     public Key admit(final String keyId, final Predicate<Key> proof, final InetAddress from, final KeyRights needed)
+    {
+        return admit(keyId, proof, from, needed, Role.TRADER);
+    }
+
+    /** The same for the route of any role. Only traders have records, so every gateway serves the other roles. */
+    public Key admit(
+        final String keyId, final Predicate<Key> proof, final InetAddress from, final KeyRights needed, final Role role)
     {
         final Key key = keyId == null ? null : keys.apply(keyId);
         if (key == null)
@@ -192,14 +200,20 @@ public final class Requests
             throw new ApiException(403, "ADDRESS_NOT_ALLOWED", "the key may not be used from " + from.getHostAddress());
         }
         limits.requestOf(keyId);
-        if (!settings.serves.has(key.participantId()))
+        if (key.role() != role)
+        {
+            throw new ApiException(403, "NOT_PERMITTED",
+                "this is for keys of the role " + role + ", and the key's owner has the role " + key.role());
+        }
+        if (role == Role.TRADER && !settings.serves.has(key.participantId()))
         {
             onNotServed(key.participantId());
             throw Errors.of(new NotServedException(key.participantId()));
         }
         if (needed == KeyRights.TRADE && key.rights() != KeyRights.TRADE)
         {
-            throw new ApiException(403, "NOT_PERMITTED", "the key may only read: use one that may trade");
+            throw new ApiException(403, "NOT_PERMITTED", "the key may only read: use one " +
+                (role == Role.TRADER ? "that may trade" : "with the rights TRADE"));
         }
         return key;
     }

@@ -46,6 +46,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -68,6 +69,7 @@ public final class WebServer implements AutoCloseable
     private final ScheduledExecutorService clock =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("http-clock", true));
     private final GracefulHandler underWay = new GracefulHandler();
+    private final Function<String, Key> keys;
     private final ClientLimits limits;
     private final OtherGroups groups;
     private final Requests requests;
@@ -107,6 +109,8 @@ public final class WebServer implements AutoCloseable
         public SSLContext groupsTrust;
         /** Secrets that it shows when it forwards a client. It believes a gateway that shows one of them. */
         public List<String> gatewayTokens = List.of();
+        /** What a request with an unknown API key waits for, as the key may be new; null for nothing. */
+        public Supplier<CompletableFuture<?>> newestKeys;
         /** How long a request waits for the venue. */
         public Duration patience = Duration.ofSeconds(10);
         /** How long a client may take to send its next request, or to read an answer. */
@@ -151,6 +155,7 @@ public final class WebServer implements AutoCloseable
     {
         this.settings = settings;
         this.gateways = gateways;
+        this.keys = keys;
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
         groups = new OtherGroups(settings, keys);
@@ -199,9 +204,9 @@ public final class WebServer implements AutoCloseable
         });
         // A request is looked at once its body is there, or more than a body may have.
         underWay.setHandler(new EagerContentHandler(
-            new GroupProxy(groups, dialects, requests, limits,
+            new NewKeys(dialects, keys, settings.newestKeys, new GroupProxy(groups, dialects, requests, limits,
                 new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
-                settings.patience.toMillis()),
+                settings.patience.toMillis())),
             new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
         config.jetty.modifyServer(jetty -> jetty.setHandler(underWay));
         config.jetty.modifyWebSocketServletFactory(sockets ->

@@ -3,8 +3,10 @@ package io.gavel.trading.keys;
 import io.gavel.client.ApiKey;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
@@ -29,6 +31,7 @@ public final class Key
     private static final int ED25519_ENCODED_LENGTH = 44;
 
     private final ApiKey key;
+    private final Role role;
     private final MasterKey masterKey;
     private final Clock clock;
     // Both are worked out at the first use. A key that can't be used has no secret, and no address may use it.
@@ -36,6 +39,7 @@ public final class Key
     private byte[] secret;
     private String sealingKey;
 
+    /** A trader's key. */
     public Key(final ApiKey key, final MasterKey masterKey)
     {
         this(key, masterKey, Clock.systemUTC());
@@ -43,6 +47,12 @@ public final class Key
 
     Key(final ApiKey key, final MasterKey masterKey, final Clock clock)
     {
+        this(key, Role.TRADER, masterKey, clock);
+    }
+
+    Key(final ApiKey key, final Role role, final MasterKey masterKey, final Clock clock)
+    {
+        this.role = role;
         this.clock = clock;
         this.key = key;
         this.masterKey = masterKey;
@@ -66,6 +76,18 @@ public final class Key
     public KeyRights rights()
     {
         return key.rights();
+    }
+
+    /** Whether it may register destinations and ask for withdrawals. Its {@link #rights()} say nothing about that. */
+    public boolean mayWithdraw()
+    {
+        return key.mayWithdraw();
+    }
+
+    /** Its owner's. The venue revokes the keys of a participant who gets another role. */
+    public Role role()
+    {
+        return role;
     }
 
     /** Null for never. */
@@ -139,6 +161,13 @@ public final class Key
         return sealingKey;
     }
 
+    /** Null where it has none that opens. */
+    String secret()
+    {
+        open();
+        return secret == null ? null : new String(secret, StandardCharsets.UTF_8);
+    }
+
     /** Whether the other one is this key with its secret sealed anew. */
     boolean isResealedAs(final Key other)
     {
@@ -184,7 +213,7 @@ public final class Key
 
     private boolean hasTermsOf(final ApiKey other)
     {
-        return other.equals(new ApiKey(key.keyId(),
-            key.participantId(), key.kind(), key.rights(), key.expireTimeNs(), key.addresses(), other.credential()));
+        return other.equals(new ApiKey(key.keyId(), key.participantId(), key.kind(), key.rights(), key.expireTimeNs(),
+            key.addresses(), other.credential(), key.mayWithdraw()));
     }
 }

@@ -4,10 +4,15 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.ApiKey;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelClient;
+import io.gavel.client.Identity;
+import io.gavel.client.QueryRejectedException;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.trading.link.Coalesced;
 
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +30,7 @@ public final class Keys implements AutoCloseable
     private static final System.Logger LOGGER = System.getLogger(Keys.class.getName());
     private static final long REFRESH_SECONDS = 30;
     private static final int EVERYBODY = -1;
+    private static final int ROLES_AT_ONCE = 32;
 
     private final GavelClient client;
     private final MasterKey masterKey;
@@ -39,6 +45,16 @@ public final class Keys implements AutoCloseable
     /** A key as callers hold it, and as the venue has it now. They differ after a rotation of the master key. */
     private record Entry(Key held, Key current)
     {
+    }
+
+    /** A key, and its secret for its owner's eyes. */
+    public record Shown(Key key, String secret)
+    {
+        @Override
+        public String toString()
+        {
+            return "key " + key.keyId();
+        }
     }
 
     /** Knows none before the first refresh. */
@@ -109,11 +125,16 @@ public final class Keys implements AutoCloseable
 
     /**
      * Adds a key that the holder of another one asks for. It fails with {@code NOT_PERMITTED} where the new one would
-     * live longer, or serve other addresses.
+     * have more rights, live longer, or serve other addresses.
      */
     public CompletableFuture<Key> add(final ApiKey key, final Key by)
     {
         final Key made = new Key(key, masterKey, clock);
+        if (made.mayWithdraw() && !by.mayWithdraw() || made.rights() == KeyRights.TRADE && by.rights() != made.rights())
+        {
+            throw new ApiException(403, "NOT_PERMITTED",
+                "a new key can't have a right that the key that makes it lacks");
+        }
         if (by.expireTime() != null && (made.expireTime() == null || made.expireTime().isAfter(by.expireTime())) ||
             !by.addresses().isEmpty() && (made.addresses().isEmpty() || !by.addresses().containsAll(made.addresses())))
         {
@@ -121,6 +142,27 @@ public final class Keys implements AutoCloseable
                 "a new key can't expire later, or have other addresses, than the key that makes it");
         }
         return add(key);
+    }
+
+    /**
+     * The first key of a trader who has signed up, with its secret; null for Ed25519. After a repeat that is the secret
+     * that the first request has sealed. This gateway takes the key once the future is complete.
+     */
+    public CompletableFuture<Shown> show(final int participantId, final FirstKey first)
+    {
+        return refresh(participantId).thenApply(refreshed ->
+        {
+            final Key key = find(first.key().keyId());
+            if (key == null || key.participantId() != participantId)
+            {
+                throw new ApiException(503, "NOT_READY", "the gateway has not found the new key: send it again");
+            }
+            if (key.isUnopened())
+            {
+                throw new ApiException(503, "WRONG_MASTER_KEY", Key.UNOPENED);
+            }
+            return new Shown(key, key.secret());
+        });
     }
 
     /** Revokes a trader's key. It fails with {@code ALREADY_SO} where he has none such. */
@@ -144,6 +186,12 @@ public final class Keys implements AutoCloseable
     public CompletableFuture<Void> refresh(final int participantId)
     {
         staleOwners.add(participantId);
+        return loads.ask();
+    }
+
+    /** Completes once the keys are read that were to be read again at the call. */
+    public CompletableFuture<Void> refreshed()
+    {
         return loads.ask();
     }
 
@@ -190,26 +238,58 @@ public final class Keys implements AutoCloseable
         // secrets takes too long for the client's thread.
         return (owner == EVERYBODY ? client : client.onBehalfOf(owner)).apiKeys().exceptionallyCompose(
             failure -> owner == EVERYBODY ? CompletableFuture.failedFuture(failure) : client.apiKeys())
-            .thenAcceptAsync(keys ->
+            .thenComposeAsync(keys ->
         {
             final Set<String> ids = keys.stream().map(ApiKey::keyId).collect(Collectors.toSet());
             byId.values().removeIf(entry ->
                 (owner == EVERYBODY || owner == entry.held.participantId()) && !ids.contains(entry.held.keyId()));
-            keys.forEach(this::put);
+            final List<ApiKey> news = keys.stream().filter(this::isNews).toList();
+            CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+            for (int from = 0; from < news.size(); from += ROLES_AT_ONCE)
+            {
+                final List<ApiKey> some = news.subList(from, Math.min(news.size(), from + ROLES_AT_ONCE));
+                last = last.thenCompose(before -> putAll(some));
+            }
+            return last;
         });
     }
 
-    private void put(final ApiKey key)
+    private boolean isNews(final ApiKey key)
     {
         final Entry known = byId.get(key.keyId());
-        if (known == null || !known.current.isSame(key))
+        return known == null || !known.current.isSame(key);
+    }
+
+    private CompletableFuture<Void> putAll(final List<ApiKey> keys)
+    {
+        final Map<Integer, CompletableFuture<Role>> roles = new HashMap<>();
+        keys.forEach(key -> roles.computeIfAbsent(key.participantId(), this::roleOf));
+        return CompletableFuture.allOf(roles.values().toArray(CompletableFuture[]::new))
+            .thenRunAsync(() -> keys.forEach(key -> put(key, roles.get(key.participantId()).join())));
+    }
+
+    /** The null value where the venue no longer answers for the owner. It has revoked his keys then. */
+    private CompletableFuture<Role> roleOf(final int participantId)
+    {
+        final GavelClient owner = client.onBehalfOf(participantId);
+        return (client.isSharded() ? owner.shard(0) : owner).self().thenApply(Identity::role)
+            .exceptionallyCompose(failure -> failure.getCause() instanceof QueryRejectedException ?
+            CompletableFuture.completedFuture(Role.NULL_VAL) : CompletableFuture.failedFuture(failure));
+    }
+
+    private void put(final ApiKey key, final Role role)
+    {
+        if (role == Role.NULL_VAL)
         {
-            final Key current = new Key(key, masterKey, clock);
-            // Opens it, so that no request has to.
-            current.sealingKey();
-            byId.put(key.keyId(),
-                new Entry(known != null && known.held.isResealedAs(current) ? known.held : current, current));
+            byId.remove(key.keyId());
+            return;
         }
+        final Entry known = byId.get(key.keyId());
+        final Key current = new Key(key, role, masterKey, clock);
+        // Opens it, so that no request has to.
+        current.sealingKey();
+        byId.put(key.keyId(),
+            new Entry(known != null && known.held.isResealedAs(current) ? known.held : current, current));
     }
 
     @Override

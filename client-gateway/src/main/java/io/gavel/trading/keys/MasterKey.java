@@ -33,6 +33,9 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>A rotation has to keep the secret, so there it is encrypted, and stands in place of the check sum. The one-time
  * pair is then derived from the secret, and who opens it derives the pair again to check it (the Fujisaki-Okamoto
  * transform). The kind {@code HMAC_SHA256} names these two formats; any other way of sealing needs a new kind.
+ *
+ * <p>A secret is bound to its key's id and its owner. That of a {@link FirstKey} is bound to the id alone, as its owner
+ * has no id yet. Builds that know no onboarding take it for one of another master key.
  */
 public final class MasterKey
 {
@@ -138,10 +141,13 @@ public final class MasterKey
         }
         final byte[] publicKey = Arrays.copyOf(key.credential(), LENGTH);
         final byte[] shared = agree(privateKey, publicKey);
-        final Sealed sealed = derive(shared, publicKey, key.keyId(), key.participantId());
-        if (MessageDigest.isEqual(sealed.credential, key.credential()))
+        for (final int owner : List.of(key.participantId(), FirstKey.NO_OWNER))
         {
-            return new Opened(sealed.secret, sealingKey);
+            final Sealed sealed = derive(shared, publicKey, key.keyId(), owner);
+            if (MessageDigest.isEqual(sealed.credential, key.credential()))
+            {
+                return new Opened(sealed.secret, sealingKey);
+            }
         }
         final byte[] secret = masked(Arrays.copyOfRange(key.credential(), LENGTH, 2 * LENGTH), shared, publicKey);
         if (MessageDigest.isEqual(agree(once(secret, key), BASE_POINT), publicKey))

@@ -81,6 +81,13 @@ public record NewKey(ApiKey key, String secret)
             joined(addresses), encoded), null);
     }
 
+    /** The same key, which may also register destinations and withdraw. Only a trader's can, from behaviour 10 on. */
+    public NewKey withdrawing()
+    {
+        return new NewKey(new ApiKey(key.keyId(), key.participantId(), key.kind(), key.rights(), key.expireTimeNs(),
+            key.addresses(), key.credential(), true), secret);
+    }
+
     private static String newId()
     {
         return UUID.randomUUID().toString().replace("-", "");

@@ -126,6 +126,11 @@ public final class VenueLink
         return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.CONDITIONS;
     }
 
+    public boolean knowsFunding()
+    {
+        return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.FUNDING;
+    }
+
     /**
      * Sends a command for a participant. A venue with older rules gets it without its deadline.
      *

@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -274,6 +275,15 @@ public final class RecordsReader
         return rows;
     }
 
+    /** The same with the rows of his payments among them. */
+    List<Row> rowsWithPayments(final int participantId, final long afterSeq, final int limit)
+    {
+        final List<Row> rows = rows(participantId, afterSeq, limit);
+        rows.addAll(rows(PaymentRows.shadow(participantId), afterSeq, limit));
+        rows.sort(Comparator.comparingLong(Row::id));
+        return rows.subList(0, Math.min(limit, rows.size()));
+    }
+
     /** The participants whose keys changed behind an event, and perhaps just before it. */
     List<Integer> keyChanges(final long afterSeq)
     {
@@ -310,7 +320,8 @@ public final class RecordsReader
     public long keptAfter(final int participantId, final long afterSeq)
     {
         final Extent extent = extent();
-        return afterSeq >= extent.forgottenSeq() ? afterSeq : rows(participantId, extent.forgottenSeq(), 1).stream()
+        return afterSeq >= extent.forgottenSeq() ? afterSeq :
+            rowsWithPayments(participantId, extent.forgottenSeq(), 1).stream()
             .mapToLong(row -> row.eventSeq() - 1).findFirst().orElse(extent.reachedSeq());
     }
 }

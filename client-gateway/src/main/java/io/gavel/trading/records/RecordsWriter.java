@@ -32,6 +32,7 @@ import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.ShardsChangedDecoder;
@@ -205,6 +206,11 @@ final class RecordsWriter implements ProjectionWriter
         else if (OrderTermsDecoder.TEMPLATE_ID == templateId)
         {
             nextTerms = copy(buffer, offset, length);
+        }
+        else if (PaymentChangedDecoder.TEMPLATE_ID == templateId)
+        {
+            onPayment(new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header),
+                PaymentRows.body(epoch, copy(buffer, offset, length)));
         }
         else
         {
@@ -534,6 +540,20 @@ final class RecordsWriter implements ProjectionWriter
             -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch, null));
         move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.toAccountId(), event.assetId(),
             event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch, null));
+    }
+
+    // One row for the trader, and one for the asset's custodian.
+    private void onPayment(final PaymentChangedDecoder event, final byte[] body)
+    {
+        final int custodianId = event.assetCustodianId();
+        if (participants.has(event.participantId()))
+        {
+            addRow(Tables.id(eventSeq), PaymentRows.shadow(event.participantId()), 0, body);
+        }
+        if (custodianId >= 0 && custodianId != event.participantId() && participants.has(custodianId))
+        {
+            addRow(Tables.lastId(eventSeq), PaymentRows.shadow(custodianId), 0, body);
+        }
     }
 
     private void onDebtChanged(final DebtChangedDecoder event)

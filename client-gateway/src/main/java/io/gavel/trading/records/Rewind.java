@@ -67,7 +67,7 @@ final class Rewind
 
     private static void undo(final Row row, final Catalog catalog, final Holdings holdings)
     {
-        if (row.isMovement())
+        if (row.isMovement() && !row.isPayment())
         {
             final MovementBody moved = MovementBody.of(row.body());
             holdings.onBalance(moved.accountId(), moved.assetId(), moved.balanceMinor() - moved.amountMinor());

@@ -50,6 +50,12 @@ record Row(long id, int participantId, long timeNs, long orderId, byte[] body)
         return id == Tables.lastId(eventSeq()) && !isMovement();
     }
 
+    /** Whether it is one of the {@link PaymentRows}. All else takes it for a movement, as older builds do. */
+    boolean isPayment()
+    {
+        return PaymentRows.isShadow(participantId);
+    }
+
     boolean isMovement()
     {
         return 0 == orderId && !isKeyChange();

@@ -105,6 +105,14 @@ public final class Updates implements AutoCloseable
         /** The next updates, about 100 at most. Those of one event come in one call. */
         void onUpdates(List<Update> updates);
 
+        /**
+         * A payment has changed: one of the participant's, or for a custodian one of its assets. It comes in the same
+         * order of events as the updates.
+         */
+        default void onPayment(final PaymentUpdate update)
+        {
+        }
+
         /** False while it can take no more. It is asked again, and misses nothing. */
         boolean isReady();
 
@@ -223,6 +231,12 @@ public final class Updates implements AutoCloseable
                 .filter(execution -> execution.eventId() == answer.execId()));
     }
 
+    /** Any thread: completes once the rows up to an event were read, and after 100 ms at the latest. */
+    public CompletableFuture<Void> reached(final long eventSeq)
+    {
+        return hold(heldForRows, eventSeq);
+    }
+
     /** Gets the client order id of each row that the thread reads. */
     public SeenIds seenIds()
     {
@@ -331,7 +345,12 @@ public final class Updates implements AutoCloseable
             {
                 subscribers.getOrDefault(row.participantId(), Set.of()).forEach(Subscriber::onMarkedRow);
             }
-            if (row.isKeyChange())
+            if (row.isPayment())
+            {
+                subscribers.getOrDefault(PaymentRows.shadow(row.participantId()), Set.of())
+                    .forEach(Subscriber::readByPages);
+            }
+            else if (row.isKeyChange())
             {
                 onKeysChanged.accept(row.participantId());
             }
@@ -440,10 +459,18 @@ public final class Updates implements AutoCloseable
             }
         }
 
-        /** Such rows are rare, so a watcher gets them only by pages. */
         private void onMarkedRow()
         {
-            if (listener instanceof Watcher && !isBehind)
+            if (listener instanceof Watcher)
+            {
+                readByPages();
+            }
+        }
+
+        /** Marked rows and payments are rare, so they are delivered only by pages. */
+        private void readByPages()
+        {
+            if (!isBehind)
             {
                 afterSeq = Math.max(afterSeq, tailSeq);
                 fallBehind();
@@ -473,11 +500,13 @@ public final class Updates implements AutoCloseable
         /** False where it has to wait for its next rows. */
         private boolean readPage() throws SQLException
         {
-            Page page = live.page(extent, afterSeq, row -> row.participantId() == participantId, PAGE_ROWS);
+            final int shadowId = PaymentRows.shadow(participantId);
+            Page page = live.page(extent, afterSeq,
+                row -> row.participantId() == participantId || row.participantId() == shadowId, PAGE_ROWS);
             if (null == page)
             {
                 look();
-                page = new Page(reader.rows(participantId, afterSeq, PAGE_ROWS), extent.reachedSeq());
+                page = new Page(reader.rowsWithPayments(participantId, afterSeq, PAGE_ROWS), extent.reachedSeq());
                 connection.rollback();
             }
             if (afterSeq < extent.forgottenSeq())
@@ -497,7 +526,14 @@ public final class Updates implements AutoCloseable
             final List<Update> updates = new ArrayList<>();
             for (final Row row : rows)
             {
-                if (row.isMarked() && listener instanceof Watcher watcher)
+                if (row.isPayment())
+                {
+                    final PaymentUpdate payment = PaymentRows.update(row, reader.catalog);
+                    deliver(List.copyOf(updates), row.eventSeq());
+                    updates.clear();
+                    call(() -> listener.onPayment(payment));
+                }
+                else if (row.isMarked() && listener instanceof Watcher watcher)
                 {
                     final Execution cancel = row.isKeyChange() ? null : (Execution)reader.update(row);
                     deliver(List.copyOf(updates), row.eventSeq());

@@ -4,6 +4,7 @@ import io.gavel.client.BackPressureException;
 import io.gavel.client.GavelClient;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
+import io.gavel.trading.records.PaymentUpdate;
 import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 
@@ -46,6 +47,14 @@ final class BalanceWatch implements Updates.Listener
                 onChange(execution.report().accountId());
             }
         }
+    }
+
+    // A withdrawal's request and its end change what is held.
+    @Override
+    public void onPayment(final PaymentUpdate update)
+    {
+        listener.onPayment(update);
+        onChange(update.payment().accountId());
     }
 
     synchronized void onChange(final long accountId)

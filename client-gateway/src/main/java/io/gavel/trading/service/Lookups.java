@@ -5,6 +5,7 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.FeeRates;
+import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.schema.RejectReason;
@@ -110,6 +111,12 @@ public final class Lookups
     public CompletableFuture<List<FeeRates>> fees(final int participantId)
     {
         return link.onBehalfOf(participantId).fees();
+    }
+
+    /** The participant's fee tier and volume; empty where the venue has no tiers. */
+    public CompletableFuture<Optional<FeeStanding>> feeStanding(final int participantId)
+    {
+        return link.knowsFunding() ? link.onBehalfOf(participantId).feeStanding() : completedFuture(Optional.empty());
     }
 
     /** Who the participant is, and whether a kill switch stops him. */

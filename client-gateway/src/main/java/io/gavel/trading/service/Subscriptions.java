@@ -3,6 +3,7 @@ package io.gavel.trading.service;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.trading.keys.Keys;
+import io.gavel.trading.link.Coalesced;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -31,6 +33,7 @@ public final class Subscriptions implements AutoCloseable
     private final VenueLink link;
     final Records records;
     private final long patienceNs;
+    private final Coalesced<Void> newestKeys;
 
     /** Begins to follow the records. It has a participant's keys read anew whenever his access changes. */
     public Subscriptions(final VenueLink link, final Records records, final Keys keys)
@@ -43,6 +46,16 @@ public final class Subscriptions implements AutoCloseable
             accessChanges.merge(participantId, 1L, Long::sum);
             keys.refresh(participantId);
         });
+        newestKeys = new Coalesced<>(() -> link.self()
+            .thenCompose(self -> records.askBehind(self.eventSeq(), patienceNs, reader -> self.eventSeq()))
+            .thenCompose(updates::reached).thenCompose(reached -> keys.refreshed())
+            .orTimeout(patienceNs, TimeUnit.NANOSECONDS));
+    }
+
+    /** Completes once the gateway knows the API keys that the venue had at the call. */
+    public CompletableFuture<?> newestKeys()
+    {
+        return newestKeys.ask();
     }
 
     /**

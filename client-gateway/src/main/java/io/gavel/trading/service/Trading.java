@@ -45,7 +45,8 @@ public final class Trading
     // Every earlier deadline means the same.
     private static final Instant LONG_AGO = Instant.parse("2000-01-01T00:00:00Z");
 
-    private final VenueLink link;
+    final VenueLink link;
+
     private final Listings listings;
     private final Lookups lookups;
     private final Updates updates;

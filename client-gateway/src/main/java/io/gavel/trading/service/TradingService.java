@@ -6,8 +6,8 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.trading.keys.Keys;
 
 /**
- * What traders may want of a venue, whatever protocol they speak. A dialect gives each of its classes the parts that
- * it needs. All are for any thread, and own no state that matters.
+ * What traders and outside systems may want of a venue, whatever protocol they speak. A dialect gives each of its
+ * classes the parts that it needs. All are for any thread, and own no state that matters.
  *
  * <p>Futures complete on threads that must not block. They fail with {@link CommandRejectedException} or
  * {@link QueryRejectedException} where the venue refuses, and else as those of {@link GavelClient} do.
@@ -19,6 +19,9 @@ public class TradingService
     private final Subscriptions subscriptions;
     private final Listings listings;
     private final Keys keys;
+    private final Funding funding;
+    private final Custody custody;
+    private final Onboarding onboarding;
 
     public TradingService(final Trading trading, final Lookups lookups, final Subscriptions subscriptions,
         final Listings listings, final Keys keys)
@@ -28,11 +31,29 @@ public class TradingService
         this.subscriptions = subscriptions;
         this.listings = listings;
         this.keys = keys;
+        funding = new Funding(trading, lookups, listings);
+        custody = new Custody(funding);
+        onboarding = new Onboarding(trading, keys);
     }
 
     public Trading trading()
     {
         return trading;
+    }
+
+    public Funding funding()
+    {
+        return funding;
+    }
+
+    public Custody custody()
+    {
+        return custody;
+    }
+
+    public Onboarding onboarding()
+    {
+        return onboarding;
     }
 
     public Lookups lookups()

@@ -9,6 +9,7 @@ import io.javalin.http.Context;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /**
  * A request and its parameters. An {@link ApiException} says what is wrong with one.
@@ -63,6 +64,29 @@ record Call(Context context, Key key, byte[] body)
             throw ApiException.invalidParameter("expected /v1/order/{orderId}, or /v1/order?clOrdId= with your own id");
         }
         return orderId == null ? OrderId.ofClient(text("clOrdId")) : OrderId.of(parse("orderId", orderId));
+    }
+
+    long paymentId()
+    {
+        return parse("paymentId", context.pathParam("paymentId"));
+    }
+
+    static <T> T required(final String name, final T value)
+    {
+        if (value == null)
+        {
+            throw ApiException.invalidParameter(name + " is missing");
+        }
+        return value;
+    }
+
+    static <T> T oneOf(final String name, final T value, final Object... allowed)
+    {
+        if (!List.of(allowed).contains(required(name, value)))
+        {
+            throw ApiException.invalidParameter(name + ": expected one of " + List.of(allowed));
+        }
+        return value;
     }
 
     private static long parse(final String name, final String text)

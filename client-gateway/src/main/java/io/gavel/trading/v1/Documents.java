@@ -2,6 +2,10 @@ package io.gavel.trading.v1;
 
 import io.gavel.client.Account;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FeeRates;
+import io.gavel.client.FeeStanding;
+import io.gavel.client.TradingState;
+import io.gavel.client.TradingStates;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
@@ -9,11 +13,16 @@ import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.records.Terms;
 
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The JSON objects of the API. What is absent is left out; numbers that may exceed 2^53 are text. */
 public final class Documents
@@ -90,12 +99,35 @@ public final class Documents
     {
         return of("accountId", account.accountId(), "status", account.status(), "killed", account.isKilled(),
             "balances", account.balances().stream().map(balance -> of("asset", balance.asset().symbol(),
-                "balance", balance.balance(), "held", balance.held(), "available", balance.available())).toList());
+                "balance", balance.balance(), "held", balance.held(), "available", balance.available(),
+                "debt", balance.debt().signum() == 0 ? null : balance.debt())).toList());
+    }
+
+    /** The rates of each class that has instruments. */
+    static Map<String, Object> fees(
+        final List<FeeRates> byClass, final TradingStates states, final Optional<FeeStanding> standing)
+    {
+        final Map<Integer, List<String>> symbols = states.instruments().stream().collect(Collectors.groupingBy(
+            TradingState::feeClass, TreeMap::new,
+            Collectors.mapping(state -> state.instrument().symbol(), Collectors.toList())));
+        return of("rates", symbols.keySet().stream().map(byClass::get).map(rates -> of("feeClass", rates.feeClass(),
+            "symbols", symbols.get(rates.feeClass()), "makerRate", share(rates.makerRate()),
+            "makerRebateRate", share(rates.makerRebateRate()), "takerRate", share(rates.takerRate()),
+            "auctionRate", share(rates.auctionRate()))).toList(),
+            "tier", standing.map(own -> of("level", own.tier(), "asset", own.asset().symbol(),
+            "volume", own.volume(), "nextVolume", own.nextTierVolume())).orElse(null));
+    }
+
+    // The venue's rates are millionths.
+    private static BigDecimal share(final int rate)
+    {
+        return BigDecimal.valueOf(rate, 6);
     }
 
     static Map<String, Object> key(final Key key, final String secret)
     {
-        return of("keyId", key.keyId(), "kind", key.kind(), "rights", key.rights(), "expireTime", key.expireTime(),
+        return of("keyId", key.keyId(), "kind", key.kind(), "rights", key.rights(),
+            "mayWithdraw", key.mayWithdraw() ? Boolean.TRUE : null, "expireTime", key.expireTime(),
             "addresses", key.addresses(), "secret", secret);
     }
 
@@ -103,6 +135,12 @@ public final class Documents
         final String name, final RecordsReader.Page<T> page, final Function<T, ?> document)
     {
         return of(name, page.rows().stream().map(document).toList(), "next", Objects.toString(page.next(), null));
+    }
+
+    static <T> CompletableFuture<?> list(
+        final String name, final Function<T, ?> document, final CompletableFuture<List<T>> rows)
+    {
+        return rows.thenApply(all -> Map.of(name, all.stream().map(document).toList()));
     }
 
     static String text(final long number)

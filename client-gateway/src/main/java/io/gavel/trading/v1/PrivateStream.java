@@ -9,6 +9,7 @@ import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
+import io.gavel.trading.records.PaymentUpdate;
 import io.gavel.trading.records.Update;
 import io.gavel.trading.service.AccountListener;
 import io.gavel.trading.service.Subscriptions;
@@ -39,7 +40,7 @@ final class PrivateStream implements Consumer<String>, AccountListener
 
     /** The only message of a client; null is what he leaves out. */
     record Logon(String op, String key, String time, String signature, Long afterSeq, Boolean balances,
-        Long cancelOnDisconnectMs)
+        Boolean payments, Long cancelOnDisconnectMs)
     {
     }
 
@@ -126,6 +127,17 @@ final class PrivateStream implements Consumer<String>, AccountListener
                 peer.send(Documents.message(updates.stream().skip(i)
                     .takeWhile(half -> half.eventSeq() == update.eventSeq()).map(Movement.class::cast).toList()));
             }
+        }
+    }
+
+    // Only on request, as an older client may not expect this type of message.
+    @Override
+    public void onPayment(final PaymentUpdate update)
+    {
+        if (Boolean.TRUE.equals(logon.payments))
+        {
+            seq = update.eventId();
+            peer.send(FundingDocuments.message(update));
         }
     }
 

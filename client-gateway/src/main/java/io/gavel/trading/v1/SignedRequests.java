@@ -2,6 +2,7 @@ package io.gavel.trading.v1;
 
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
@@ -34,21 +35,33 @@ public record SignedRequests(Requests requests)
         }
     }
 
-    /** The key of a request; an {@link ApiException} says why there is none. */
+    /** The trader's key of a request; an {@link ApiException} says why there is none. */
     public Key check(final Context context, final byte[] body, final KeyRights needed)
+    {
+        return check(context, body, needed, Role.TRADER);
+    }
+
+    /** The same for a route of any role. */
+    public Key check(final Context context, final byte[] body, final KeyRights needed, final Role role)
     {
         return check(Proof.of(context::header),
             context.req().getMethod() + '\n' + context.req().getRequestURI() + '\n' +
-            Objects.toString(context.req().getQueryString(), ""), body, requests.address(context), needed);
+            Objects.toString(context.req().getQueryString(), ""), body, requests.address(context), needed, role);
     }
 
-    /** The same for a POST without a query. */
+    /** The same for a trader's POST without a query. */
     public Key check(final Post post, final KeyRights needed)
     {
         return check(Proof.of(post.headers()), "POST\n" + post.path() + '\n', post.body(), post.from(), needed);
     }
 
     Key check(final Proof proof, final String target, final byte[] body, final InetAddress from, final KeyRights needed)
+    {
+        return check(proof, target, body, from, needed, Role.TRADER);
+    }
+
+    private Key check(final Proof proof, final String target, final byte[] body, final InetAddress from,
+        final KeyRights needed, final Role role)
     {
         if (proof.keyId == null || proof.time == null || proof.signature == null)
         {
@@ -66,7 +79,7 @@ public record SignedRequests(Requests requests)
                 requests.once(key, text, timeMs, WINDOW_MS);
             }
             return isSigned;
-        }, from, needed);
+        }, from, needed, role);
     }
 
     private long timeMs(final String timeUs)

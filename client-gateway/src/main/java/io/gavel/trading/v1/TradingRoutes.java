@@ -1,10 +1,12 @@
 package io.gavel.trading.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.ApiKey;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.openapi.ApiPage;
 import io.gavel.openapi.ApiPageRoutes;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Download;
 import io.gavel.trading.http.Post;
@@ -47,6 +49,8 @@ import java.util.function.Supplier;
 
 import static io.gavel.schema.KeyRights.READ;
 import static io.gavel.schema.KeyRights.TRADE;
+import static io.gavel.trading.v1.Call.required;
+import static io.gavel.trading.v1.Documents.list;
 import static io.javalin.http.HandlerType.*;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -64,22 +68,12 @@ public final class TradingRoutes implements Dialect
     private Supplier<String> notifierWarning = () -> "";
     private final List<Route> routes = new ArrayList<>();
 
-    /**
-     * What is answered where.
-     *
-     * @param needed     of the key; null for a request that is not signed.
-     * @param parameters that its query may have.
-     */
-    record Route(HandlerType method, String path, KeyRights needed, List<String> parameters,
-        Function<Call, CompletableFuture<?>> handler)
-    {
-    }
-
     record TransferRequest(Long requestKey, Long fromAccountId, Long toAccountId, String asset, BigDecimal amount)
     {
     }
 
-    record KeyRequest(KeyRights rights, Instant expireTime, List<String> addresses, String publicKey)
+    record KeyRequest(
+        KeyRights rights, Boolean mayWithdraw, Instant expireTime, List<String> addresses, String publicKey)
     {
     }
 
@@ -142,6 +136,7 @@ public final class TradingRoutes implements Dialect
             call -> page("transfers", query(call), RecordsReader::movements,
             withAssetIds(call, Documents::transfer, movement -> movement.asset().assetId())));
         add(POST, "/v1/transfers", TRADE, "", this::transfer);
+        add(GET, "/v1/fees", READ, "", this::fees);
         add(GET, "/v1/reports", READ, "", call -> completedFuture(Map.of("kinds", reports().kinds())));
         add(GET, REPORT, READ, "format rows day from to year at account symbol order asset currency washSales digital",
             this::report);
@@ -157,6 +152,9 @@ public final class TradingRoutes implements Dialect
         add(PUT, "/v1/dead-mans-timer", TRADE, "", call -> service.trading().deadMansTimer(call.participantId(),
             Duration.ofMillis(required("timeoutMs", call.body(DeadMansTimer.class).timeoutMs)))
             .thenApply(untilNs -> Documents.of("untilNs", Documents.text(untilNs))));
+        new FundingRoutes(service).addTo(this::add);
+        new CustodianRoutes(service).addTo(Route.table(Role.CUSTODIAN, routes));
+        new OnboardingRoutes(service, requests).addTo(Route.table(Role.ONBOARDING, routes));
 
         add(GET, "/v1/time", null, "",
             call -> completedFuture(
@@ -171,8 +169,7 @@ public final class TradingRoutes implements Dialect
     private void add(final HandlerType method, final String path, final KeyRights needed, final String parameters,
         final Function<Call, CompletableFuture<?>> handler)
     {
-        routes.add(new Route(
-            method, path, needed, parameters.isEmpty() ? List.of() : List.of(parameters.split(" ")), handler));
+        Route.table(Role.TRADER, routes).add(method, path, needed, parameters, handler);
     }
 
     List<Route> routes()
@@ -196,7 +193,7 @@ public final class TradingRoutes implements Dialect
     public boolean serves(final String path)
     {
         return PrivateStream.PATH.equals(path) || PAGE.paths().contains(path) ||
-            routes.stream().anyMatch(route -> path.startsWith(route.path));
+            routes.stream().anyMatch(route -> route.isBeginningOf(path));
     }
 
     @Override
@@ -222,17 +219,19 @@ public final class TradingRoutes implements Dialect
     @Override
     public void addTo(final RoutesConfig server)
     {
-        routes.forEach(route -> server.addHttpHandler(route.method, route.path, context ->
+        routes.forEach(route -> server.addHttpHandler(route.method(), route.path(), context ->
         {
             final byte[] body = requests.body(context);
-            final Key key = route.needed == null ? null : signed.check(context, body, route.needed);
+            final Key key = route.needed() == null ? null :
+                signed.check(context, body, route.needed(), route.role());
             checkQuery(route, context.queryString());
-            if ((route.method == GET || route.method == DELETE) && !Requests.isBlank(body))
+            if ((route.method() == GET || route.method() == DELETE) && !Requests.isBlank(body))
             {
-                throw ApiException.invalidParameter("a " + route.method + " has no body: put parameters in the query");
+                throw ApiException.invalidParameter(
+                    "a " + route.method() + " has no body: put parameters in the query");
             }
-            final CompletableFuture<?> answer = route.handler.apply(new Call(context, key, body));
-            if (REPORT.equals(route.path))
+            final CompletableFuture<?> answer = route.handler().apply(new Call(context, key, body));
+            if (REPORT.equals(route.path()))
             {
                 context.future(() -> answer.thenAccept(download -> ((Download)download).sendTo(context)));
             }
@@ -259,15 +258,15 @@ public final class TradingRoutes implements Dialect
         for (final String pair : query == null || query.isEmpty() ? new String[0] : query.split("&"))
         {
             final String name = pair.split("=", 2)[0];
-            if (!route.parameters.contains(name))
+            if (!route.parameters().contains(name))
             {
-                throw ApiException.invalidParameter("unknown parameter " + name + ": expected " + route.parameters);
+                throw ApiException.invalidParameter("unknown parameter " + name + ": expected " + route.parameters());
             }
             if (!given.add(name))
             {
                 throw ApiException.invalidParameter(name + " is given twice");
             }
-            if (route.method == DELETE && pair.length() <= name.length() + 1)
+            if (route.method() == DELETE && pair.length() <= name.length() + 1)
             {
                 throw ApiException.invalidParameter(name + " is empty: give it a value, or leave it out");
             }
@@ -368,12 +367,6 @@ public final class TradingRoutes implements Dialect
         });
     }
 
-    private static <T> CompletableFuture<?> list(
-        final String name, final Function<T, ?> document, final CompletableFuture<List<T>> rows)
-    {
-        return rows.thenApply(all -> Map.of(name, all.stream().map(document).toList()));
-    }
-
     private TraderReports reports()
     {
         if (reports == null)
@@ -404,6 +397,14 @@ public final class TradingRoutes implements Dialect
             required("amount", asked.amount), asked.requestKey).thenApply(balance -> Map.of("fromBalance", balance));
     }
 
+    private CompletableFuture<?> fees(final Call call)
+    {
+        return service.lookups().feeStanding(call.participantId())
+            .thenCompose(standing -> service.lookups().fees(call.participantId())
+            .thenCombine(service.listings().tradingStates(),
+            (rates, states) -> Documents.fees(rates, states, standing)));
+    }
+
     private CompletableFuture<?> addKey(final Call call)
     {
         final KeyRequest asked = call.body(KeyRequest.class);
@@ -417,7 +418,8 @@ public final class TradingRoutes implements Dialect
             NewKey.hmac(keyId, service.keys().sealingKey(), call.participantId(), rights, expireTime, addresses,
                 requests.clock()) :
             NewKey.ed25519(asked.publicKey, call.participantId(), rights, expireTime, addresses, requests.clock());
-        return service.keys().add(made.key(), call.key()).thenApply(key -> Documents.key(key, made.secret()));
+        final ApiKey key = (Boolean.TRUE.equals(asked.mayWithdraw) ? made.withdrawing() : made).key();
+        return service.keys().add(key, call.key()).thenApply(added -> Documents.key(added, made.secret()));
     }
 
     private CompletableFuture<?> killSwitch(final Call call)
@@ -426,14 +428,5 @@ public final class TradingRoutes implements Dialect
         return service.trading().killSwitch(call.participantId(), asked.accountId == null ? 0 : asked.accountId,
             required("engaged", asked.engaged))
             .thenApply(done -> Documents.of("engaged", asked.engaged, "accountId", asked.accountId));
-    }
-
-    private static <T> T required(final String name, final T value)
-    {
-        if (value == null)
-        {
-            throw ApiException.invalidParameter(name + " is missing");
-        }
-        return value;
     }
 }

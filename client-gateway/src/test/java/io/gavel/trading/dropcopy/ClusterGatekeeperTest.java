@@ -126,7 +126,7 @@ class ClusterGatekeeperTest
             final long id = new SelfQueryDecoder().wrapAndApplyHeader(message, offset, header).correlationId();
             final int encoded = new SelfReplyEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).correlationId(id)
                 .timeNs(1).participantId(8).ofParticipantId(3).role(Role.DROP_COPY_READER).name("copy").epoch(9)
-                .encodedLength();
+                .exactRole(Role.DROP_COPY_READER).encodedLength();
             while (session.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoded) < 0)
             {
                 Thread.onSpinWait();

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gavel.schema.Role;
 import org.junit.jupiter.api.Test;
 
+import java.util.EnumSet;
+
 /** Who may read whose executions. */
 class ReaderTest
 {
@@ -24,7 +26,7 @@ class ReaderTest
         assertEquals(Reader.NOBODY, read(Role.DROP_COPY_READER, 7));
         assertEquals(7, read(Role.OPERATOR, Reader.NOBODY));
         assertEquals(3, read(Role.OPERATOR, 3));
-        for (final Role role : new Role[]{Role.MARKET_DATA_READER, Role.RISK_OFFICER, Role.NULL_VAL})
+        for (final Role role : EnumSet.complementOf(EnumSet.of(Role.TRADER, Role.DROP_COPY_READER, Role.OPERATOR)))
         {
             assertEquals(Reader.NOBODY, read(role, Reader.NOBODY), role.name());
             assertEquals(Reader.NOBODY, read(role, 7), role.name());

@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FeeRates;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
@@ -8,9 +9,11 @@ import io.gavel.gateway.Certificates;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.OutsideSystems;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
 import io.gavel.trading.keys.NewKey;
@@ -382,6 +385,37 @@ class BrokerSessionTest
         assertEquals("", answer(connect(), "554=the session's own"));
         done(venue.operator().enableParticipant(trader.participantId()));
         await().until(() -> answer(connect(), "554=the session's own").contains("|35=A|"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "CUSTODIAN", "ONBOARDING" })
+    void shouldRefuseTheLogonsOfOutsideSystems(final Role role) throws Exception
+    {
+        final NewKey own = OutsideSystems.add(venue, role.name(), role);
+        venue.gateway().service().keys().refreshAll().join();
+        session.participantId = own.key().participantId();
+        for (final boolean isDropCopy : new boolean[]{false, true})
+        {
+            session.compId = role.name() + isDropCopy;
+            session.isDropCopy = isDropCopy;
+            registry.put(session.password("the session's own"));
+            assertEquals("", answer(connect(), "553=" + own.key().keyId() + "|554=" + own.secret()));
+            assertEquals("", answer(connect(), "554=the session's own"));
+        }
+        done(venue.operator().setRole(session.participantId, Role.TRADER, -1));
+        await().until(() -> answer(connect(), "554=the session's own").contains("|35=A|"));
+    }
+
+    @Test
+    void shouldReportARebateAsACommissionBelowZero() throws Exception
+    {
+        done(venue.operator().ledger().setFees(new FeeRates(trader.participantId(), 0, 0, 2_000, 0, 500)));
+        try (Broker broker = logOn(FixVersion.FIX44))
+        {
+            broker.send("35=D|11=a|44=100").expect("150=0");
+            sell(4);
+            broker.expect("150=F|12=-0.2000");
+        }
     }
 
     @Test

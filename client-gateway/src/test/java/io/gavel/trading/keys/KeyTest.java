@@ -65,6 +65,31 @@ class KeyTest
         }
     }
 
+    @Test
+    void shouldTellAKeyThatMayWithdrawFromOneThatMayNot()
+    {
+        final ApiKey paying = made.withdrawing().key();
+        assertTrue(new Key(paying, master).isSame(paying));
+        assertFalse(new Key(paying, master).isSame(made.key()));
+        assertFalse(new Key(made.key(), master).isSame(paying));
+        assertFalse(new Key(made.key(), master).isResealedAs(new Key(paying, master)));
+    }
+
+    @Test
+    void shouldOpenAFirstKeyWhoeverOwnsItAndKeepItThroughARotation()
+    {
+        final FirstKey first = new FirstKey("abc", "t".repeat(32), made, master.sealingKey());
+        // SHA-256 of "abc", as FIPS 180 gives it.
+        assertEquals("c-ba7816bf8f01cfea414140de5dae22", first.traderName());
+        final ApiKey added = new ApiKey(
+            first.key().keyId(), 9, KeyKind.HMAC_SHA256, KeyRights.TRADE, 0, "", first.key().credential(), true);
+        final MasterKey next = new MasterKey("n".repeat(32));
+        final ApiKey resealed = new ApiKey(
+            added.keyId(), 9, KeyKind.HMAC_SHA256, KeyRights.TRADE, 0, "", next.after(master).reseal(added), true);
+        assertTrue(new Key(added, master).isResealedAs(new Key(resealed, next)));
+        assertTrue(new Key(withCredential(9, added.credential()), master).isUnopened());
+    }
+
     private ApiKey withCredential(final int owner, final byte[] credential)
     {
         return new ApiKey(made.key().keyId(), owner, KeyKind.HMAC_SHA256, KeyRights.TRADE, 0, "", credential);

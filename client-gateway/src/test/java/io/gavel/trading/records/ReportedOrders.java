@@ -8,6 +8,9 @@ import io.gavel.schema.Liquidity;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
+import io.gavel.schema.PaymentChangedEncoder;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardsChangedEncoder;
 import io.gavel.schema.Side;
@@ -136,6 +139,14 @@ final class ReportedOrders
     void addShard()
     {
         next(new ShardsChangedEncoder()).shardCount(2);
+    }
+
+    /** A deposit is reported. */
+    void payment(final int participantId, final int custodianId)
+    {
+        next(new PaymentChangedEncoder()).paymentId(eventSeq).participantId(participantId).assetId(1).amountMinor(1)
+            .kind(PaymentKind.DEPOSIT).status(PaymentStatus.PENDING).previousStatus(PaymentStatus.NULL_VAL)
+            .assetCustodianId(custodianId);
     }
 
     void cancel(final Order order)

@@ -31,7 +31,8 @@ final class OpenApi
             return;
         }
         final JsonNode operation = DOCUMENT.get("paths").get(target.replaceFirst("\\?.*", "")
-            .replaceFirst("/order/.*", "/order/{orderId}").replaceFirst("/keys/.*", "/keys/{keyId}"))
+            .replaceFirst("/order/.*", "/order/{orderId}").replaceFirst("/keys/.*", "/keys/{keyId}")
+            .replaceFirst("/(withdrawals|payments)/\\d+", "/$1/{paymentId}"))
             .get(method.toLowerCase(Locale.ROOT));
         assertFits(operation.at("/responses/200/content/application~1json/schema"), answer.body());
         if (!body.isEmpty())

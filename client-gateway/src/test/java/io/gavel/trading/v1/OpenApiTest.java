@@ -2,6 +2,7 @@ package io.gavel.trading.v1;
 
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.notices.NotifierRoutes;
+import io.gavel.trading.service.Custody;
 import io.gavel.trading.service.OrderChange;
 import io.gavel.trading.service.OrderRequest;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,10 @@ class OpenApiTest
 
     @ParameterizedTest
     @ValueSource(classes = { OrderRequest.class, OrderChange.class, TradingRoutes.TransferRequest.class,
-        TradingRoutes.KeyRequest.class, TradingRoutes.KillSwitch.class, TradingRoutes.DeadMansTimer.class })
+        TradingRoutes.KeyRequest.class, TradingRoutes.KillSwitch.class, TradingRoutes.DeadMansTimer.class,
+        FundingRoutes.DestinationRequest.class, FundingRoutes.WithdrawalRequest.class,
+        CustodianRoutes.DepositReport.class, CustodianRoutes.WithdrawalOutcome.class, Custody.Restatement.class,
+        CustodianRoutes.Reconciliation.class, OnboardingRoutes.SignUp.class, OnboardingRoutes.IdentityCheck.class })
     void shouldListEveryFieldOfABody(final Class<?> body)
     {
         assertEquals(Arrays.stream(body.isRecord() ? body.getDeclaredFields() : body.getFields())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.MassCancel;
+import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.RouteTable;
@@ -414,10 +415,11 @@ class TradingRoutesTest
     {
         final SigningClient brief = newKey("`rights`:`READ`,`expireTime`:`" + Instant.now().plusSeconds(3) + "`");
         final SigningClient viewer = newKey("`rights`:`READ`");
-        for (final TradingRoutes.Route route : new TradingRoutes(null, null).routes())
+        for (final Route route : new TradingRoutes(null, null).routes())
         {
             final String request = route.method().name() + " " + route.path().replaceFirst("\\{.*", "1");
-            assertEquals(!request.startsWith("GET"), send(viewer, request).status() == 403, request);
+            assertEquals(!request.startsWith("GET") || route.role() != Role.TRADER,
+                send(viewer, request).status() == 403, request);
         }
         refused(404, "NO_REPORTS", send(viewer, "GET /v1/reports/statement"));
         refused(403, "ADDRESS_NOT_ALLOWED",

@@ -36,9 +36,9 @@ public final class WireEnum<E>
         new WireEnum<>((raw) -> OrdType.get((short)raw), OrdType.NULL_VAL);
     public static final WireEnum<RejectReason> REJECT_REASON =
         new WireEnum<>(RejectReason::get, RejectReason.NULL_VAL);
-    static final WireEnum<PaymentKind> PAYMENT_KIND =
+    public static final WireEnum<PaymentKind> PAYMENT_KIND =
         new WireEnum<>((raw) -> PaymentKind.get((short)raw), PaymentKind.NULL_VAL);
-    static final WireEnum<PaymentStatus> PAYMENT_STATUS =
+    public static final WireEnum<PaymentStatus> PAYMENT_STATUS =
         new WireEnum<>((raw) -> PaymentStatus.get((short)raw), PaymentStatus.NULL_VAL);
     static final WireEnum<Role> ROLE =
         new WireEnum<>((raw) -> Role.get((short)raw), Role.NULL_VAL);

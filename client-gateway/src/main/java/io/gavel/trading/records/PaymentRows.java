@@ -1,0 +1,62 @@
+package io.gavel.trading.records;
+
+import io.gavel.client.Payment;
+import io.gavel.client.query.WireEnum;
+import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.venue.Asset;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteBuffer;
+
+/**
+ * How rows keep changes of payments, so that older builds on the same database pass them over. Those builds know no
+ * further kind of row. So a participant's payments lie under a <i>shadow id</i> below -1, which nobody asks them for.
+ * A body begins as a {@link MovementBody} that moves nothing, in case that they undo it, and the event follows.
+ */
+final class PaymentRows
+{
+    private static final int EVENT_OFFSET = noMovement(0).length;
+
+    private PaymentRows()
+    {
+    }
+
+    /** The shadow id of a participant, and the participant of a shadow id. */
+    static int shadow(final int id)
+    {
+        return -2 - id;
+    }
+
+    static boolean isShadow(final int id)
+    {
+        return id < -1;
+    }
+
+    static byte[] body(final int epoch, final byte[] event)
+    {
+        return ByteBuffer.allocate(EVENT_OFFSET + event.length).put(noMovement(epoch)).put(event).array();
+    }
+
+    // With an action, as the event's first byte would else be read as one.
+    private static byte[] noMovement(final int epoch)
+    {
+        return new MovementBody(0, 0, 0, 0, 0, 0, epoch, CorporateActionType.SPLIT).bytes();
+    }
+
+    static PaymentUpdate update(final Row row, final Catalog catalog)
+    {
+        final PaymentChangedDecoder event = new PaymentChangedDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(row.body()), EVENT_OFFSET, new MessageHeaderDecoder());
+        final Asset asset = catalog.asset(event.assetId());
+        final PaymentStatus previous = WireEnum.PAYMENT_STATUS.get(event.previousStatusRaw());
+        return new PaymentUpdate(row.eventSeq(), MovementBody.of(row.body()).epoch(), new Payment(event.paymentId(),
+            event.changeId(), event.createdNs(), event.changedNs(), WireEnum.PAYMENT_KIND.get(event.kindRaw()),
+            WireEnum.PAYMENT_STATUS.get(event.statusRaw()), event.participantId(), event.accountId(), asset,
+            asset.toDecimal(event.amountMinor()), asset.toDecimal(event.feeMinor()), event.custodianId(),
+            event.reference(), event.clientId(), event.address(), event.tag()),
+            PaymentStatus.NULL_VAL == previous ? null : previous);
+    }
+}

@@ -1,0 +1,122 @@
+package io.gavel.trading.v1;
+
+import io.gavel.client.Payment;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.trading.http.Requests;
+import io.gavel.trading.service.Custody;
+import io.gavel.trading.service.TradingService;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import static io.gavel.schema.KeyRights.READ;
+import static io.gavel.schema.KeyRights.TRADE;
+import static io.gavel.trading.v1.Call.oneOf;
+import static io.gavel.trading.v1.Call.required;
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.POST;
+
+/** All that a key of the role CUSTODIAN can do. */
+record CustodianRoutes(TradingService service)
+{
+    private static final String ROOT = "/v1/custodian";
+    private static final String WITHDRAWAL = ROOT + "/withdrawals/{paymentId}";
+    private static final String FILTERS = "kind asset cursor";
+
+    record DepositReport(String reference, Long accountId, String asset, BigDecimal amount, PaymentStatus status)
+    {
+    }
+
+    record WithdrawalOutcome(String reference)
+    {
+    }
+
+    record Reconciliation(String asset, Integer epoch)
+    {
+    }
+
+    void addTo(final Route.Table routes)
+    {
+        routes.add(GET, ROOT + "/assets", READ, "", call ->
+            Documents.list("assets", FundingDocuments::custodiansTerms, custody().assets(call.participantId())));
+        routes.add(GET, ROOT + "/payments", READ, FILTERS,
+            call -> custody().changes(call.participantId(), kind(call), call.text("asset"), call.number("cursor", 0))
+                .thenApply(FundingDocuments::changes));
+        routes.add(GET, ROOT + "/open-payments", READ, FILTERS,
+            call -> custody().open(call.participantId(), kind(call), call.text("asset"), call.number("cursor", 0))
+                .thenApply(page -> FundingDocuments.page("payments", page)));
+        routes.add(GET, ROOT + "/payments/{paymentId}", READ, "",
+            payment(call -> service.funding().payment(call.participantId(), call.paymentId())));
+        routes.add(POST, ROOT + "/deposits", TRADE, "", payment(this::reportDeposit));
+        routes.add(POST, WITHDRAWAL + "/take", TRADE, "", payment(this::take));
+        routes.add(POST, WITHDRAWAL + "/complete", TRADE, "", payment(call ->
+            custody().complete(call.participantId(), call.paymentId(), required("reference", reference(call)))));
+        routes.add(POST, WITHDRAWAL + "/fail", TRADE, "",
+            payment(call -> custody().fail(call.participantId(), call.paymentId(), reference(call))));
+        routes.add(POST, WITHDRAWAL + "/restate", TRADE, "", payment(this::restate));
+        routes.add(POST, ROOT + "/reconciliations", TRADE, "", this::endReconciliation);
+    }
+
+    private Custody custody()
+    {
+        return service.custody();
+    }
+
+    private static Function<Call, CompletableFuture<?>> payment(
+        final Function<Call, CompletableFuture<Payment>> handler)
+    {
+        return call -> handler.apply(call).thenApply(FundingDocuments::payment);
+    }
+
+    private static PaymentKind kind(final Call call)
+    {
+        final String kind = call.text("kind");
+        return kind == null ? null : PaymentKind.valueOf(oneOf("kind", kind, "DEPOSIT", "WITHDRAWAL"));
+    }
+
+    private static String reference(final Call call)
+    {
+        return Requests.isBlank(call.body()) ? null : call.body(WithdrawalOutcome.class).reference;
+    }
+
+    private CompletableFuture<Payment> reportDeposit(final Call call)
+    {
+        final DepositReport told = call.body(DepositReport.class);
+        return custody().reportDeposit(call.participantId(), required("reference", told.reference),
+            required("accountId", told.accountId), required("asset", told.asset), required("amount", told.amount),
+            oneOf("status", told.status, PaymentStatus.PENDING, PaymentStatus.CREDITED, PaymentStatus.REVERSED));
+    }
+
+    private CompletableFuture<Payment> take(final Call call)
+    {
+        if (!Requests.isBlank(call.body()))
+        {
+            throw ApiException.invalidParameter("this request has no body");
+        }
+        return custody().take(call.participantId(), call.paymentId());
+    }
+
+    private CompletableFuture<Payment> restate(final Call call)
+    {
+        final Custody.Restatement told = call.body(Custody.Restatement.class);
+        required("accountId", told.accountId());
+        required("asset", told.asset());
+        required("amount", told.amount());
+        required("fee", told.fee());
+        required("address", told.address());
+        required("clientId", told.clientId());
+        oneOf("status", told.status(), PaymentStatus.TAKEN, PaymentStatus.COMPLETED, PaymentStatus.FAILED);
+        return custody().restate(call.participantId(), call.paymentId(), told);
+    }
+
+    private CompletableFuture<?> endReconciliation(final Call call)
+    {
+        final Reconciliation told = call.body(Reconciliation.class);
+        return custody().endReconciliation(call.participantId(), required("asset", told.asset),
+            required("epoch", told.epoch)).thenApply(ended -> Map.of());
+    }
+}

@@ -1,0 +1,72 @@
+package io.gavel.trading.v1;
+
+import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.backup.ReadingProgress;
+import io.gavel.cluster.backup.Restore;
+import io.gavel.trading.OutsideSystems;
+import io.gavel.trading.SigningClient.Answer;
+import io.gavel.trading.TradedVenue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A restore loses a withdrawal that the custodian has paid, and the custodian tells the venue of it by REST. */
+@Tag("slow")
+@Timeout(300)
+class ReconciliationTest
+{
+    private static final String WITHDRAWAL =
+        "POST /v1/withdrawals {`clientId`:`a`,`asset`:`USD`,`amount`:100,`address`:`token-1`}";
+
+    @Test
+    void shouldPayALostWithdrawalOnce() throws Exception
+    {
+        try (TradedVenue venue = new TradedVenue())
+        {
+            final Api bank = new Api(venue.url(), OutsideSystems.addTo(venue).custodian());
+            final TradedVenue.Trader trader = venue.trader();
+            final Api alice = new Api(venue.url(), venue.add(OutsideSystems.key(trader.participantId()).withdrawing()));
+            alice.done("POST /v1/destinations {`asset`:`USD`,`address`:`token-1`}");
+            final TestCluster cluster = venue.cluster();
+            final Path backup = venue.directory().resolve("backup");
+            cluster.stopAll();
+            Restore.run(cluster.dataDir(0), List.of(backup), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+            cluster.startAll();
+
+            awaitWithdrawals(alice, "OPEN");
+            final String id = alice.done(WITHDRAWAL).text("paymentId");
+            bank.done("POST /v1/custodian/withdrawals/" + id + "/take");
+            cluster.stopAll();
+            Files.move(cluster.dataDir(0), venue.directory().resolve("lost"));
+            Files.move(backup, cluster.dataDir(0));
+            cluster.startAll();
+
+            awaitWithdrawals(alice, "RECONCILING");
+            alice.refused(422, "NOT_RECONCILED", WITHDRAWAL);
+            final int epoch = bank.done("GET /v1/custodian/assets").body().findValue("unreconciledEpoch").asInt();
+            final Answer restated = bank.done("POST /v1/custodian/withdrawals/" + id + "/restate {`accountId`:" +
+                trader.accountId() + ",`asset`:`USD`,`amount`:100,`fee`:1,`address`:`token-1`,`clientId`:`a`," +
+                "`status`:`COMPLETED`,`reference`:`out-1`}");
+            bank.done("POST /v1/custodian/reconciliations {`asset`:`USD`,`epoch`:" + epoch + "}");
+
+            awaitWithdrawals(alice, "OPEN");
+            assertEquals(id + " COMPLETED", restated.text("paymentId") + " " + restated.text("status"));
+            assertEquals(restated, alice.done(WITHDRAWAL));
+            assertEquals("999899.0000", alice.done("GET /v1/accounts").body().findValue("balance").asText());
+        }
+    }
+
+    private static void awaitWithdrawals(final Api trader, final String state)
+    {
+        await().atMost(Duration.ofSeconds(90))
+            .until(() -> trader.send("GET /v1/funding").body().at("/assets/0/withdrawals").asText(), state::equals);
+    }
+}
