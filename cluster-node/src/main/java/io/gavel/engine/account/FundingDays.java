@@ -27,6 +27,12 @@ public final class FundingDays extends RowTable
         super(ROW_SHIFT, ROWS_MAX);
     }
 
+    /** Half of the rows stay free for custodians, who may make one when they end a payment that is there already. */
+    public boolean hasRoomForPayment()
+    {
+        return roomFor(ROWS_MAX / 2);
+    }
+
     /** Days since 1970-01-01. */
     public static int dateOf(final long timeNs)
     {

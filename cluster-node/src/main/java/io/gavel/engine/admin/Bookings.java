@@ -126,7 +126,7 @@ final class Bookings
     /** Whether one more payment fits, with its balance and the sums of its day. */
     boolean hasRoomForPayment(final int accountId, final int assetId)
     {
-        return custody.payments().count() < Payments.PAYMENTS_MAX && custody.days().roomFor(2) &&
+        return custody.payments().count() < Payments.PAYMENTS_MAX && custody.days().hasRoomForPayment() &&
             hasRoomForBalance(accountId, assetId) &&
             admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
     }
@@ -213,8 +213,11 @@ final class Bookings
         return lentMinor > 0;
     }
 
-    /** Emits AccountStatusChanged, and what comes of cancelling the account's orders. */
-    void suspend(final int accountId)
+    /**
+     * Emits AccountStatusChanged, and what comes of cancelling the account's orders. What they held of the asset then
+     * pays the debt, which emits DebtChanged.
+     */
+    void suspend(final int accountId, final int assetId)
     {
         final AccountStatus status = venue.accounts().status(accountId);
         if (AccountStatus.SUSPENDED == status || AccountStatus.CLOSED == status)
@@ -222,6 +225,7 @@ final class Bookings
             return;
         }
         admin.setStatus(accountId, AccountStatus.SUSPENDED);
+        settle(accountId, assetId);
         if (venue.shards().isSharded())
         {
             venue.shards().copies.add(Commands.bytes(

@@ -114,7 +114,7 @@ final class DepositCommands
         bookings.adjust(deposit.accountId(), deposit.assetId(), -deposit.amountMinor());
         if (hasDebt)
         {
-            bookings.suspend(deposit.accountId());
+            bookings.suspend(deposit.accountId(), deposit.assetId());
         }
     }
 }

@@ -106,6 +106,9 @@ final class WithdrawalCommands
         final FundingTerms terms = terms(wanted.assetId());
         final FundingDays.Day today = bookings.today(wanted.participantId(), wanted.assetId());
         final RejectReason stop = checkStops(wanted);
+        // What an account owes stays in the venue.
+        final long freeMinor =
+            ledger.available(row(wanted)) - venue.accounts().funds().debtMinor(wanted.accountId(), wanted.assetId());
 
         return FundingTerms.NONE == terms.custodianId() ? RejectReason.FUNDING_NOT_OFFERED :
             NONE != stop ? stop :
@@ -113,7 +116,7 @@ final class WithdrawalCommands
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :
-            wanted.withFeeMinor() > ledger.available(row(wanted)) ? admin.lacks(wanted.accountId(), wanted.assetId()) :
+            wanted.withFeeMinor() > freeMinor ? admin.lacks(wanted.accountId(), wanted.assetId()) :
             bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
 
@@ -165,9 +168,15 @@ final class WithdrawalCommands
         {
             // The trader was made staff since the request.
             admin.answer(0, RejectReason.NOT_PERMITTED);
-            return;
         }
-        decide(found, 1 == command.approved() ? REQUESTED : PaymentStatus.DECLINED);
+        else if (command.approved() > 1)
+        {
+            admin.answer(0, RejectReason.INVALID_STATUS);
+        }
+        else
+        {
+            decide(found, 1 == command.approved() ? REQUESTED : PaymentStatus.DECLINED);
+        }
     }
 
     private Payment withdrawal(final long paymentId)
@@ -370,7 +379,7 @@ final class WithdrawalCommands
             carryOut(restated);
             if (hasDebt)
             {
-                bookings.suspend(accountId);
+                bookings.suspend(accountId, lost.assetId());
             }
         }
     }
