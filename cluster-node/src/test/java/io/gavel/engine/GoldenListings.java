@@ -29,7 +29,7 @@ import static io.gavel.engine.GoldenScript.number;
 /** The words of golden scripts for delisting, ticks and lots, days that roll and the table of fees. */
 final class GoldenListings
 {
-    private static final int ZEROED_BYTES = 256;
+    private static final int ZEROED_BYTES = 1_024;
 
     private GoldenListings()
     {

@@ -27,6 +27,9 @@ import org.agrona.DirectBuffer;
  * sessions' copies of reports. {@code restart} goes on with a venue that is loaded from a snapshot.
  * {@code build BEHAVIOUR-MAX} begins with a build that knows more rules than two.
  *
+ * <p>A word with a capital is the name of a message of the schemas, which {@link SchemaMessage} writes from its fields.
+ * The value {@code #N} is the id of the venue's Nth payment.
+ *
  * <p>Of any message: {@code byte=OFFSET:VALUE} and {@code cut=BYTES} damage it, {@code times=N} sends the same one
  * again, {@code each=N} sends as many with ids that count up, {@code for=PARTICIPANT} sends it for somebody else.
  */
@@ -228,6 +231,8 @@ public final class GoldenScript implements EngineOutput
             obtain(session, symbol(plain, named));
         }
         encoder.why = named.getOrDefault("why", "test").replace('_', ' ').strip();
+        named.replaceAll((name, value) -> !value.startsWith("#") ? value :
+            "" + venue().custody().payments().at(Integer.parseInt(value.substring(1)) - 1).paymentId());
         encoder.requestKey = number(named, "key", 0);
         encoder.nextActionId = number(named, "known", -1) + 1;
         encoder.conditions = venue().behaviour().version() < Conditions.BEHAVIOUR ? null : Conditions.of(named);
@@ -273,7 +278,7 @@ public final class GoldenScript implements EngineOutput
             case "groups?" -> encoder.groupQuery((int)number(named, "after", -1));
             case "assets?" -> encoder.assetQuery((int)number(named, "after", 0));
             case "participants?" -> encoder.participantQuery((int)number(named, "after", -1));
-            default -> -1;
+            default -> word.endsWith("Query") ? SchemaMessage.named(word).encode(encoder, 0, named) : -1;
         };
     }
 
@@ -307,7 +312,8 @@ public final class GoldenScript implements EngineOutput
             case "hash" -> encoder.hashState(seq);
             case "closeday" -> encoder.closeDay(seq);
             case "snapshot" -> encoder.takeSnapshot(seq);
-            default -> admin.encode(word, plain, named, seq);
+            default -> Character.isUpperCase(word.charAt(0)) ?
+                SchemaMessage.named(word).encode(encoder, seq, named) : admin.encode(word, plain, named, seq);
         };
     }
 

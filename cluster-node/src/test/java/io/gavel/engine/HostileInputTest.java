@@ -107,7 +107,7 @@ class HostileInputTest
         { 3, KillDecoder.TEMPLATE_ID, KillDecoder.BLOCK_LENGTH, 0 },
         { 3, ReleaseDecoder.TEMPLATE_ID, ReleaseDecoder.BLOCK_LENGTH, 0 },
         { 3, SetAccountStatusDecoder.TEMPLATE_ID, SetAccountStatusDecoder.BLOCK_LENGTH, 0 },
-        { 3, SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, 0 },
+        { 3, SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.makerRebateRateEncodingOffset(), 0 },
         { 3, SetFeeAccountDecoder.TEMPLATE_ID, SetFeeAccountDecoder.BLOCK_LENGTH, 0 },
         { 3, TransferDecoder.TEMPLATE_ID, TransferDecoder.BLOCK_LENGTH, 0 },
         { 3, BustTradeDecoder.TEMPLATE_ID, BustTradeDecoder.instrumentIdEncodingOffset(), 0 },

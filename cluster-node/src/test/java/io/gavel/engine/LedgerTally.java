@@ -3,7 +3,10 @@ package io.gavel.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.account.Accounts;
+import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
+import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -12,21 +15,30 @@ import java.util.Arrays;
 final class LedgerTally
 {
     private final Ledger ledger;
+    private final Funds funds;
     private final long[] balances = new long[512];
     private final int[] deposited = new int[64];
     private final long[] deposits = new long[64];
+    private final long[] debts = new long[64];
     private final long[] sums = new long[64];
     private int assets;
 
-    LedgerTally(final Ledger ledger)
+    LedgerTally(final Accounts accounts)
     {
-        this.ledger = ledger;
+        ledger = accounts.balances();
+        funds = accounts.funds();
     }
 
     void deposit(final long account, final int asset, final long delta)
     {
         move(account, asset, delta);
         deposits[index(asset)] += delta;
+    }
+
+    void lend(final DebtChangedDecoder event)
+    {
+        move(event.accountId(), event.assetId(), event.deltaMinor());
+        debts[index(event.assetId())] += event.deltaMinor();
     }
 
     /** A split changes how much there is of its asset. Its cash, and a dividend, only move. */
@@ -77,7 +89,7 @@ final class LedgerTally
             {
                 final String of = " of account " + ledger.accountId(row) + ", asset " + ledger.asset(row);
                 assertEquals(balances[row], balance, "balances are what events say" + of);
-                assertEquals(held[row], inHold, "holds are what open orders need" + of);
+                assertEquals(held[row], inHold, "holds are what open orders and withdrawals need" + of);
                 assertTrue(balance >= inHold && inHold >= 0, "no more is held than there is" + of);
             }
             if (0 != balance)
@@ -87,8 +99,9 @@ final class LedgerTally
         }
         for (int i = 0; i < assets; i++)
         {
-            assertEquals(deposits[i], sums[i], "deposits less withdrawals = balances");
-            assertEquals(deposits[i], ledger.total(deposited[i]), "deposits less withdrawals = total");
+            assertEquals(deposits[i], sums[i] - debts[i], "deposits less withdrawals = balances less debts");
+            assertEquals(debts[i], funds.debtMinorIn(deposited[i]), "debts are what events say");
+            assertEquals(deposits[i], ledger.total(deposited[i]) - debts[i], "the same by the total");
         }
     }
 }

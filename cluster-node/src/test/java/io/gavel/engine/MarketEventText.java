@@ -218,7 +218,8 @@ final class MarketEventText
                 e.wrapAndApplyHeader(buffer, offset, header);
                 yield e.eventSeq() + " FeesSet " +
                     "P" + e.participantId() + " class=" + e.feeClass() + " maker=" + e.makerRate() + " taker=" +
-                    e.takerRate() + " auction=" + e.auctionRate();
+                    e.takerRate() + " auction=" + e.auctionRate() +
+                    (e.makerRebateRate() > 0 ? " rebate=" + e.makerRebateRate() : "");
             }
             case FeeAccountSetDecoder.TEMPLATE_ID ->
             {
@@ -295,7 +296,7 @@ final class MarketEventText
         final PasswordSetDecoder e = new PasswordSetDecoder()
             .wrap(buffer, offset + header.encodedLength(), header.blockLength(), header.version());
         final String of = " P" + e.participantId();
-        return e.eventSeq() + switch (header.templateId())
+        final String text = switch (header.templateId())
         {
             case PasswordSetDecoder.TEMPLATE_ID -> " PasswordSet" + of;
             case ParticipantDisabledDecoder.TEMPLATE_ID -> " ParticipantDisabled" + of;
@@ -308,8 +309,10 @@ final class MarketEventText
                 " CapacitySet " + new CapacitySetDecoder().wrapAndApplyHeader(buffer, offset, header).capacityBytes();
             case EpochBeganDecoder.TEMPLATE_ID ->
                 " EpochBegan " + new EpochBeganDecoder().wrapAndApplyHeader(buffer, offset, header).epoch();
-            default -> throw new IllegalStateException("unknown event template " + header.templateId());
+            default -> "";
         };
+
+        return text.isEmpty() ? SchemaMessage.of(buffer, offset).text(buffer, offset) : e.eventSeq() + text;
     }
 
     private static String surplus(final long lots, final Side side)

@@ -85,7 +85,7 @@ final class MarketReplyText
                     .append(row.nextPhase()).append(" at ").append(row.nextPhaseNs()).append(' ')
                     .append(row.zone()).append(']'));
             }
-            default -> throw new IllegalStateException("unknown reply template " + header.templateId());
+            default -> text.append(SchemaMessage.of(buffer, offset).text(buffer, offset));
         }
         return text.toString();
     }

@@ -27,6 +27,7 @@ import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.SessionFencedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.StateHashedDecoder;
+import io.gavel.venue.Roles;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
@@ -123,7 +124,8 @@ public final class MessageText
             case ParticipantAddedDecoder.TEMPLATE_ID:
                 final ParticipantAddedDecoder pa = new ParticipantAddedDecoder();
                 pa.wrapAndApplyHeader(buffer, offset, header);
-                return pa.eventSeq() + " ParticipantAdded " + pa.participantId() + " " + pa.role() + " " + pa.name();
+                return pa.eventSeq() + " ParticipantAdded " + pa.participantId() + " " + pa.role() + " " + pa.name() +
+                    (Roles.isOutsideSystem(pa.exactRole()) ? " exactRole=" + pa.exactRole() : "");
             case AccountAddedDecoder.TEMPLATE_ID:
                 final AccountAddedDecoder aa = new AccountAddedDecoder();
                 aa.wrapAndApplyHeader(buffer, offset, header);
@@ -178,7 +180,7 @@ public final class MessageText
         {
             text.append(" match=").append(r.matchId());
         }
-        if (r.feeMinor() > 0)
+        if (0 != r.feeMinor())
         {
             text.append(" fee=").append(r.feeMinor()).append(' ').append(r.liquidity());
         }
@@ -246,7 +248,8 @@ public final class MessageText
                     .append(0 == account.killed() ? "" : " KILLED")
                     .append(" next=").append(account.nextAssetId());
                 account.balances().forEach((row) -> text.append(" [").append(asset(row.assetId())).append(' ')
-                    .append(row.balanceMinor()).append(" held ").append(row.heldMinor()).append(']'));
+                    .append(row.balanceMinor()).append(" held ").append(row.heldMinor())
+                    .append(0 == row.debtMinor() ? "]" : " owes " + row.debtMinor() + "]"));
                 return text.toString();
             case AccountListReplyDecoder.TEMPLATE_ID:
                 final AccountListReplyDecoder accounts = new AccountListReplyDecoder();

@@ -44,11 +44,11 @@ final class RandomFlow
     private static final long SECOND_NS = 1_000_000_000L;
 
     final SplittableRandom random;
-    final Exchange exchange;
     final CommandEncoder encoder = new CommandEncoder();
     final Input input;
     final OrderFlow orders = new OrderFlow(this);
-    private final RecordedOutput output;
+    Exchange exchange;
+    private RecordedOutput output;
     private final AdminFlow admin = new AdminFlow(this);
     private final long[][] sessions = new long[PARTICIPANTS][CONNECTIONS];
     private long nextSession = 1;
@@ -64,6 +64,22 @@ final class RandomFlow
         this.input = input;
         this.exchange = exchange;
         this.output = output;
+    }
+
+    /** Goes on with a restored venue, to which everybody connects anew. */
+    void goOnWith(final Exchange restored, final RecordedOutput itsOutput)
+    {
+        exchange = restored;
+        output = itsOutput;
+        for (int participant = 0; participant < PARTICIPANTS; participant++)
+        {
+            connect(participant, 0, 0);
+        }
+    }
+
+    void pass(final long durationNs)
+    {
+        nowNs += durationNs;
     }
 
     void setUp()

@@ -14,43 +14,30 @@ import io.gavel.schema.ResumeDecoder;
 import io.gavel.schema.SetLastPriceDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
-import java.io.InputStream;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.xml.parsers.DocumentBuilderFactory;
 
 /** Counts how often an exchange accepted each message that the schemas let into the log. */
 final class SchemaCoverage implements EngineOutput
 {
     private static final int ORDER_ENTRY = NewOrderSingleDecoder.SCHEMA_ID;
     private static final int ADMIN = CommandBatchDecoder.SCHEMA_ID;
-    // In the schema of order entry, the ids from here on are answers.
-    private static final int ANSWERS_FROM = 50;
-    private static final Map<Template, String> NAMES = readNames("order-entry.xml", "admin.xml");
 
     private final Map<String, Long> accepted = new TreeMap<>();
     private final MessageHeaderDecoder input = new MessageHeaderDecoder();
     private final MessageHeaderDecoder answer = new MessageHeaderDecoder();
     private int executed;
 
-    private record Template(int schemaId, int id)
-    {
-    }
-
     SchemaCoverage()
     {
-        NAMES.forEach((template, name) ->
+        for (final SchemaMessage each : SchemaMessage.ALL)
         {
-            if (ADMIN == template.schemaId ? !isOfShards(template.id) : template.id < ANSWERS_FROM &&
-                !ShardAdapter.takes(template.id))
+            if (each.isInput() && !(each.isAdmin() ? isOfShards(each.id()) : ShardAdapter.takes(each.id())))
             {
-                accepted.put(name, 0L);
+                accepted.put(each.name(), 0L);
             }
-        });
+        }
     }
 
     // They need several exchanges, which ShardMessagesTest and the simulation have.
@@ -98,8 +85,7 @@ final class SchemaCoverage implements EngineOutput
     @Override
     public void onSessionMessage(final long sessionId, final DirectBuffer buffer, final int offset, final int length)
     {
-        answer.wrap(buffer, offset);
-        final String name = NAMES.getOrDefault(new Template(answer.schemaId(), answer.templateId()), "");
+        final String name = SchemaMessage.of(buffer, offset).name();
         if (name.endsWith("Reply"))
         {
             countIf(true, ORDER_ENTRY, input.templateId());
@@ -115,37 +101,7 @@ final class SchemaCoverage implements EngineOutput
     {
         if (isAccepted)
         {
-            accepted.merge(NAMES.get(new Template(schemaId, templateId)), 1L, Long::sum);
-        }
-    }
-
-    private static Map<Template, String> readNames(final String... schemas)
-    {
-        final Map<Template, String> names = new HashMap<>();
-        for (final String file : schemas)
-        {
-            final Element schema = parse(file);
-            final int schemaId = Integer.parseInt(schema.getAttribute("id"));
-            final NodeList messages = schema.getElementsByTagName("sbe:message");
-            for (int i = 0; i < messages.getLength(); i++)
-            {
-                final Element message = (Element)messages.item(i);
-                names.put(
-                    new Template(schemaId, Integer.parseInt(message.getAttribute("id"))), message.getAttribute("name"));
-            }
-        }
-        return names;
-    }
-
-    private static Element parse(final String file)
-    {
-        try (InputStream in = NewOrderSingleDecoder.class.getResourceAsStream(file))
-        {
-            return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(in).getDocumentElement();
-        }
-        catch (final Exception e)
-        {
-            throw new IllegalStateException("cannot read the schema " + file, e);
+            accepted.merge(SchemaMessage.of(schemaId, templateId).name(), 1L, Long::sum);
         }
     }
 }

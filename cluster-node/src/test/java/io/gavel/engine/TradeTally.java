@@ -100,7 +100,10 @@ final class TradeTally
         }
         final var kept = venue.trades().peek(trade.number);
         assertEquals(kept.feeMinor(report.side()), report.feeMinor());
-        assertEquals(FeeSchedule.feeMinor(minor(trade), kept.rate(report.side())), report.feeMinor());
+        // FeeModel has the exact amount of a rebate.
+        final long byRateMinor = FeeSchedule.feeMinor(minor(trade), kept.rate(report.side()));
+        assertTrue(report.feeMinor() >= byRateMinor && report.feeMinor() <= Math.max(0, byRateMinor), "the fee");
+        assertTrue(kept.feeMinor(Side.BUY) + kept.feeMinor(Side.SELL) >= 0, "no trade costs the venue money");
         assertEquals(kept.orderId(report.side()), report.orderId());
     }
 

@@ -10,6 +10,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
@@ -19,6 +20,7 @@ import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
@@ -54,7 +56,9 @@ public final class VenueChecks
     private final OpenOrderChecks openOrders;
     private final LimitChecks limits;
     private final ActionTally actions;
-    private final long[] kinds = new long[128];
+    private final PaymentTally payments;
+    private final long[] kinds = new long[256];
+    private final long[] executions = new long[256];
     private long feeAccount;
     private boolean isMoved;
     private long checkedSeq;
@@ -69,7 +73,8 @@ public final class VenueChecks
         venue = exchange.venue();
         orders = new OrderTally(venue);
         trades = new TradeTally(venue);
-        ledger = new LedgerTally(venue.accounts().balances());
+        ledger = new LedgerTally(venue.accounts());
+        payments = new PaymentTally(venue.accounts().balances());
         openOrders = new OpenOrderChecks(venue, orders, market);
         limits = new LimitChecks(venue);
         actions = new ActionTally(venue.assets());
@@ -124,7 +129,7 @@ public final class VenueChecks
      */
     public long count(final ExecType type)
     {
-        return kinds[100 + type.value()];
+        return executions[type.value()];
     }
 
     /**
@@ -149,7 +154,7 @@ public final class VenueChecks
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {
             report.wrapAndApplyHeader(buffer, offset, header);
-            kinds[100 + report.execTypeRaw()]++;
+            executions[report.execTypeRaw()]++;
             orders.onReport(report);
             if (ExecType.TRADE == report.execType())
             {
@@ -243,6 +248,13 @@ public final class VenueChecks
                 ledger.entitle(new EntitlementDecoder().wrapAndApplyHeader(buffer, offset, header));
                 isMoved = true;
             }
+            case DebtChangedDecoder.TEMPLATE_ID ->
+            {
+                ledger.lend(new DebtChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                isMoved = true;
+            }
+            case PaymentChangedDecoder.TEMPLATE_ID ->
+                payments.onChanged(new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case FeeAccountSetDecoder.TEMPLATE_ID ->
                 feeAccount = feeAccountSet.wrapAndApplyHeader(buffer, offset, header).accountId();
             default ->
@@ -273,6 +285,7 @@ public final class VenueChecks
         }
         checkedSeq = venue.eventSeq();
         openOrders.check();
+        payments.addHolds(openOrders.held);
         ledger.check(openOrders.held);
         trades.check();
         actions.check();
@@ -281,8 +294,8 @@ public final class VenueChecks
         checkPositions();
         for (int account = 1; account <= venue.accounts().count(); account++)
         {
-            assertTrue(AccountStatus.CLOSED != venue.accounts().status(account) || venue.accounts().isEmpty(account),
-                "a closed account is empty");
+            assertTrue(AccountStatus.CLOSED != venue.accounts().status(account) || venue.accounts().isEmpty(account) ||
+                payments.holdsOn(account), "a closed account has nothing but a restated withdrawal");
         }
         checkTimer(!venue.corporateAction().isUnderWay, Timers.CORPORATE_ACTION);
         checkTimer(0 == venue.markets().steps().size(), Timers.GROUP_STEPS);
@@ -332,14 +345,16 @@ public final class VenueChecks
         venue.pool().checkInvariants(books);
     }
 
-    /** Nothing is open, and nothing is held. */
+    /** No order is open, so only withdrawals hold anything. */
     public void checkEmpty()
     {
         check();
         assertEquals(0, venue.orders().openCount());
+        final long[] held = new long[venue.accounts().balances().rowCount()];
+        payments.addHolds(held);
         for (int row = 0; row < venue.accounts().balances().rowCount(); row++)
         {
-            assertEquals(0, venue.accounts().balances().held(row));
+            assertEquals(held[row], venue.accounts().balances().held(row));
         }
     }
 }

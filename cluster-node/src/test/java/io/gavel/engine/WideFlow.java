@@ -45,6 +45,7 @@ final class WideFlow
     private final Venue venue;
     private final CommandEncoder encoder;
     private final AdminEncoder admin;
+    private final FundingFlow funding;
     private final CommandBatch.Builder batch = new CommandBatch.Builder(0);
     private final int newestBehaviour;
     private int restores;
@@ -55,6 +56,7 @@ final class WideFlow
         venue = flow.exchange.venue();
         encoder = flow.encoder;
         admin = new AdminEncoder(encoder);
+        funding = new FundingFlow(flow);
         newestBehaviour = venue.behaviour().versionMax();
     }
 
@@ -115,6 +117,10 @@ final class WideFlow
             encoder.nextActionId = venue.corporateAction().actionId + 1 - dice(3);
             flow.send(trader, encoder.withDeadline(flow.orders.next(trader)));
             encoder.nextActionId = 0;
+        }
+        else if (dice >= 850)
+        {
+            funding.step();
         }
     }
 
