@@ -1,36 +1,18 @@
 package io.gavel.gateway;
 
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.IPAddress;
-
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
@@ -52,10 +34,7 @@ public final class Authority
     public static final int SERVER_DAYS = 824;
     public static final int AUTHORITY_DAYS = 20 * 365;
 
-    // A certificate begins this much earlier, for machines whose clocks are behind.
-    private static final Duration BACKDATING = Duration.ofHours(12);
     private static final String NAME_PREFIX = "CN=Venue authority ";
-    private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final CertifiedKey own;
@@ -83,7 +62,7 @@ public final class Authority
         final X500Principal name =
             new X500Principal(NAME_PREFIX + Long.toHexString(RANDOM.nextLong()) + ",O=Gavel");
         final CertifiedKey own = new CertifiedKey(keys.getPrivate(),
-            List.of(sign(name, keys, name, keys.getPublic(), null, Instant.now().plus(validity))));
+            List.of(CertificateSigner.sign(name, keys, name, keys.getPublic(), null, Instant.now().plus(validity))));
         own.writeKey(Files.createDirectories(dir).resolve(KEY_FILE_NAME));
         CertifiedKey.write(dir.resolve(CERTIFICATE_FILE_NAME), own.chain());
         return new Authority(own);
@@ -130,8 +109,7 @@ public final class Authority
     {
         final List<String> names =
             Stream.concat(namesAndAddresses.stream(), Stream.of("localhost", "127.0.0.1")).distinct().toList();
-        final GeneralNames alternatives =
-            new GeneralNames(names.stream().map(Authority::name).toArray(GeneralName[]::new));
+        final byte[] alternatives = CertificateSigner.names(names);
         // Clients go by the alternative names. A common name has at most 64 characters.
         final String common = names.get(0).substring(0, Math.min(64, names.get(0).length()));
         final CertifiedKey issued = certify(new X500Principal("CN=" + common + ",O=Gavel"), newKeys(), alternatives,
@@ -145,7 +123,7 @@ public final class Authority
         throws IOException
     {
         return certify(old.certificate().getSubjectX500Principal(), hasNewKey ? newKeys() : keys(old),
-            names(old.certificate()), validity);
+            CertificateSigner.names(old.certificate()), validity);
     }
 
     /** Signs a self-signed certificate again, be it a server's or an authority's. Name and key stay. */
@@ -153,11 +131,12 @@ public final class Authority
     {
         final X509Certificate certificate = old.certificate();
         final X500Principal name = certificate.getSubjectX500Principal();
-        return new CertifiedKey(old.key(), List.of(sign(name, keys(old), name, certificate.getPublicKey(),
-            certificate.getBasicConstraints() < 0 ? names(certificate) : null, Instant.now().plus(validity))));
+        final byte[] names = certificate.getBasicConstraints() < 0 ? CertificateSigner.names(certificate) : null;
+        return new CertifiedKey(old.key(), List.of(CertificateSigner.sign(
+            name, keys(old), name, certificate.getPublicKey(), names, Instant.now().plus(validity))));
     }
 
-    private CertifiedKey certify(final X500Principal subject, final KeyPair keys, final GeneralNames names,
+    private CertifiedKey certify(final X500Principal subject, final KeyPair keys, final byte[] names,
         final Duration validity) throws IOException
     {
         final Instant ownEnd = certificate().getNotAfter().toInstant();
@@ -165,66 +144,9 @@ public final class Authority
         {
             throw new IOException("the authority ended at " + ownEnd + ": extend it by gavel certificate authority");
         }
-        return new CertifiedKey(keys.getPrivate(), List.of(sign(certificate().getSubjectX500Principal(), keys(own),
-            subject, keys.getPublic(), names, Collections.min(List.of(Instant.now().plus(validity), ownEnd))),
-            certificate()));
-    }
-
-    /** Without names, the certificate is an authority's. */
-    private static X509Certificate sign(final X500Principal issuer, final KeyPair signer, final X500Principal subject,
-        final PublicKey key, final GeneralNames names, final Instant end) throws IOException
-    {
-        try
-        {
-            final JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
-            final X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                X500Name.getInstance(issuer.getEncoded()), new BigInteger(SERIAL_BITS, RANDOM),
-                Date.from(Instant.now().minus(BACKDATING)), Date.from(end),
-                X500Name.getInstance(subject.getEncoded()), key)
-                .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key))
-                .addExtension(
-                    Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(signer.getPublic()));
-            if (names == null)
-            {
-                builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-            }
-            else
-            {
-                builder.addExtension(Extension.subjectAlternativeName, false, names).addExtension(
-                    Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
-            }
-            return CertifiedKey.certificate(
-                builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer.getPrivate())).getEncoded());
-        }
-        catch (final GeneralSecurityException | OperatorCreationException e)
-        {
-            throw new IOException("cannot sign a certificate for " + subject + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static GeneralName name(final String name)
-    {
-        final String address = name.replaceAll("^\\[(.*)]$", "$1");
-        if (IPAddress.isValid(address))
-        {
-            return new GeneralName(GeneralName.iPAddress, address);
-        }
-        if (!name.matches("(\\*\\.)?\\w[\\w.-]{0,252}"))
-        {
-            throw new IllegalArgumentException("'" + name + "': expected a host name or an IP address");
-        }
-        return new GeneralName(GeneralName.dNSName, name);
-    }
-
-    private static GeneralNames names(final X509Certificate certificate) throws IOException
-    {
-        final byte[] names = certificate.getExtensionValue(Extension.subjectAlternativeName.getId());
-        if (names == null)
-        {
-            throw new IOException("the certificate of " + certificate.getSubjectX500Principal() + " names no host");
-        }
-        return GeneralNames.getInstance(JcaX509ExtensionUtils.parseExtensionValue(names));
+        final X509Certificate issued = CertificateSigner.sign(certificate().getSubjectX500Principal(), keys(own),
+            subject, keys.getPublic(), names, Collections.min(List.of(Instant.now().plus(validity), ownEnd)));
+        return new CertifiedKey(keys.getPrivate(), List.of(issued, certificate()));
     }
 
     private static KeyPair keys(final CertifiedKey certified)

@@ -4,6 +4,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +21,17 @@ class AuthorityTest
 {
     @TempDir
     Path dir;
+
+    // The command line loads this class, so the ahead-of-time cache has it.
+    @Test
+    void shouldLoadWithoutTheSignedJarsThatWouldSlowEveryStart() throws Exception
+    {
+        final URL own = Authority.class.getProtectionDomain().getCodeSource().getLocation();
+        try (URLClassLoader alone = new URLClassLoader(new URL[]{own}, ClassLoader.getPlatformClassLoader()))
+        {
+            assertEquals(alone, Class.forName(Authority.class.getName(), true, alone).getClassLoader());
+        }
+    }
 
     @Test
     void shouldIssueForNamesAndAddressesAndKeepKeysPrivate() throws Exception
