@@ -1,8 +1,8 @@
 package io.gavel.trading.v1;
 
 import io.gavel.cluster.TestCluster;
-import io.gavel.cluster.backup.ReadingProgress;
 import io.gavel.cluster.backup.Restore;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.trading.OutsideSystems;
 import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TradedVenue;
