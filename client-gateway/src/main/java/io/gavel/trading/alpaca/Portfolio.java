@@ -68,9 +68,7 @@ final class Portfolio
             final BigDecimal value = holdings.stream()
                 .filter(each -> currency.equals(each.state().instrument().quote().symbol()))
                 .map(Holding::value).reduce(BigDecimal.ZERO, BigDecimal::add);
-            // Alpaca's cash is below zero where the account owes some.
-            final BigDecimal netCash = cash.balance().subtract(cash.debt());
-            final String equity = decimal(netCash.add(value));
+            final String equity = decimal(cash.balance().subtract(cash.debt()).add(value));
             final String free = decimal(cash.available());
             final boolean isBlocked = AccountStatus.VERIFIED != account.status();
             final String status = switch (account.status())
@@ -83,7 +81,7 @@ final class Portfolio
             return object().put("id", Kind.ACCOUNT.of(account.accountId()).toString())
                 .put("account_number", Long.toString(account.accountId()))
                 .put("status", status).put("crypto_status", status).put("currency", currency)
-                .put("cash", decimal(netCash)).put("equity", equity).put("portfolio_value", equity)
+                .put("cash", decimal(cash.balance())).put("equity", equity).put("portfolio_value", equity)
                 .put("buying_power", free).put("regt_buying_power", free).put("non_marginable_buying_power", free)
                 .put("long_market_value", decimal(value)).put("position_market_value", decimal(value))
                 .put("short_market_value", "0").put("initial_margin", "0").put("maintenance_margin", "0")

@@ -285,7 +285,7 @@ class FundingRoutesTest
             account().get("status").asText() + " " + account().findValue("debt").asText());
         assertEquals("0.0000", alice.done("GET /v1/transfers").body().findValue("balance").asText());
         assertEquals(-60, new DialectClient(venue.url(), new TradedVenue.Trader(0, 0, alice.keyId(), alice.secret(),
-            null)).alpaca("GET", "account", "").body().get("cash").asDouble());
+            null)).alpaca("GET", "account", "").body().get("equity").asDouble());
         service.refused(422, "INVALID_STATUS", check("VERIFIED", "check-2"));
 
         bank.done(deposit("again", 70, "CREDITED"));
