@@ -261,6 +261,12 @@ public final class TestCluster implements AutoCloseable
         start(context(nodeId).conclude());
     }
 
+    /** Starts a stopped node with a build that knows the rules up to a behaviour version. */
+    public void startKnowing(final int nodeId, final int behaviourVersionMax)
+    {
+        start(nodeId, new NodeBuild("00000009", BUILD.major(), behaviourVersionMax), out);
+    }
+
     /** Starts a stopped node with its {@link #context}, changed and concluded. */
     public void start(final NodeContext context)
     {

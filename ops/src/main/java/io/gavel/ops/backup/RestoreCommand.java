@@ -104,8 +104,8 @@ public final class RestoreCommand extends GavelCommand
             "on blank directories, and tell the participants") + (result.shardId().isEmpty() ? "" :
             "\nthis is shard " + result.shardId().getAsInt() + ": it refuses orders and payments until you run " +
             "./gavel shard reconcile, with all shards running") + (!beginsEpoch || result.shardId().orElse(0) > 0 ? "" :
-            "\nif assets have funding terms, their withdrawals wait until the custodian has reconciled: " +
-            "./gavel status names them, and ./gavel funding reconcile does it by hand"));
+            "\nif assets have funding terms, their withdrawals wait: let each custodian reconcile, or see " +
+            "./gavel funding reconcile"));
         return 0;
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ApiKey;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Errors;
@@ -19,6 +20,7 @@ import io.gavel.schema.KeyRights;
 import io.gavel.text.TextFile;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.EnumNames;
+import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -57,7 +59,8 @@ public final class KeyCommand extends CommandGroup
     {
         final ObjectNode document = Output.object().put("apiKey", key.keyId())
             .put("participantId", key.participantId()).put("kind", EnumNames.of(key.kind()))
-            .put("rights", EnumNames.of(key.rights())).put("expireTime", expireTime(key));
+            .put("rights", EnumNames.of(key.rights())).put("mayWithdraw", key.mayWithdraw())
+            .put("expireTime", expireTime(key));
         final ArrayNode addresses = document.putArray("addresses");
         if (!key.addresses().isEmpty())
         {
@@ -75,7 +78,8 @@ public final class KeyCommand extends CommandGroup
     abstract static class OnKeys extends VenueCommand
     {
         @Option(names = "--for", paramLabel = "NAME",
-            description = "As the operator, for this trader: name or id (default: for who gives the command).")
+            description = "As the operator, for this trader, custodian or sign-up service: name or id " +
+            "(default: for who gives the command).")
         private String owner;
 
         GavelClient connect() throws IOException
@@ -104,6 +108,9 @@ public final class KeyCommand extends CommandGroup
         @Option(names = "--rights", defaultValue = "TRADE", paramLabel = "RIGHTS",
             description = "READ, or TRADE, which includes reading (default: ${DEFAULT-VALUE}).")
         private Rights rights;
+
+        @Option(names = "--withdraw", description = "It may also register destinations and ask for withdrawals.")
+        private boolean mayWithdraw;
 
         @Option(names = "--address", split = ",", paramLabel = "ADDRESS",
             description = "IP addresses or networks, such as 10.1.0.0/16, that may use it (default: all).")
@@ -140,7 +147,12 @@ public final class KeyCommand extends CommandGroup
                 sealingKey != null ? sealingKey : askSealingKey();
             try (GavelClient client = connect())
             {
-                final NewKey made = make(material, ownerId(client));
+                if (mayWithdraw)
+                {
+                    Behaviours.require(client, SchemaVersion.FUNDING, "the right to withdraw");
+                }
+                final NewKey plain = make(material, ownerId(client));
+                final NewKey made = mayWithdraw ? plain.withdrawing() : plain;
                 AdminReports.resultOf(client.addApiKey(made.key()));
                 output.print(document(made.key()).put("secret", made.secret()), "API key  " + made.key().keyId() +
                     (made.secret() == null ? "" :
@@ -216,8 +228,9 @@ public final class KeyCommand extends CommandGroup
                 for (final ApiKey key : keys(client))
                 {
                     rows.add(document(key).put("participant", names.get(key.participantId())));
-                    table.row(key.keyId(), Participants.shown(names, key.participantId()), key.kind(), key.rights(),
-                        expireTime(key), key.addresses().isEmpty() ? null : key.addresses());
+                    table.row(key.keyId(), Participants.shown(names, key.participantId()), key.kind(),
+                        EnumNames.of(key.rights()) + (key.mayWithdraw() ? ",WITHDRAW" : ""), expireTime(key),
+                        key.addresses().isEmpty() ? null : key.addresses());
                 }
                 output.print(document, table.toString());
                 return 0;

@@ -80,8 +80,8 @@ final class TermsCommands
             description = "Until a new destination may be used: 0s to 365d (at first: 24h).")
         private String destinationWait;
 
-        @Option(names = "--custodian-day-limit", paramLabel = "AMOUNT", description =
-            "Of what the custodian credits in a day, and again of what it takes and reverses, or none (at first: none).")
+        @Option(names = "--custodian-day-limit", paramLabel = "AMOUNT", description = "Of what the custodian credits " +
+            "in a day, and again of what it takes and reverses, or none (at first: none).")
         private String custodianDayLimit;
 
         @Override
@@ -149,7 +149,8 @@ final class TermsCommands
             {
                 final FundingTerms terms = funded.terms();
                 rows.add(document(funded, names));
-                table.row(terms.asset(), terms.custodianId() < 0 ? null : Participants.shown(names, terms.custodianId()),
+                table.row(terms.asset(),
+                    terms.custodianId() < 0 ? null : Participants.shown(names, terms.custodianId()),
                     plain(terms.minimum()), plain(terms.fee()), plain(terms.dayLimit()), plain(terms.approvalAbove()),
                     FundingTexts.of(terms.destinationWait()), plain(terms.custodianDayLimit()),
                     FundingTexts.withdrawals(funded));

@@ -48,7 +48,7 @@ final class TraderCommands
     @Command(name = "withdraw", description = "As a trader, ask for a withdrawal. It needs a key that may withdraw.")
     static final class Withdraw extends VenueCommand
     {
-        @Parameters(index = "0", paramLabel = "AMOUNT", description = "What the destination gets; the fee comes on top.")
+        @Parameters(index = "0", paramLabel = "AMOUNT", description = "What the destination gets. A fee is on top.")
         private BigDecimal amount;
 
         @Parameters(index = "1", paramLabel = "ASSET", description = "Its symbol.")

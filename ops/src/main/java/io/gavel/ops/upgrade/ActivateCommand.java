@@ -65,8 +65,8 @@ public final class ActivateCommand extends OperatorCommand
             }
             else if (VenueStatus.ask(other, null).answers().stream().noneMatch(is -> is.behaviourVersion() >= version))
             {
-                throw new CommandFailure("shard " + id + " does not show behaviour " + version + ", and could not take " +
-                    "shard 0's changes: leave out --shard, or activate shard 0 last; nothing was changed");
+                throw new CommandFailure("shard " + id + " does not show behaviour " + version + ", and could not " +
+                    "take shard 0's changes: leave out --shard, or activate shard 0 last; nothing was changed");
             }
         }
         for (int id = 0; id < clusters.size(); id++)

@@ -55,6 +55,10 @@ class AuditNamesTest
         "value=-1 ownerId=7 instrumentId=0 scope=ACCOUNT | value=none, owner=account 7 (bob), instrument=each, " +
             "scope=ACCOUNT",
         "participantId=-1 makerRate=-50 pauseNs=120000000000    | participant=all, makerRate=-0.50 bps, pause=120 s",
+        "participantId=3 role=MARKET_DATA_READER exactRole=CUSTODIAN | participant=bob, role=CUSTODIAN",
+        "makerRate=0 makerRebateRate=25                         | makerRate=0.00 bps, makerRebateRate=0.25 bps",
+        "feeMinor=150 dayLimitMinor=-1 assetId=1 custodianId=3  | fee=1.50, dayLimit=none, asset=USD, custodian=bob",
+        "paymentId=5 changeId=6 amountMinor=1 assetId=1 status=TAKEN | payment=5, amount=0.01, asset=USD, status=TAKEN",
         "assetId=2 outsideId=4H95J0R2X                          | asset=BTC, outsideId=4H95J0R2X",
         "priceTicks=201 instrumentId=9                          | priceTicks=201, instrument=#9",
         "deltaMinor=5 assetId=9                                 | deltaMinor=5, asset=#9"})

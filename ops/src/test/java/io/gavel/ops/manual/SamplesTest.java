@@ -83,6 +83,22 @@ class SamplesTest
     }
 
     @Test
+    void shouldTakeMoneyInAndPayItOut() throws Exception
+    {
+        start(Instant.now());
+        final SandboxGateways.Settings settings = new SandboxGateways.Settings();
+        settings.fixDirectory = venue.resolve("data/fix");
+        try (SandboxGateways gateways = SandboxGateways.start(sandbox, settings))
+        {
+            applyMarket(URI.create(gateways.url()));
+            reader.open("operating/funding.md");
+            final String printed = reader.follow(reader.take("./gavel funding withdraw"));
+            reader.replacements.put(" 4711 ", printed.replaceFirst("(?s)the withdrawal( \\d+ ).*", "$1"));
+            reader.finishPage();
+        }
+    }
+
+    @Test
     void shouldRunTheMarketsDay() throws Exception
     {
         start(Sandbox.START);

@@ -71,6 +71,16 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldWarnWhileWithdrawalsWaitAfterARestore()
+    {
+        nodes[0].putArray("unreconciledAssets").add("USD").add("BTC");
+        assertEquals(List.of("No custodian has reconciled USD, BTC yet."),
+            assertVerdict(0, Level.WARNING, "Withdrawals wait since a restore.").reasons());
+        nodes[0].remove("unreconciledAssets");
+        assertVerdict(1, Level.OK, HEALTHY);
+    }
+
+    @Test
     void shouldNameNodesWhoseListsOfMembersDiffer()
     {
         // Node 2 is of a release that does not tell its list.
