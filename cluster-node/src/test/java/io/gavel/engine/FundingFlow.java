@@ -317,21 +317,27 @@ final class FundingFlow
             {
                 reconciliation.add(
                     row.isDeposit() ? () -> report(row.instruction(), row.reference(), row.status(), 0) :
-                    () -> restate(row));
+                    () -> restate(row, row.status(), row.reference()));
             }
+        }
+        // As if a better copy had brought its end back.
+        final Payment ended = payment((each) -> !each.isDeposit() && !each.isOpen());
+        if (null != ended && ended.instruction().assetId() == assetId)
+        {
+            reconciliation.add(() -> restate(ended, 0 == dice(2) ? PaymentStatus.TAKEN : PaymentStatus.COMPLETED, "p"));
         }
         reconciliation.add(() -> send(custodian(assetId), begin(new EndReconciliationEncoder()).assetId(assetId)
             .epoch(0 == dice(10) ? dice(2) : epoch).why(encoder.why)));
     }
 
-    private void restate(final Payment row)
+    private void restate(final Payment row, final PaymentStatus status, final String reference)
     {
         final Payment.Instruction taken = row.instruction();
         send(custodian(taken.assetId()), begin(new RestateWithdrawalEncoder()).why(encoder.why)
             .paymentId(0 == dice(20) ? row.paymentId() + dice(3) - 1 : row.paymentId()).accountId(taken.accountId())
             .amountMinor(0 == dice(10) ? 1_000 * taken.amountMinor() : taken.amountMinor()).feeMinor(taken.feeMinor())
             .assetId(taken.assetId()).address(taken.address()).tag(taken.tag()).clientId(taken.clientId())
-            .status(0 == dice(5) ? PaymentStatus.get((short)(5 + dice(4))) : row.status()).reference(row.reference()));
+            .status(0 == dice(5) ? PaymentStatus.get((short)(5 + dice(4))) : status).reference(reference));
     }
 
     private MessageEncoderFlyweight query()

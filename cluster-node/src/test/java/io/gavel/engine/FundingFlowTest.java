@@ -212,7 +212,7 @@ class FundingFlowTest
 
         assertSeen("NULL_VAL to TAKEN", "NULL_VAL to FAILED", "REQUESTED to COMPLETED", "REQUESTED to FAILED",
             "TAKEN to FAILED", "REQUESTED to CANCELED", "AWAITING_APPROVAL to DECLINED", "PENDING to REVERSED", "SPLIT",
-            "CASH_DIVIDEND");
+            "CASH_DIVIDEND", "CANCELED to TAKEN", "CANCELED to COMPLETED");
         assertSeen(Stream.of(RejectReason.values())
             .filter((reason) -> reason.value() >= RejectReason.FUNDING_NOT_OFFERED.value() &&
             reason.value() <= RejectReason.INVALID_FEE_TIERS.value()).map(Enum::name).toArray(String[]::new));

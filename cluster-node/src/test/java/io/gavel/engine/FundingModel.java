@@ -404,11 +404,7 @@ final class FundingModel
         {
             rule(null != known.place && known.holding.equals(holding) && known.amount == command.amountMinor(),
                 UNKNOWN_PAYMENT);
-            // The venue may know more than the list.
-            rule(known.isOpen() || status == known.status || TAKEN == status && OF_CUSTODIANS.contains(known.status),
-                WRONG_PAYMENT_STATUS);
-            rule(COMPLETED != status || status != known.status || known.reference.equals(reference), REFERENCE_REUSED);
-            return (result) -> advance(known, known.isOpen() ? status : known.status, reference);
+            return restate(known, status, reference);
         }
         final Row lost = new Row(holding, command.amountMinor(), command.feeMinor(), command.clientId(),
             new Place(owner(holding), holding.assetId, command.address(), command.tag()));
@@ -421,6 +417,30 @@ final class FundingModel
         {
             advance(make(lost, id), status, reference);
             lost.isCounted = FAILED != status;
+            expectSuspension.run();
+        };
+    }
+
+    private LongConsumer restate(final Row known, final PaymentStatus status, final String reference)
+    {
+        if (known.isOpen())
+        {
+            return (result) -> advance(known, status, reference);
+        }
+        // The venue may know more than the list, but what was paid is always booked.
+        if (COMPLETED == known.status || FAILED == status || FAILED == known.status && TAKEN == status)
+        {
+            rule(COMPLETED != known.status || FAILED != status, WRONG_PAYMENT_STATUS);
+            rule(COMPLETED != status || known.reference.equals(reference), REFERENCE_REUSED);
+            return (result) -> {};
+        }
+        final Runnable expectSuspension = takeFrom(known.holding, known.amount + known.fee);
+
+        return (result) ->
+        {
+            known.reference = "";
+            known.isCounted = true;
+            advance(known, status, reference);
             expectSuspension.run();
         };
     }

@@ -118,12 +118,26 @@ public final class Payments
         {
             restore(payment);
         }
-        else if (rows.set(known, payment).isOpen() && !payment.isOpen())
+        else
         {
-            openRows.removeAt(countOpenBelow(known));
+            replace(known, payment);
         }
         changeIds.addLong(payment.changeId());
         changedRows.addInt(NO_ROW == known ? count() - 1 : known);
+    }
+
+    // A restated withdrawal may be open again.
+    private void replace(final int row, final Payment payment)
+    {
+        final boolean wasOpen = rows.set(row, payment).isOpen();
+        if (wasOpen && !payment.isOpen())
+        {
+            openRows.removeAt(countOpenBelow(row));
+        }
+        else if (!wasOpen && payment.isOpen())
+        {
+            openRows.addInt(countOpenBelow(row), row);
+        }
     }
 
     /** Adds the next row of a snapshot. {@link #endRestore()} follows the last. */

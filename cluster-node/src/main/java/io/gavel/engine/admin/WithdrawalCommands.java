@@ -80,8 +80,10 @@ final class WithdrawalCommands
             // By the day's sum, so that small parts don't get around the approval.
             final boolean needsApproval = FundingTerms.exceeds(terms(wanted.assetId()).approvalAboveMinor(),
                 bookings.today(admin.participantId, wanted.assetId()).outMinor(), wanted.amountMinor());
-            bookings.add(paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "");
-            hold(wanted);
+            final Payment added =
+                bookings.add(paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "");
+            ledger.hold(row(wanted), wanted.withFeeMinor());
+            countForTrader(added, wanted.amountMinor(), 1);
         }
     }
 
@@ -145,11 +147,14 @@ final class WithdrawalCommands
         return ledger.find(withdrawal.accountId(), withdrawal.assetId());
     }
 
-    private void hold(final Payment.Instruction withdrawal)
+    // A withdrawal counts for the day on which it was made.
+    private void countForTrader(final Payment withdrawal, final long amountMinor, final int requests)
     {
-        ledger.hold(row(withdrawal), withdrawal.withFeeMinor());
-        bookings.count(
-            withdrawal.participantId(), withdrawal.assetId(), new FundingDays.Day(0, withdrawal.amountMinor(), 1));
+        if (FundingDays.dateOf(withdrawal.createdNs()) == FundingDays.dateOf(venue.timeNs()))
+        {
+            bookings.count(withdrawal.instruction().participantId(), withdrawal.instruction().assetId(),
+                new FundingDays.Day(0, amountMinor, requests));
+        }
     }
 
     /** Emits AdminReport and PaymentChanged, and DebtChanged where the released money pays a debt. */
@@ -292,11 +297,7 @@ final class WithdrawalCommands
             payFee(instruction);
             return;
         }
-        if (FundingDays.dateOf(withdrawal.createdNs()) == FundingDays.dateOf(venue.timeNs()))
-        {
-            bookings.count(instruction.participantId(), instruction.assetId(),
-                new FundingDays.Day(0, -instruction.amountMinor(), 0));
-        }
+        countForTrader(withdrawal, -instruction.amountMinor(), 0);
         bookings.settle(instruction.accountId(), instruction.assetId());
     }
 
@@ -329,17 +330,33 @@ final class WithdrawalCommands
             restateLost(command, status, form);
             return;
         }
-        final boolean isNews = known.holdsFunds() && status != known.status();
-        final RejectReason reason =
-            known.isDeposit() ||
-                !known.instruction().moves(command.accountId(), command.assetId(), command.amountMinor()) ?
-                UNKNOWN_PAYMENT :
-            isNews ? checkFee(known.instruction(), status) :
-            status == known.status() ? checkRepeat(known, command.reference()) :
-            TAKEN == status && (COMPLETED == known.status() || FAILED == known.status()) ? NONE : WRONG_PAYMENT_STATUS;
-        if (admin.answer(known.paymentId(), reason) && isNews)
+        if (known.isDeposit() ||
+            !known.instruction().moves(command.accountId(), command.assetId(), command.amountMinor()))
+        {
+            admin.answer(0, UNKNOWN_PAYMENT);
+        }
+        else if (!known.holdsFunds())
+        {
+            restateEnded(known, status, command.reference());
+        }
+        else if (admin.answer(known.paymentId(), checkFee(known.instruction(), status)) && status != known.status())
         {
             advance(known, status, command.reference());
+        }
+    }
+
+    // A second restore, from a better copy, may bring back the end of a withdrawal that was paid after the first.
+    private void restateEnded(final Payment known, final PaymentStatus status, final String reference)
+    {
+        final boolean isTakenAfterAll = COMPLETED != known.status() &&
+            (COMPLETED == status || TAKEN == status && FAILED != known.status());
+        final RejectReason reason =
+            isTakenAfterAll ? checkCharge(known.instruction(), status) :
+            COMPLETED != known.status() || TAKEN == status ? NONE :
+            COMPLETED == status ? checkRepeat(known, reference) : WRONG_PAYMENT_STATUS;
+        if (admin.answer(known.paymentId(), reason) && isTakenAfterAll)
+        {
+            charge(bookings.change(known, status, admin.participantId, reference));
         }
     }
 
@@ -373,14 +390,22 @@ final class WithdrawalCommands
             bookings.add(command.paymentId(), lost, status, admin.participantId, command.reference());
         if (FAILED != status)
         {
-            final boolean hasDebt = bookings.lend(accountId, lost.assetId(), lost.withFeeMinor());
-            bookings.countForCustodian(lost.assetId(), lost.amountMinor(), false);
-            hold(lost);
-            carryOut(restated);
-            if (hasDebt)
-            {
-                bookings.suspend(accountId, lost.assetId());
-            }
+            charge(restated);
+        }
+    }
+
+    // Takes the money of a restated withdrawal that held nothing.
+    private void charge(final Payment restated)
+    {
+        final Payment.Instruction taken = restated.instruction();
+        final boolean hasDebt = bookings.lend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
+        bookings.countForCustodian(taken.assetId(), taken.amountMinor(), false);
+        ledger.hold(row(taken), taken.withFeeMinor());
+        countForTrader(restated, taken.amountMinor(), 1);
+        carryOut(restated);
+        if (hasDebt)
+        {
+            bookings.suspend(taken.accountId(), taken.assetId());
         }
     }
 
@@ -390,9 +415,14 @@ final class WithdrawalCommands
             null != custody.payments().withdrawal(lost.participantId(), lost.clientId()) ?
                 RejectReason.REQUEST_KEY_REUSED :
             !bookings.hasRoomForPayment(lost.accountId(), lost.assetId()) ? RejectReason.TOO_MANY :
-            FAILED == status ? NONE :
-            lost.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? RejectReason.NO_FEE_ACCOUNT :
-            NONE != checkFee(lost, status) ? checkFee(lost, status) :
-            bookings.checkLend(lost.accountId(), lost.assetId(), lost.withFeeMinor());
+            FAILED == status ? NONE : checkCharge(lost, status);
+    }
+
+    private RejectReason checkCharge(final Payment.Instruction taken, final PaymentStatus status)
+    {
+        final RejectReason fee = taken.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ?
+            RejectReason.NO_FEE_ACCOUNT : checkFee(taken, status);
+
+        return NONE != fee ? fee : bookings.checkLend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
     }
 }
