@@ -36,12 +36,13 @@ record AccountCheck(StreamModel model, Violations violations)
         violations.check(balance == expected, DIVERGED, "account " + account.accountId() + " has " + balance + " " +
             asset.symbol() + ", but deposits, trades and fees make " + expected);
         // What is held for fees is for the engine's own tests; the worth of what is open is the least.
-        final long held = asset.toMinor(there.held(), "held");
+        final long held = asset.toMinor(there.held(), "held") -
+            model.ledger().withdrawingMinor(account.accountId(), asset.assetId());
         final long open = model.orders().open().values().stream()
             .filter(life -> life.accountId == account.accountId()).mapToLong(life -> neededMinor(life, asset)).sum();
         violations.check(held >= open && held <= balance && (open > 0 || held == 0), DIVERGED, "account " +
             account.accountId() + " holds " + held + " of its " + balance + " " + asset.symbol() +
-            " for open orders of " + open);
+            " beside its withdrawals, for open orders of " + open);
     }
 
     private long neededMinor(final OrderLives.Life life, final Asset asset)

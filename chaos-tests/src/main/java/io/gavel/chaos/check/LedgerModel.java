@@ -6,15 +6,19 @@ import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FundsReceivedDecoder;
 import io.gavel.schema.FundsSentDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.Side;
+import io.gavel.schema.TransferredDecoder;
 import io.gavel.venue.Listing;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
+import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
 
 /** What accounts have of each asset, in minor units, as deposits, trades and fees move it. */
 final class LedgerModel
@@ -22,6 +26,9 @@ final class LedgerModel
     private final Map<Long, Map<Integer, Long>> balances = new TreeMap<>();
     private final Map<Integer, Long> deposited = new TreeMap<>();
     private final Map<Integer, Long> debts = new HashMap<>();
+    // What each open withdrawal holds, by its id.
+    private final Map<Long, Hold> withdrawals = new HashMap<>();
+    private final Set<String> creditedDeposits = new HashSet<>();
     // By the other shard.
     private final Map<Integer, Map<Holding, Long>> sent = new HashMap<>();
     private final Map<Integer, Map<Holding, Long>> received = new HashMap<>();
@@ -31,6 +38,10 @@ final class LedgerModel
 
     /** An account's balance of one asset. */
     record Holding(long accountId, int assetId)
+    {
+    }
+
+    private record Hold(Holding holding, long minor)
     {
     }
 
@@ -50,6 +61,35 @@ final class LedgerModel
         deposited.merge(event.assetId(), event.deltaMinor(), Math::addExact);
         change(event.eventSeq(), new Holding(event.accountId(), event.assetId()), event.deltaMinor(),
             event.balanceMinor());
+    }
+
+    /** Also the fee of a withdrawal. */
+    void onTransferred(final TransferredDecoder event)
+    {
+        change(event.eventSeq(), new Holding(event.fromAccountId(), event.assetId()), -event.amountMinor(),
+            event.fromBalanceMinor());
+        change(event.eventSeq(), new Holding(event.toAccountId(), event.assetId()), event.amountMinor(),
+            event.toBalanceMinor());
+    }
+
+    /** Money moves by the events that follow it. */
+    void onPayment(final PaymentChangedDecoder event)
+    {
+        switch (event.status())
+        {
+            case AWAITING_APPROVAL, REQUESTED, TAKEN -> withdrawals.put(event.paymentId(),
+                new Hold(new Holding(event.accountId(), event.assetId()), event.amountMinor() + event.feeMinor()));
+            case CREDITED -> violations.check(creditedDeposits.add(event.assetId() + " " + event.reference()),
+                DUPLICATED, "event " + event.eventSeq() + ": deposit " + event.reference() + " is credited again");
+            default -> withdrawals.remove(event.paymentId());
+        }
+    }
+
+    /** What open withdrawals hold of a balance, with their fees. */
+    long withdrawingMinor(final long accountId, final int assetId)
+    {
+        return withdrawals.values().stream().filter(each -> each.holding.equals(new Holding(accountId, assetId)))
+            .mapToLong(Hold::minor).sum();
     }
 
     void onSent(final FundsSentDecoder event)

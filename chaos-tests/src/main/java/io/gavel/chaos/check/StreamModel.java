@@ -8,7 +8,9 @@ import io.gavel.schema.EventsMergedDecoder;
 import io.gavel.schema.FundsReceivedDecoder;
 import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.TransferredDecoder;
 import org.agrona.DirectBuffer;
 
 import java.util.EnumMap;
@@ -120,6 +122,10 @@ final class StreamModel
                 ledger.onAdjusted(adjusted.wrapAndApplyHeader(buffer, offset, header));
             case EntitlementDecoder.TEMPLATE_ID ->
                 ledger.onEntitlement(new EntitlementDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TransferredDecoder.TEMPLATE_ID ->
+                ledger.onTransferred(new TransferredDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case PaymentChangedDecoder.TEMPLATE_ID ->
+                ledger.onPayment(new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case FundsSentDecoder.TEMPLATE_ID ->
                 ledger.onSent(new FundsSentDecoder().wrapAndApplyHeader(buffer, offset, header));
             case FundsReceivedDecoder.TEMPLATE_ID ->

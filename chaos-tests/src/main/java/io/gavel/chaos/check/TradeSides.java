@@ -43,6 +43,7 @@ final class TradeSides
         final boolean isBuy = event.side() == Side.BUY;
         violations.check((isBuy ? trade.buyLots : trade.sellLots) == 0, DUPLICATED,
             "match " + event.matchId() + " has two executions of side " + event.side());
+        trade.feesMinor += event.feeMinor();
         if (isBuy)
         {
             trade.buyLots = event.lastQtyLots();
@@ -66,6 +67,7 @@ final class TradeSides
         if (trade.publicLots > 0 && trade.buyLots > 0 && trade.sellLots > 0)
         {
             incomplete.remove(matchId);
+            violations.check(trade.feesMinor >= 0, DIVERGED, "match " + matchId + " has cost the venue money");
             violations.check(trade.publicLots == trade.buyLots && trade.publicLots == trade.sellLots &&
                 trade.publicTicks == trade.buyTicks && trade.publicTicks == trade.sellTicks, DIVERGED,
                 "match " + matchId + ": " + trade);
@@ -104,6 +106,7 @@ final class TradeSides
         private long buyTicks;
         private long sellLots;
         private long sellTicks;
+        private long feesMinor;
 
         @Override
         public String toString()

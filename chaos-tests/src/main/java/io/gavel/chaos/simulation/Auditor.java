@@ -2,8 +2,10 @@ package io.gavel.chaos.simulation;
 
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
+import io.gavel.engine.Venue;
 import io.gavel.engine.VenueChecks;
 import io.gavel.schema.*;
+import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.venue.EventStream;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -280,12 +282,18 @@ final class Auditor
         return engine.exchange().stateHash();
     }
 
+    /** The state after the last committed entry, to read only. */
+    Venue venue()
+    {
+        return engine.exchange().venue();
+    }
+
     long lastMatchId()
     {
         return engine.exchange().venue().matchId();
     }
 
-    /** Everything was cancelled: nothing is held. */
+    /** Everything was cancelled: only withdrawals hold anything. */
     void checkEmpty()
     {
         checks.checkBooks();
@@ -295,6 +303,7 @@ final class Auditor
     void finish()
     {
         checks.checkBooks();
+        scene.coverage().count(CoverageEvent.PAYMENT_CHANGED, checks.count(PaymentChangedDecoder.TEMPLATE_ID));
         scene.coverage().count(CoverageEvent.TRADED, checks.traded());
         scene.coverage().count(CoverageEvent.AUCTION_UNCROSSED, checks.uncrossed());
         scene.coverage().count(CoverageEvent.TRADE_BUSTED, checks.count(TradeBustedDecoder.TEMPLATE_ID));

@@ -1,6 +1,5 @@
 package io.gavel.chaos.simulation;
 
-import io.gavel.engine.Behaviour;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -137,7 +136,7 @@ final class Consensus
         leader = candidate;
         isActive = false;
         rebuildSessions();
-        append(LogEntry.Kind.NEW_TERM, 0, Behaviour.FIRST, null);
+        append(LogEntry.Kind.NEW_TERM, 0, scene.behaviour(), null);
         activeFrom = entries.size();
         scene.trace(() -> "node " + leader + " leads term " + term);
     }

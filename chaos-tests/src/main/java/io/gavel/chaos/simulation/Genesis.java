@@ -1,11 +1,14 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.engine.Behaviour;
+import io.gavel.engine.admin.Commands;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** The beginning of every log: an operator lists three instruments and lets brokers in, with money and shares. */
 final class Genesis
@@ -38,9 +41,9 @@ final class Genesis
     }
 
     /** The entries, committed all. */
-    List<LogEntry> entries()
+    List<LogEntry> entries(final int behaviour)
     {
-        entries.add(new LogEntry(LogEntry.Kind.NEW_TERM, 0, timestampNs++, 0, Behaviour.FIRST));
+        entries.add(new LogEntry(LogEntry.Kind.NEW_TERM, 0, timestampNs++, 0, behaviour));
         entries.add(new LogEntry(LogEntry.Kind.SESSION_OPEN, 0, timestampNs++, sessionId, OPERATOR));
         message(new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header)
             .lastReportSeq(0).correlationId(1).connectionId(CONNECTION).sdkVersion(1).encodedLength());
@@ -57,7 +60,7 @@ final class Genesis
         }
         for (int trader = 1; trader <= TRADERS; trader++)
         {
-            addParticipant(trader);
+            addParticipant(trader, Role.TRADER);
         }
         for (int account = 1; account <= FEE_ACCOUNT; account++)
         {
@@ -73,14 +76,47 @@ final class Genesis
         {
             fund(account);
         }
+        if (behaviour >= Behaviour.TENTH)
+        {
+            offerFunding();
+        }
         entries.add(new LogEntry(LogEntry.Kind.SESSION_CLOSE, 0, timestampNs, sessionId, 0));
         return entries;
     }
 
-    private void addParticipant(final int trader)
+    // USD gets a custodian, each trader a key that may withdraw, and makers a rebate.
+    private void offerFunding()
+    {
+        addParticipant(TRADERS + 1, Role.CUSTODIAN);
+        newest(begin(new SetFundingTermsEncoder()).assetId(1).custodianId(TRADERS + 1).feeMinor(100).dayLimitMinor(-1)
+            .approvalAboveMinor(5_000_000).custodianDayLimitMinor(-1).why(WHY));
+        for (int trader = 1; trader <= TRADERS; trader++)
+        {
+            newest(begin(new AddApiKeyEncoder()).keyId("w" + trader).participantId(trader).kind(KeyKind.ED25519)
+                .rights(KeyRights.TRADE).mayWithdraw((short)1).why(WHY));
+        }
+        newest(begin(new SetFeesEncoder()).participantId(1).takerRate(1_000).makerRebateRate(1_500).why(WHY));
+        final SetFeeTiersEncoder tiers = begin(new SetFeeTiersEncoder()).assetId(1).why(WHY);
+        tiers.ratesCount(1).next().volumeMinor(1_000_000).takerRate(1_200).makerRebateRate(400);
+        newest(tiers);
+    }
+
+    private <E extends MessageEncoderFlyweight> E begin(final E command)
+    {
+        Commands.begin(command).buffer().putLong(
+            MessageHeaderEncoder.ENCODED_LENGTH, ++clientSeq, ByteOrder.LITTLE_ENDIAN);
+        return command;
+    }
+
+    private void newest(final MessageEncoderFlyweight command)
+    {
+        add(Commands.bytes(command));
+    }
+
+    private void addParticipant(final int trader, final Role role)
     {
         final AddParticipantEncoder command = new AddParticipantEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(++clientSeq).iterations(4096).role(Role.TRADER).name("p" + trader).ofParticipantId(-1).why(WHY);
+            .clientSeq(++clientSeq).iterations(4096).role(role).name("p" + trader).ofParticipantId(-1).why(WHY);
         for (int i = 0; i < AddParticipantEncoder.storedKeyLength(); i++)
         {
             command.storedKey(i, (short)(i + trader)).serverKey(i, (short)(i + 100));
@@ -107,6 +143,11 @@ final class Genesis
         final byte[] message =
             new byte[SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength)];
         buffer.getBytes(0, message);
+        add(message);
+    }
+
+    private void add(final byte[] message)
+    {
         sent.onSent(OPERATOR, CONNECTION, message);
         entries.add(new LogEntry(LogEntry.Kind.MESSAGE, 0, timestampNs++, sessionId, 0, message));
     }

@@ -1,5 +1,8 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.Behaviour;
+
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
@@ -12,6 +15,7 @@ final class Scene
     private final Trace trace;
     private final FaultRates rates;
     private final Sabotage sabotage;
+    private final int behaviour;
     private RuntimeException failure;
 
     Scene(final long seed, final Trace trace, final Sabotage sabotage)
@@ -20,7 +24,14 @@ final class Scene
         this.sabotage = sabotage;
         random = new SplittableRandom(seed);
         rates = new FaultRates(random);
+        behaviour = 0 == seed % 2 ? NodeBuild.newestBehaviour() : Behaviour.FIRST;
         trace.clock(time);
+    }
+
+    /** The rules of the venue: the newest with an even seed, and else the first. */
+    int behaviour()
+    {
+        return behaviour;
     }
 
     VirtualTime time()

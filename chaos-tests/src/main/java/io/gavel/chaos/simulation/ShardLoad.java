@@ -48,8 +48,10 @@ final class ShardLoad
     private static final BigDecimal CENT = new BigDecimal("0.01");
 
     final ShardClient operator;
-    /** The operator, the two traders and the gateway. */
+    /** The operator, the two traders and the gateway, and then who connects later. */
     final List<ShardClient> clients = new ArrayList<>();
+    /** From this participant on, none has a client. So they may be disabled, or get other roles. */
+    int spareId = GATEWAY_ID + 1;
 
     private final ShardScene scene;
     private final SimulatedShard first;
@@ -66,7 +68,7 @@ final class ShardLoad
         operator = connect(0, false);
     }
 
-    private ShardClient connect(final int participantId, final boolean isGateway)
+    ShardClient connect(final int participantId, final boolean isGateway)
     {
         final ShardClient client = new ShardClient(scene, first, participantId, 0, isGateway);
         clients.add(client);
@@ -153,7 +155,7 @@ final class ShardLoad
         return 1 + dice(ACCOUNTS - 1);
     }
 
-    private GavelClient trader(final int accountId)
+    GavelClient trader(final int accountId)
     {
         final int id = (accountId + 1) / 2;
 
@@ -289,7 +291,7 @@ final class ShardLoad
             case 14 -> risk.setAccountStatus(
                 ACCOUNTS + 1 + dice(2), isOn ? AccountStatus.CLOSED : AccountStatus.SUSPENDED);
             case 15 -> admin().deposit(ACCOUNTS + 1 + dice(3), "USD", amount(100));
-            case 16 -> isOn ? admin().disableParticipant(GATEWAY_ID + 1) : admin().enableParticipant(GATEWAY_ID + 1);
+            case 16 -> isOn ? admin().disableParticipant(spareId) : admin().enableParticipant(spareId);
             case 17 -> admin().setOutsideId(asset(operator.api(), USD), "X" + dice(4));
             default -> changeTerms(symbol, isOn);
         };
@@ -303,9 +305,9 @@ final class ShardLoad
         {
             case 0 -> trader(1).addApiKey(new ApiKey(keyId, 1, KeyKind.ED25519, KeyRights.TRADE, 0, "", new byte[1]));
             case 1 -> trader(1).revokeApiKey(keyId);
-            case 2 -> admin().setPassword(GATEWAY_ID + 1, ("word" + names++).toCharArray());
-            case 3 -> admin().setRole(GATEWAY_ID + 1, isOn ? Role.DROP_COPY_READER : Role.TRADER,
-                isOn ? GATEWAY_ID + 2 : GavelOperator.NO_PARTICIPANT);
+            case 2 -> admin().setPassword(spareId, ("word" + names++).toCharArray());
+            case 3 -> admin().setRole(spareId, isOn ? Role.DROP_COPY_READER : Role.TRADER,
+                isOn ? spareId + 1 : GavelOperator.NO_PARTICIPANT);
             case 4 -> admin().instruments().setInstrument(symbol, dice(2), dice(2));
             case 5 -> admin().instruments().setCollar(symbol, new Collar(BigDecimal.TEN, 9_000, 0, Duration.ZERO));
             default -> admin().day().setPhase(1, isOn ? TradingPhase.OPENING_AUCTION : TradingPhase.CONTINUOUS);

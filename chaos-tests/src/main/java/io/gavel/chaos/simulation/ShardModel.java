@@ -14,7 +14,10 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.RequestWithdrawalDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TransferredDecoder;
@@ -46,11 +49,18 @@ final class ShardModel
     private final Map<Holding, Long> owned = new HashMap<>();
     // Deposits less withdrawals, and what splits have changed.
     private final Map<Integer, Long> deposited = new TreeMap<>();
+    // Of the trades in USD that stand, by participant.
+    private final Map<Integer, Long> volumes = new HashMap<>();
+    private final Set<String> creditedDeposits = new HashSet<>();
     private final Set<Long> orderIds = new HashSet<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Coverage coverage = new Coverage();
     // Of the shard that is being read.
     private final Map<Long, List<Move>> trades = new HashMap<>();
+    private final Map<Long, List<Integer>> traders = new HashMap<>();
+    private final Map<Long, Long> usdNotionals = new HashMap<>();
+    // What a payment has announced, and BalanceAdjusted has yet to move; null for nothing.
+    private Move announced;
     private Venue venue;
     private UnsafeBuffer event;
 
@@ -62,8 +72,25 @@ final class ShardModel
         {
             venue = shard.venue();
             trades.clear();
+            traders.clear();
+            usdNotionals.clear();
             shard.events.forEach(this::onEvent);
+            usdNotionals.forEach((matchId, minor) -> count(traders.get(matchId), minor));
         }
+    }
+
+    private void count(final List<Integer> sides, final long notionalMinor)
+    {
+        if (!sides.get(0).equals(sides.get(1)))
+        {
+            sides.forEach((participantId) -> volumes.merge(participantId, notionalMinor, Long::sum));
+        }
+    }
+
+    /** What a participant has traded in USD with others, on all shards. */
+    long volumeMinor(final int participantId)
+    {
+        return volumes.getOrDefault(participantId, 0L);
     }
 
     Coverage coverage()
@@ -93,6 +120,10 @@ final class ShardModel
             {
                 final BalanceAdjustedDecoder adjusted = read(new BalanceAdjustedDecoder());
                 deposit(adjusted.accountId(), adjusted.assetId(), adjusted.deltaMinor());
+                final Move move =
+                    new Move(new Holding(adjusted.accountId(), adjusted.assetId()), adjusted.deltaMinor());
+                require(null == announced || announced.equals(move), () -> "a payment made " + move);
+                announced = null;
             }
             case TransferredDecoder.TEMPLATE_ID ->
             {
@@ -112,6 +143,7 @@ final class ShardModel
             {
                 trades.remove(read(new TradeBustedDecoder()).matchId())
                     .forEach((move) -> owned.merge(move.holding, -move.deltaMinor, Long::sum));
+                usdNotionals.remove(read(new TradeBustedDecoder()).matchId());
                 coverage.count(CoverageEvent.SHARD_BUST);
             }
             case ExecutionReportDecoder.TEMPLATE_ID -> onReport(read(new ExecutionReportDecoder()));
@@ -119,8 +151,12 @@ final class ShardModel
             {
                 final AdminReportDecoder report = read(new AdminReportDecoder());
                 final boolean isMove = MoveAssetDecoder.TEMPLATE_ID == report.commandTemplateId();
+                require(null == announced, () -> "a payment has not made " + announced);
+                coverage.count(CoverageEvent.PAYMENT_FUNDS_NEEDED, RejectReason.NEEDS_FUNDS == report.rejectReason() &&
+                    report.commandTemplateId() >= RequestWithdrawalDecoder.TEMPLATE_ID ? 1 : 0);
                 coverage.count(CoverageEvent.ASSET_MOVED, isMove && report.resultId() > 0 ? 1 : 0);
             }
+            case PaymentChangedDecoder.TEMPLATE_ID -> onPayment(read(new PaymentChangedDecoder()));
             case FundsSentDecoder.TEMPLATE_ID -> coverage.count(CoverageEvent.FUNDS_SENT);
             case DebtChangedDecoder.TEMPLATE_ID -> coverage.count(
                 read(new DebtChangedDecoder()).deltaMinor() > 0 ? CoverageEvent.DEBT_MADE : CoverageEvent.DEBT_PAID);
@@ -129,6 +165,26 @@ final class ShardModel
                 // No other event changes what an account owns.
             }
         }
+    }
+
+    private void onPayment(final PaymentChangedDecoder payment)
+    {
+        final boolean isCredit = PaymentStatus.CREDITED == payment.status();
+        final boolean isReversal = PaymentStatus.CREDITED == payment.previousStatus();
+        final boolean isCompletion = PaymentStatus.COMPLETED == payment.status();
+        require(0 == venue.shards().ownId, "only shard 0 has payments");
+        require(!isCredit || creditedDeposits.add(payment.assetId() + " " + payment.reference()),
+            () -> "credited twice: " + payment);
+        require(PaymentStatus.COMPLETED != payment.previousStatus(), () -> "changed once it was paid: " + payment);
+        if (isCredit || isReversal || isCompletion)
+        {
+            announced = new Move(new Holding(payment.accountId(), payment.assetId()),
+                isCredit ? payment.amountMinor() : -payment.amountMinor());
+        }
+        coverage.count(CoverageEvent.DEPOSIT_REVERSED, isReversal ? 1 : 0);
+        coverage.count(CoverageEvent.WITHDRAWAL_COMPLETED, isCompletion ? 1 : 0);
+        coverage.count(CoverageEvent.WITHDRAWAL_MADE_AGAIN,
+            isCompletion && PaymentStatus.NULL_VAL == payment.previousStatus() ? 1 : 0);
     }
 
     private void onReport(final ExecutionReportDecoder report)
@@ -150,7 +206,10 @@ final class ShardModel
                 add(report.accountId(), instrument.baseAssetId(), lots * instrument.lotSize()),
                 add(report.accountId(), instrument.quoteAssetId(), -costMinor - report.feeMinor()),
                 add(ShardLoad.ACCOUNTS, instrument.quoteAssetId(), report.feeMinor())));
+            traders.computeIfAbsent(report.matchId(), (id) -> new ArrayList<>()).add(report.participantId());
+            usdNotionals.put(report.matchId(), ShardLoad.USD == instrument.quoteAssetId() ? Math.abs(costMinor) : 0);
             coverage.count(CoverageEvent.SHARD_TRADE);
+            coverage.count(CoverageEvent.REBATE_PAID, report.feeMinor() < 0 ? 1 : 0);
         }
     }
 

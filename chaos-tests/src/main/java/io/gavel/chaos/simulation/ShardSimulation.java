@@ -39,7 +39,7 @@ public final class ShardSimulation
     public static final int SHARDS = 3;
 
     private static final int TWIN_COMMANDS = 60;
-    private static final int STORM_STEPS = 300;
+    private static final int STORM_STEPS = 400;
 
     /** What a gateway was told of an event. */
     private record Sighting(int mergedEpoch, long place, byte[] event)
@@ -51,6 +51,7 @@ public final class ShardSimulation
     private final List<CompletableFuture<?>> open = new ArrayList<>();
     private final List<Sighting> sightings = new ArrayList<>();
     private ShardLoad load;
+    private ShardPayments payments;
     private ShardFaults faults;
     private MergedSequence merged;
 
@@ -98,6 +99,7 @@ public final class ShardSimulation
         faults = new ShardFaults(scene, load);
         faults.startCourier(0);
         load.addParticipants();
+        payments = new ShardPayments(scene, scene.shards.get(0), load, seed);
         List.of("USD", "EUR", "AAA").forEach(load::list);
         for (int count = 0 == scene.dice(3) ? 2 : SHARDS; scene.shards.size() < count; )
         {
@@ -115,6 +117,7 @@ public final class ShardSimulation
             settle();
         }
         load.connectTraders();
+        payments.connect();
         merged = new MergedSequence(load.gateway().driven.links());
         IntStream.range(0, scene.shards.size()).forEach(faults::beginBackups);
     }
@@ -140,12 +143,17 @@ public final class ShardSimulation
         final SimulatedShard single = new SimulatedShard(scene, "the single engine");
         final ShardLoad twin = new ShardLoad(scene, single, seed);
         twin.addParticipants();
+        final ShardPayments twinPayments = new ShardPayments(scene, single, twin, seed);
         List.of("USD", "EUR", "AAA", "BBB", "CCC").forEach(twin::list);
         twin.connectTraders();
+        twinPayments.connect();
         for (int i = 0; i < TWIN_COMMANDS; i++)
         {
-            final String expected = outcome(scene.await(twin.trade(), "the single engine"));
-            final String actual = outcome(scene.await(load.trade(), "an answer of the shards"));
+            final boolean pays = 0 == scene.dice(5);
+            final Supplier<CompletableFuture<?>> toSingle = pays ? twinPayments::pay : twin::trade;
+            final Supplier<CompletableFuture<?>> toShards = pays ? payments::pay : load::trade;
+            final String expected = outcome(scene.await(toSingle.get(), "the single engine"));
+            final String actual = outcome(scene.await(toShards.get(), "an answer of the shards"));
             require(expected.equals(actual), "one engine answers " + expected + ", and the shards " + actual);
             scene.coverage.count(CoverageEvent.TWIN_COMPARED);
             if (0 == scene.dice(TWIN_COMMANDS))
@@ -170,6 +178,13 @@ public final class ShardSimulation
 
     private void storm()
     {
+        if (0 == scene.dice(2))
+        {
+            // A share whose home is not shard 0. One engine would split it, so it gets its terms only now.
+            payments.offer(ShardLoad.ASSETS);
+            settle();
+            faults.beginBackups(0);
+        }
         scene.faultRate = scene.any(List.of(0.0, 0.002, 0.01, 0.03));
         final boolean hasRestores = scene.dice(5) > 0;
         final int addAt = scene.shards.size() < SHARDS ? scene.dice(STORM_STEPS / 2) : -1;
@@ -200,7 +215,7 @@ public final class ShardSimulation
         }
         else
         {
-            call(dice < 30 ? load::change : dice < 42 ? load::shift : load::trade);
+            call(dice < 30 ? load::change : dice < 42 ? load::shift : dice < 62 ? payments::any : load::trade);
         }
         scene.pass(scene.upToMs(0 == scene.dice(4) ? 600 : 10));
     }
@@ -324,6 +339,9 @@ public final class ShardSimulation
         require(1 == IntStream.range(0, SHARDS).mapToLong(
             (id) -> scene.await(load.admin().shards().copiedHash(id), "a hash")).distinct().count(),
             "the shards have different reference data");
+        payments.check();
+        payments.checkTiersAndTerms(scene.shards);
+        awaitDeliveries();
         new ShardModel(scene.shards).checkAccounts();
         settleDebts();
         withdrawAll();

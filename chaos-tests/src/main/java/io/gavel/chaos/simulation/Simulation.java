@@ -2,6 +2,7 @@ package io.gavel.chaos.simulation;
 
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
+import io.gavel.engine.Behaviour;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +150,7 @@ public final class Simulation
 
     private Coverage play()
     {
-        consensus.start(new Genesis(consensus.takeSessionId(), sent).entries());
+        consensus.start(new Genesis(consensus.takeSessionId(), sent).entries(scene.behaviour()));
         brokers.forEach(Broker::start);
         repeat(LEADER_TICK_NS, consensus::tick);
         repeat(CLIENT_TICK_NS, () -> brokers.forEach(Broker::tick));
@@ -164,6 +165,10 @@ public final class Simulation
             load(trader::act, 1);
         }
         load(operator::act, 4);
+        if (scene.behaviour() >= Behaviour.TENTH)
+        {
+            load(new PaymentLoad(scene, brokers, auditor)::act, 1);
+        }
         runUntil(scene.delayNs(FAULTS_MIN_NS, FAULTS_MAX_NS));
         liveness();
         progress();

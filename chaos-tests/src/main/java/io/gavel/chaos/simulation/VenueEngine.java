@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
@@ -21,7 +22,7 @@ public class VenueEngine
     /** An empty venue. */
     public VenueEngine(final EngineOutput output)
     {
-        exchange = new Exchange(output);
+        exchange = new Exchange(output, NodeBuild.newestBehaviour());
     }
 
     /** Executes one entry of the log. */

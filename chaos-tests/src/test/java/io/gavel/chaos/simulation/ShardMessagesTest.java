@@ -82,7 +82,13 @@ class ShardMessagesTest extends TwoShards
     // Each message, and each copied command as a page of its own. It leaves the shards in the midst of something.
     private List<byte[]> everyKind(final int seed)
     {
+        final ShardPayments payments = new ShardPayments(scene, first, load, seed);
+        payments.connect();
         final List<Consumer<Exchange>> backup = first.backup();
+        for (int i = 0; i < 100; i++)
+        {
+            await(payments.any());
+        }
         for (int i = 0; i < 300; i++)
         {
             await(Futures.attempt(() -> (0 == scene.dice(2) ? load.change() : 0 == scene.dice(2) ? load.shift() :

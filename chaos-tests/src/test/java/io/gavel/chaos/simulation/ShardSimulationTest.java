@@ -6,6 +6,8 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ReceiveFundsDecoder;
 import io.gavel.schema.ReceiveFundsEncoder;
+import io.gavel.schema.ReceiveVolumesDecoder;
+import io.gavel.schema.ReceiveVolumesEncoder;
 import io.gavel.schema.SendFundsDecoder;
 import io.gavel.schema.SendFundsEncoder;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -36,6 +39,9 @@ class ShardSimulationTest
         final Coverage coverage = simulate(24);
 
         assertTrue(coverage.of(CoverageEvent.SHARD_0_RESTORED) > 0 && coverage.of(CoverageEvent.DEBT_MADE) > 0);
+        assertEquals(List.of(), Stream.of(CoverageEvent.DEPOSIT_REVERSED, CoverageEvent.WITHDRAWAL_MADE_AGAIN,
+            CoverageEvent.PAYMENT_FUNDS_NEEDED, CoverageEvent.REBATE_PAID).filter((each) -> 0 == coverage.of(each))
+            .toList(), coverage::toString);
     }
 
     @Test
@@ -96,6 +102,13 @@ class ShardSimulationTest
     {
         assertNoticed("another event is at place", MergePointDecoder.TEMPLATE_ID,
             (message) -> new MergePointEncoder().wrap(message, MessageHeaderEncoder.ENCODED_LENGTH).keptSeq(0));
+    }
+
+    @Test
+    void shouldNoticeWhereVolumesOfOtherShardsAreLeftOut()
+    {
+        assertNoticed("has a volume of", ReceiveVolumesDecoder.TEMPLATE_ID, (message) ->
+            new ReceiveVolumesEncoder().wrap(message, MessageHeaderEncoder.ENCODED_LENGTH).rollNs(0));
     }
 
     private static void assertNoticed(final String failure, final int templateId, final Consumer<UnsafeBuffer> spoil)
