@@ -98,7 +98,8 @@ public final class BinanceDialect implements Dialect
     {
         endpoints.byMethod.values().forEach(endpoint ->
             routes.addHttpHandler(endpoint.verb(), "/api/v3/" + endpoint.path(), context -> call(endpoint, context)));
-        endpoints.ofWallet.forEach(endpoint -> routes.get(endpoint.path(), context -> call(endpoint, context)));
+        endpoints.ofWallet.forEach(endpoint ->
+            routes.addHttpHandler(endpoint.verb(), endpoint.path(), context -> call(endpoint, context)));
         CONSTANTS.forEach((path, json) -> routes.get(path, context -> requests.answer(context, completedFuture(json))));
         routes.post("/api/v3/userDataStream", context ->
         {

@@ -68,7 +68,8 @@ final class Endpoints
         answers = new TradingAnswers(symbols);
         weights = new Weights(requests.requestsPerSecond());
         final OrderQueries queries = new OrderQueries(service.lookups(), listings, symbols);
-        final Wallet wallet = new Wallet(service.lookups(), listings, symbols);
+        final Wallet wallet = new Wallet(service.lookups(), listings, service.funding(), symbols);
+        final Payments payments = new Payments(service.funding(), service.lookups());
         final Orders orders = new Orders(trading, service.lookups(), symbols, queries, wallet);
 
         open("ping", "ping", any -> 1, any -> completedFuture(object()));
@@ -109,7 +110,12 @@ final class Endpoints
             new Endpoint(GET, "/sapi/v1/system/status", any -> 1, null, (key, request) -> wallet.status()),
             new Endpoint(GET, "/sapi/v1/asset/tradeFee", any -> 1, KeyRights.READ, wallet::tradeFees),
             new Endpoint(GET, "/sapi/v1/asset/assetDetail", any -> 1, KeyRights.READ, wallet::assetDetails),
-            new Endpoint(GET, "/sapi/v1/capital/config/getall", any -> 10, KeyRights.READ, wallet::coins));
+            new Endpoint(GET, "/sapi/v1/capital/config/getall", any -> 10, KeyRights.READ, wallet::coins),
+            new Endpoint(GET, "/sapi/v1/capital/deposit/hisrec", any -> 10, KeyRights.READ, payments::deposits),
+            new Endpoint(GET, "/sapi/v1/capital/withdraw/history", any -> 10, KeyRights.READ, payments::withdrawals),
+            new Endpoint(GET, "/sapi/v1/fiat/orders", any -> 10, KeyRights.READ, payments::fiatOrders),
+            // The venue checks the right to withdraw. A replay has the first one's client id, and so does nothing.
+            new Endpoint(POST, "/sapi/v1/capital/withdraw/apply", any -> 10, KeyRights.READ, payments::withdraw));
     }
 
     private void open(final String path, final String method, final ToIntFunction<Parameters> weight,
@@ -148,7 +154,7 @@ final class Endpoints
             return allRead(request, endpoint.handler.apply(null, request));
         }
         final Key key = admit(request, keyId, from, endpoint.rights);
-        return allRead(request, trading.turns().take(key.participantId(), KeyRights.TRADE == endpoint.rights,
+        return allRead(request, trading.turns().take(key.participantId(), GET != endpoint.verb,
             () -> endpoint.handler.apply(key, request)));
     }
 

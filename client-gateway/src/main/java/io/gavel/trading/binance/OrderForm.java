@@ -12,9 +12,7 @@ import io.gavel.trading.service.OrderRequest;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Reads a new order from Binance's parameters. */
@@ -150,8 +148,7 @@ final class OrderForm
         {
             throw Refusal.error(-1106, "A list has one client id for all: send one of " + List.of(names) + ".");
         }
-        order.clOrdId = !ids.isEmpty() ? ids.get(0) : UUID.nameUUIDFromBytes((key.keyId() + " " +
-            new String(request.signedText(), StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8)).toString();
+        order.clOrdId = !ids.isEmpty() ? ids.get(0) : request.derivedId(key.keyId());
         request.requireAllRead();
         return order;
     }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -138,6 +139,12 @@ final class Parameters
     String clientId(final String name)
     {
         return matching(name, CLIENT_ID);
+    }
+
+    /** An id for a command that has none. The very same request gets the same one. */
+    String derivedId(final String keyId)
+    {
+        return UUID.nameUUIDFromBytes((keyId + " " + signedText).getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     long number(final String name, final long min, final long max)

@@ -49,6 +49,26 @@ record Refusal(int status, int code, String message, Object data)
             error.getMessage());
     }
 
+    /** Withdrawals have codes of their own. */
+    static Refusal ofWithdrawal(final Throwable failure)
+    {
+        final ApiException error = Errors.of(failure);
+        final int code = switch (error.code())
+        {
+            case "NO_WITHDRAWAL_RIGHT" -> -1002;
+            case "FUNDING_NOT_OFFERED", "UNSUPPORTED_VERSION" -> -4019;
+            case "BELOW_MINIMUM" -> -4022;
+            case "WITHDRAWAL_DAY_LIMIT" -> -4023;
+            case "INSUFFICIENT_BALANCE" -> -4026;
+            case "UNKNOWN_DESTINATION" -> -4035;
+            case "DESTINATION_TOO_NEW" -> -4036;
+            case "REQUEST_KEY_REUSED" -> -4001;
+            default -> 422 == error.httpStatus() ? -4015 : 0;
+        };
+        // ccxt knows these codes only from Binance's own hosts. It knows the usual message of a low balance from any.
+        return 0 == code ? ofCommand(error) : new Refusal(400, code, of(error).message());
+    }
+
     static Refusal of(final Throwable failure)
     {
         final ApiException error = Errors.of(failure);
@@ -64,6 +84,7 @@ record Refusal(int status, int code, String message, Object data)
                 new Refusal(400, -1021, "Timestamp for this request is outside of the recvWindow.");
             case "STOP_WOULD_TRIGGER" -> new Refusal(400, -2010, "Stop price would trigger immediately.");
             case "UNKNOWN_SYMBOL", "UNKNOWN_INSTRUMENT" -> new Refusal(400, -1121, "Invalid symbol.");
+            case "UNKNOWN_ASSET" -> new Refusal(400, -4018, "We don't have this asset.");
             case "UNKNOWN_ORDER" -> new Refusal(400, -2011, "Unknown order sent.");
             case "DUPLICATE_CL_ORD_ID" -> new Refusal(400, -2010, "Duplicate order sent.");
             case "INSUFFICIENT_BALANCE" ->

@@ -2,11 +2,16 @@ package io.gavel.trading.binance;
 
 import io.gavel.client.Account;
 import io.gavel.client.FeeRates;
+import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingTerms;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.TradingState;
 import io.gavel.schema.AccountStatus;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.service.Funding;
 import io.gavel.trading.service.Listings;
 import io.gavel.trading.service.Lookups;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -17,27 +22,31 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.with;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** Binance's questions about balances, fee rates and assets. Nothing is deposited or withdrawn through this API. */
+/** Binance's questions about balances, fee rates and assets. */
 final class Wallet
 {
     private static final int STATUS_PATIENCE_SECONDS = 2;
     private static final int MILLIONTHS_PER_BASIS_POINT = 100;
+    private static final long AMOUNT_MAX_MINOR = 1L << 62;
     private static final Object NO_DISCOUNT =
         object("enabledForAccount", false, "enabledForSymbol", false, "discountAsset", "", "discount", rate(0));
 
     private final Lookups lookups;
     private final Listings listings;
+    private final Funding funding;
     private final Symbols symbols;
 
-    Wallet(final Lookups lookups, final Listings listings, final Symbols symbols)
+    Wallet(final Lookups lookups, final Listings listings, final Funding funding, final Symbols symbols)
     {
         this.lookups = lookups;
         this.listings = listings;
+        this.funding = funding;
         this.symbols = symbols;
     }
 
@@ -48,33 +57,40 @@ final class Wallet
         final CompletableFuture<Map<String, Object>> fees = !lookups.knowsConditions() ? completedFuture(object()) :
             rates(key).thenApply(all ->
             {
-                final int maker = highest(all, FeeRates::makerRate);
+                final int maker = highest(all, Wallet::makerRate);
                 final int taker = highest(all, FeeRates::takerRate);
                 return object("makerCommission", basisPoints(maker), "takerCommission", basisPoints(taker),
                     "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
             });
-        return lookups.account(key.participantId(), 0).thenCombine(fees, (account, json) -> with(json,
-            "canTrade", AccountStatus.VERIFIED == account.status() && !account.isKilled(),
-            "canWithdraw", false, "canDeposit", false, "updateTime", listings.clock().millis(),
-            "accountType", "SPOT",
+        final CompletableFuture<Account> main = lookups.account(key.participantId(), 0);
+        return funded(key).thenCompose(funded -> main.thenCombine(fees, (account, json) -> with(json,
+            "canTrade", isActive(account),
+            "canWithdraw", isActive(account) && key.mayWithdraw() && funded.values().stream().anyMatch(Wallet::paysOut),
+            "canDeposit", AccountStatus.CLOSED != account.status() && !funded.isEmpty(),
+            "updateTime", listings.clock().millis(), "accountType", "SPOT",
             "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
                 .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
                 .toList(),
-            "permissions", List.of("SPOT"), "uid", account.accountId()));
+            "permissions", List.of("SPOT"), "uid", account.accountId())));
+    }
+
+    private static boolean isActive(final Account account)
+    {
+        return AccountStatus.VERIFIED == account.status() && !account.isKilled();
     }
 
     CompletableFuture<?> commission(final Key key, final Parameters request)
     {
         final Listing instrument = symbols.of(request);
         return rates(key, instrument).thenApply(rates -> object(
-            "symbol", symbols.name(instrument), "standardCommission", bySide(rates.makerRate(), rates.takerRate()),
+            "symbol", symbols.name(instrument), "standardCommission", bySide(makerRate(rates), rates.takerRate()),
             "specialCommission", bySide(0, 0), "taxCommission", bySide(0, 0), "discount", NO_DISCOUNT));
     }
 
     CompletableFuture<?> commissionOfOrder(final Key key, final Listing instrument)
     {
         return rates(key, instrument).thenApply(rates -> object(
-            "standardCommissionForOrder", byRole(rates.makerRate(), rates.takerRate()),
+            "standardCommissionForOrder", byRole(makerRate(rates), rates.takerRate()),
             "specialCommissionForOrder", byRole(0, 0), "taxCommissionForOrder", byRole(0, 0), "discount", NO_DISCOUNT));
     }
 
@@ -82,34 +98,71 @@ final class Wallet
     {
         final List<Listing> wanted = symbols.selected(request);
         return rates(key).thenApply(all -> wanted.stream().filter(all::containsKey).map(each -> object(
-            "symbol", symbols.name(each), "makerCommission", rate(all.get(each).makerRate()),
+            "symbol", symbols.name(each), "makerCommission", rate(makerRate(all.get(each))),
             "takerCommission", rate(all.get(each).takerRate()))).toList());
     }
 
     CompletableFuture<?> assetDetails(final Key key, final Parameters request)
     {
         final String wanted = request.has("asset") ? request.text("asset") : null;
-        return listings.assets().thenApply(assets ->
+        return listings.assets().thenCombine(funded(key), (assets, funded) ->
         {
             final Map<String, Object> details = object();
-            assets.stream().filter(each -> null == wanted || wanted.equals(each.symbol())).forEach(each -> details.put(
-                each.symbol(), object("minWithdrawAmount", each.toDecimal(1), "withdrawFee", 0,
-                    "depositStatus", false, "withdrawStatus", false)));
+            assets.stream().filter(each -> null == wanted || wanted.equals(each.symbol())).forEach(asset ->
+            {
+                final FundedAsset open = funded.get(asset.assetId());
+                details.put(asset.symbol(), object(
+                    "minWithdrawAmount", null == open ? asset.toDecimal(1) : minimum(open),
+                    "withdrawFee", null == open ? 0 : open.terms().fee(),
+                    "depositStatus", null != open, "withdrawStatus", paysOut(open)));
+            });
             return details;
         });
     }
 
     CompletableFuture<?> coins(final Key key, final Parameters request)
     {
-        return listings.assets().thenCombine(lookups.account(key.participantId(), 0), (assets, account) ->
-            assets.stream().map(asset ->
+        final CompletableFuture<Map<Integer, FundedAsset>> terms = funded(key);
+        return listings.assets().thenCompose(assets -> lookups.account(key.participantId(), 0).thenCombine(terms,
+            (account, funded) -> assets.stream().map(asset ->
             {
                 final Account.Balance balance = account.balance(asset.symbol());
+                final FundedAsset open = funded.get(asset.assetId());
                 return object("coin", asset.symbol(), "name", asset.symbol(), "free", balance.available(),
                     "locked", balance.held(), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable", "0",
-                    "storage", "0", "isLegalMoney", false, "trading", true, "depositAllEnable", false,
-                    "withdrawAllEnable", false, "networkList", List.of());
-            }).toList());
+                    "storage", "0", "isLegalMoney", false, "trading", true, "depositAllEnable", null != open,
+                    "withdrawAllEnable", paysOut(open),
+                    "networkList", null == open ? List.of() : List.of(network(open)));
+            }).toList()));
+    }
+
+    /** The assets that have a custodian, by their ids. */
+    private CompletableFuture<Map<Integer, FundedAsset>> funded(final Key key)
+    {
+        return !funding.isActive() ? completedFuture(Map.of()) : funding.assets(key.participantId()).thenApply(all ->
+            all.stream().filter(each -> GavelOperator.NO_PARTICIPANT != each.terms().custodianId())
+            .collect(Collectors.toMap(each -> each.asset().assetId(), each -> each)));
+    }
+
+    private static boolean paysOut(final FundedAsset asset)
+    {
+        return null != asset && !asset.isUnreconciled();
+    }
+
+    // Binance's amounts of withdrawals include the fee.
+    private static BigDecimal minimum(final FundedAsset funded)
+    {
+        return funded.terms().minimum().max(funded.asset().toDecimal(1)).add(funded.terms().fee());
+    }
+
+    private static Object network(final FundedAsset funded)
+    {
+        final Asset asset = funded.asset();
+        final FundingTerms terms = funded.terms();
+        return object("network", asset.symbol(), "coin", asset.symbol(), "name", asset.symbol(), "isDefault", true,
+            "depositEnable", true, "withdrawEnable", paysOut(funded), "withdrawFee", terms.fee(),
+            "withdrawIntegerMultiple", asset.toDecimal(1), "withdrawMin", minimum(funded), "withdrawMax",
+            null == terms.dayLimit() ? asset.toDecimal(AMOUNT_MAX_MINOR) : terms.dayLimit().add(terms.fee()));
     }
 
     /** The venue is in maintenance while the market is halted, and while it does not answer. */
@@ -138,6 +191,12 @@ final class Wallet
         });
     }
 
+    /** Below 0 for a rebate. */
+    private static int makerRate(final FeeRates rates)
+    {
+        return rates.makerRate() - rates.makerRebateRate();
+    }
+
     private static int highest(final Map<Listing, FeeRates> rates, final ToIntFunction<FeeRates> which)
     {
         return rates.values().stream().mapToInt(which).max().orElse(0);
@@ -146,7 +205,7 @@ final class Wallet
     /** Rounded up, as Binance's are whole numbers. */
     private static int basisPoints(final int millionths)
     {
-        return (millionths + MILLIONTHS_PER_BASIS_POINT - 1) / MILLIONTHS_PER_BASIS_POINT;
+        return Math.floorDiv(millionths + MILLIONTHS_PER_BASIS_POINT - 1, MILLIONTHS_PER_BASIS_POINT);
     }
 
     private static Map<String, Object> byRole(final int maker, final int taker)

@@ -106,8 +106,14 @@ public final class Funding
      */
     public CompletableFuture<Payment> withdraw(final Key key, final Withdrawal wanted)
     {
+        return withdraw(key, wanted, trading.deadline());
+    }
+
+    /** The same with a time, by this machine's clock, after which the venue does not do it. */
+    public CompletableFuture<Payment> withdraw(final Key key, final Withdrawal wanted, final Instant deadline)
+    {
         final int ownerId = key.participantId();
-        return change(ownerId, trading.deadline(), wanted.asset(), (desk, asset) ->
+        return change(ownerId, deadline, wanted.asset(), (desk, asset) ->
             lookups.accountId(ownerId, wanted.accountId()).thenCompose(accountId -> desk.withdraw(new Withdrawal(
             wanted.clientId(), accountId, wanted.asset(), wanted.amount(), wanted.address(), wanted.tag()),
             key.keyId())));
