@@ -31,8 +31,8 @@ const TABLES = {
         {title: 'Kind', className: 'type', text: row => wordOf('TRADE' === row.execType ? row.liquidity : row.execType)},
         {title: 'Trade', className: 'number dim', text: row => String(row.matchId)}]},
     balances: {id: 'asset', empty: 'The account is empty.', columns: [
-        {title: 'Asset', className: 'name', text: row => row.asset},
-        number('Balance', 'balance'), number('In orders', 'held'), number('Available', 'available')]}
+        {title: 'Asset', className: 'name', text: row => row.asset + (row.debt ? `, owes ${grouped(row.debt)}` : '')},
+        number('Balance', 'balance'), number('Held', 'held'), number('Available', 'available')]}
 };
 
 const CHANGEABLE = [

@@ -3,6 +3,7 @@
 import {Api, isUnanswered} from './api.js';
 import {Blotter} from './blotter.js';
 import {grouped, nearest} from './decimals.js';
+import {FundingDialog} from './funding.js';
 import {Portfolio} from './portfolio.js';
 import {ReportDialog} from './reports.js';
 import {Ticket} from './ticket.js';
@@ -32,6 +33,7 @@ export class Desk
         this.blotter = new Blotter(this);
         this.blotter.show('open');
         this.reports = new ReportDialog(() => this.api);
+        this.funding = new FundingDialog();
         this.listen();
         this.useKey(JSON.parse(sessionStorage.getItem(STORED)));
     }
@@ -53,6 +55,7 @@ export class Desk
         ['ticket-account', 'blotter-here'].forEach(id => byId(id).addEventListener('change', () => this.draw()));
         byId('blotter-cancel').addEventListener('click', () => this.askToCancelAll());
         byId('notifications-open').addEventListener('click', () => this.notifications.open(this.api.send.bind(this.api)));
+        byId('funding-open').addEventListener('click', () => this.funding.open(this.api, this.account().accountId));
         byId('help-open').addEventListener('click', () => byId('help').showModal());
         document.querySelectorAll('dialog button:not(form button)')
             .forEach(button => button.addEventListener('click', () => button.closest('dialog').close()));
@@ -87,6 +90,7 @@ export class Desk
             });
         }
         this.notifications.close();
+        this.funding.close();
         byId('notifications-open').disabled = null === this.api;
         this.panels.alerts.useApi(this.api);
         this.draw();
@@ -280,6 +284,7 @@ export class Desk
         const open = this.rowsOf('open');
         byId('blotter-tabs').firstElementChild.textContent = 'Open orders' + (open.length ? ` (${open.length})` : '');
         byId('blotter-cancel').disabled = 0 === open.length;
+        byId('funding-open').disabled = null === this.account();
         this.blotter.draw();
         this.ticket.account = this.account();
         if (null !== this.market)
