@@ -152,7 +152,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
             if (notifier != null)
             {
                 notices = new TraderNotices(
-                    notifier.start(), service.subscriptions(), service.lookups(), settings.serves);
+                    notifier.start(), service.subscriptions(), service.lookups(), service.custody(), settings.serves);
             }
             final MarketGateways marketData =
                 service.listings().marketGateways(settings.marketData, settings.shardMarketData);

@@ -13,6 +13,6 @@ public enum Topic
     FUNDS,
     /** A split, a dividend or a change of symbol. */
     CORPORATE_ACTION,
-    /** There is a new API key. */
+    /** There is a new API key, or a new destination for withdrawals. */
     API_KEY
 }

@@ -163,6 +163,13 @@ public final class Requests
         return List.of("", "{}", "null").contains(new String(body, StandardCharsets.UTF_8).strip());
     }
 
+    /** Whether a key is known, and its owner has a role. It proves nothing about who has named the key. */
+    public boolean isKeyOf(final String keyId, final Role role)
+    {
+        final Key key = keyId == null ? null : keys.apply(keyId);
+        return key != null && key.role() == role;
+    }
+
     /**
      * Finds out which trader a request is from, and whether he may send it. Only a request with a good proof counts
      * against the key's limit.

@@ -5,6 +5,7 @@ import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierApi;
 import io.gavel.notifier.Passes;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Requests;
@@ -23,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -38,6 +40,10 @@ public final class NotifierRoutes implements Dialect
     private static final String KEY_HEADER = "Gavel-Key";
     private static final String BEARER = "Bearer ";
     private static final String PAGE_POLICY = "default-src 'none'; form-action 'self'; frame-ancestors 'none'";
+    private static final String WEBHOOK = NotifierApi.ROOT + "/webhook";
+    // All that a custodian may do here. It can't have mail or pushes sent.
+    private static final Set<String> CUSTODIANS_ROUTES =
+        Set.of("GET " + NotifierApi.ROOT, "PUT " + WEBHOOK, "DELETE " + WEBHOOK, "POST " + WEBHOOK + "/secret");
 
     private final Notifier notifier;
     private final Requests requests;
@@ -140,16 +146,21 @@ public final class NotifierRoutes implements Dialect
         final String method = context.req().getMethod();
         final String path = context.req().getRequestURI();
         requireNotifier();
+        final String route = method + " " + path;
+        final boolean isCustodian =
+            CUSTODIANS_ROUTES.contains(route) && requests.isKeyOf(context.header(KEY_HEADER), Role.CUSTODIAN);
         CompletableFuture<String> caller = CompletableFuture.completedFuture(null);
         if (!NotifierApi.isPublic(path))
         {
             // Also to read, as the settings have the webhook's secret.
-            caller = person(signed.check(context, body, KeyRights.TRADE));
+            caller = person(signed.check(context, body, KeyRights.TRADE, isCustodian ? Role.CUSTODIAN : Role.TRADER));
             requireNoQuery(context);
         }
         final String query = context.queryString();
-        final CompletableFuture<NotifierApi.Answer> answered =
-            requests.patiently(caller.thenCompose(person -> notifier.api().answer(person, method, path, query, body)));
+        final CompletableFuture<NotifierApi.Answer> answered = requests.patiently(caller.thenCompose(person ->
+            notifier.api().answer(person, method, path, query, body).thenCompose(answer ->
+            isCustodian && WEBHOOK.equals(path) ? chooseForCustodian(person, "PUT".equals(method)) :
+            CompletableFuture.completedFuture(answer))));
         context.future(() -> answered.thenAccept(answer ->
         {
             if (answer.contentType().startsWith("text/html"))
@@ -161,12 +172,20 @@ public final class NotifierRoutes implements Dialect
         }));
     }
 
+    /** A custodian has no choices. It is told of withdrawals while it has a webhook. */
+    private CompletableFuture<NotifierApi.Answer> chooseForCustodian(final String person, final boolean hasWebhook)
+    {
+        return notifier.api().answer(person, "PUT", NotifierApi.ROOT + "/choices", null,
+            (hasWebhook ? "{\"FUNDS\":[\"WEBHOOK\"]}" : "{}").getBytes(StandardCharsets.UTF_8));
+    }
+
     private CompletableFuture<String> person(final Key key)
     {
         final String known = people.get(key);
         return null != known ? CompletableFuture.completedFuture(known) : lookups.identityNow(key.participantId())
-            .thenApply(identity ->
-            people.computeIfAbsent(key, same -> Notices.person(key.participantId(), identity.name())));
+            .thenApply(identity -> people.computeIfAbsent(key, same -> Role.CUSTODIAN == key.role() ?
+            CustodianNotices.person(key.participantId(), identity.name()) :
+            Notices.person(key.participantId(), identity.name())));
     }
 
     private static void requireNoQuery(final Context context)

@@ -7,11 +7,14 @@ import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.NewDestination;
 import io.gavel.trading.records.NotKeptException;
+import io.gavel.trading.records.PaymentUpdate;
 import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Custody;
 import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.venue.Epochs;
@@ -51,6 +54,7 @@ public final class TraderNotices implements AutoCloseable
     private static final long CLOSE_SECONDS = 2;
     private static final long WARNING_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
+    private final CustodianNotices custodians;
     private final Outbox outbox;
     private final Subscriptions subscriptions;
     private final Lookups lookups;
@@ -64,11 +68,12 @@ public final class TraderNotices implements AutoCloseable
     private long polls;
     private long nextWarningNs = System.nanoTime();
 
-    /** Begins to follow those of the served traders who have chosen a topic, and who choose one later. */
-    public TraderNotices(
-        final Notifier notifier, final Subscriptions subscriptions, final Lookups lookups, final ParticipantSet served)
+    /** Begins to follow the served traders who have chosen a topic or do so later, and custodians with a webhook. */
+    public TraderNotices(final Notifier notifier, final Subscriptions subscriptions, final Lookups lookups,
+        final Custody custody, final ParticipantSet served)
     {
         outbox = notifier.outbox();
+        custodians = new CustodianNotices(outbox, custody, lookups);
         this.subscriptions = subscriptions;
         this.lookups = lookups;
         this.served = served;
@@ -91,6 +96,12 @@ public final class TraderNotices implements AutoCloseable
         // He may have chosen again meanwhile, at another gateway.
         if (needsCursor(outbox.topics(person)) && outbox.cursor(person).isEmpty())
         {
+            if (CustodianNotices.isCustodian(person))
+            {
+                // From the first payment on, so that it hears of the withdrawals that wait already.
+                outbox.begin(person, 0);
+                return;
+            }
             final long newestSeq = subscriptions.eventSeq().join();
             final long cursor = outbox.begin(person, subscriptions.epochs().id(newestSeq));
             thread.execute(() -> attempt(() -> follow(person, cursor)));
@@ -165,6 +176,7 @@ public final class TraderNotices implements AutoCloseable
         private final int participantId;
         private final String person;
         private final Notices words;
+        private final PaymentNotices payments;
         private CompletableFuture<Updates.Subscription> subscription;
         // As last seen. Another gateway may have moved it since.
         private long cursor;
@@ -181,6 +193,7 @@ public final class TraderNotices implements AutoCloseable
             participantId = participantId(person);
             words = new Notices(person);
             this.cursor = cursor;
+            payments = new PaymentNotices(person);
         }
 
         /** Of an event that a restore has lost, it goes on behind the last that was kept. Later ids are higher. */
@@ -225,7 +238,19 @@ public final class TraderNotices implements AutoCloseable
         @Override
         public void onUpdates(final List<Update> updates)
         {
-            add(updates.get(updates.size() - 1).eventId(), words.of(updates));
+            add(updates.get(updates.size() - 1).eventId(), payments.explain(updates, words.of(updates)));
+        }
+
+        @Override
+        public void onPayment(final PaymentUpdate update)
+        {
+            add(update.eventId(), payments.of(update));
+        }
+
+        @Override
+        public void onNewDestination(final NewDestination added)
+        {
+            add(added.eventId(), List.of(payments.of(added)));
         }
 
         @Override
@@ -361,6 +386,7 @@ public final class TraderNotices implements AutoCloseable
     public void close()
     {
         thread.shutdownNow();
+        custodians.close();
         try
         {
             thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);

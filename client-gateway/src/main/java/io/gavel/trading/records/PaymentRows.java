@@ -3,16 +3,18 @@ package io.gavel.trading.records;
 import io.gavel.client.Payment;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.DestinationChangedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Epochs;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
 
 /**
- * How rows keep changes of payments, so that older builds on the same database pass them over. Those builds know no
+ * How rows keep changes of payments and new destinations, so that older builds pass them over. Those builds know no
  * further kind of row. So a participant's payments lie under a <i>shadow id</i> below -1, which nobody asks them for.
  * A body begins as a {@link MovementBody} that moves nothing, in case that they undo it, and the event follows.
  */
@@ -44,6 +46,20 @@ final class PaymentRows
     private static byte[] noMovement(final int epoch)
     {
         return new MovementBody(0, 0, 0, 0, 0, 0, epoch, CorporateActionType.SPLIT).bytes();
+    }
+
+    static boolean isDestination(final Row row)
+    {
+        return DestinationChangedDecoder.TEMPLATE_ID ==
+            new MessageHeaderDecoder().wrap(new UnsafeBuffer(row.body()), EVENT_OFFSET).templateId();
+    }
+
+    static NewDestination destination(final Row row, final Catalog catalog)
+    {
+        final DestinationChangedDecoder event = new DestinationChangedDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(row.body()), EVENT_OFFSET, new MessageHeaderDecoder());
+        return new NewDestination(Epochs.id(MovementBody.of(row.body()).epoch(), row.eventSeq()), event.timeNs(),
+            catalog.asset(event.assetId()), event.address(), event.tag());
     }
 
     static PaymentUpdate update(final Row row, final Catalog catalog)

@@ -22,6 +22,7 @@ import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
 import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DebtChangedDecoder;
+import io.gavel.schema.DestinationChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
@@ -210,6 +211,11 @@ final class RecordsWriter implements ProjectionWriter
         else if (PaymentChangedDecoder.TEMPLATE_ID == templateId)
         {
             onPayment(new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header),
+                PaymentRows.body(epoch, copy(buffer, offset, length)));
+        }
+        else if (DestinationChangedDecoder.TEMPLATE_ID == templateId)
+        {
+            onDestination(new DestinationChangedDecoder().wrapAndApplyHeader(buffer, offset, header),
                 PaymentRows.body(epoch, copy(buffer, offset, length)));
         }
         else
@@ -553,6 +559,14 @@ final class RecordsWriter implements ProjectionWriter
         if (custodianId >= 0 && custodianId != event.participantId() && participants.has(custodianId))
         {
             addRow(Tables.lastId(eventSeq), PaymentRows.shadow(custodianId), 0, body);
+        }
+    }
+
+    private void onDestination(final DestinationChangedDecoder event, final byte[] body)
+    {
+        if (1 == event.registered() && participants.has(event.participantId()))
+        {
+            addRow(Tables.id(eventSeq), PaymentRows.shadow(event.participantId()), 0, body);
         }
     }
 

@@ -113,6 +113,11 @@ public final class Updates implements AutoCloseable
         {
         }
 
+        /** The participant has registered a destination. It comes in the same order too. */
+        default void onNewDestination(final NewDestination added)
+        {
+        }
+
         /** False while it can take no more. It is asked again, and misses nothing. */
         boolean isReady();
 
@@ -526,7 +531,14 @@ public final class Updates implements AutoCloseable
             final List<Update> updates = new ArrayList<>();
             for (final Row row : rows)
             {
-                if (row.isPayment())
+                if (row.isPayment() && PaymentRows.isDestination(row))
+                {
+                    final NewDestination added = PaymentRows.destination(row, reader.catalog);
+                    deliver(List.copyOf(updates), row.eventSeq());
+                    updates.clear();
+                    call(() -> listener.onNewDestination(added));
+                }
+                else if (row.isPayment())
                 {
                     final PaymentUpdate payment = PaymentRows.update(row, reader.catalog);
                     deliver(List.copyOf(updates), row.eventSeq());

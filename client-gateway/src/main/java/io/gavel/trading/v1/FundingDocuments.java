@@ -28,7 +28,7 @@ public final class FundingDocuments
         return of("type", "payment", "seq", update.eventId(), "payment", payment(update.payment()));
     }
 
-    static Map<String, Object> payment(final Payment payment)
+    public static Map<String, Object> payment(final Payment payment)
     {
         return of("paymentId", text(payment.paymentId()), "kind", payment.kind(), "status", payment.status(),
             "accountId", payment.accountId(), "asset", payment.asset().symbol(), "amount", payment.amount(),
