@@ -203,7 +203,8 @@ class FundingNoticesTest
         expect("withdrawal.requested: You have asked for a withdrawal of 1500" + asked);
         done(staff.fail(done(staff.approve(failed)), ""));
         expect(
-            "withdrawal.failed: Your withdrawal of 1500 USD to there with the tag 7 has failed, and is no longer held.");
+            "withdrawal.failed: Your withdrawal of 1500 USD to there with the tag 7 has failed, " +
+            "and is no longer held.");
 
         done(venue.operator().withdraw(trader.accountId(), "USD", new BigDecimal(1_000_008)));
         expect("funds.withdrawn: A withdrawal took 1000008 USD from " + account + ".");
