@@ -1,5 +1,6 @@
 package io.gavel.trading;
 
+import io.gavel.notifier.NotifierApi;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.NewKey;
@@ -64,13 +65,16 @@ class RolesOnEveryRouteTest
     @Test
     void shouldTakeTheKeysOfOneRoleOnEachRoute() throws Exception
     {
-        final List<String> routes = RouteTable.of(gateway).stream().filter(each -> !each.startsWith("WebS")).toList();
+        final List<String> routes = new ArrayList<>(RouteTable.of(gateway));
+        routes.removeIf(route -> route.startsWith("WebSocket "));
+        // The server has them behind one wildcard.
+        routes.addAll(gateway.notifier().orElseThrow().api().routes());
         final List<String> wrong = new ArrayList<>();
         for (final String route : routes)
         {
             final Role owner = route.contains(" /v1/custodian/") ? Role.CUSTODIAN :
                 route.contains(" /v1/onboarding/") ? Role.ONBOARDING : Role.TRADER;
-            final boolean isPublic = PUBLIC.matcher(route).matches();
+            final boolean isPublic = PUBLIC.matcher(route).matches() || NotifierApi.isPublic(route.split(" ")[1]);
             final int withoutKey = status(route, OutsideSystems.key(0));
             for (final Role role : keys.keySet())
             {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -55,6 +57,13 @@ public final class TextSocket implements WebSocket.Listener, AutoCloseable
             parts.setLength(0);
         }
         return WebSocket.Listener.super.onText(from, text, isLast);
+    }
+
+    // Alpaca's stream sends its JSON so.
+    @Override
+    public CompletionStage<?> onBinary(final WebSocket from, final ByteBuffer bytes, final boolean isLast)
+    {
+        return onText(from, StandardCharsets.UTF_8.decode(bytes), isLast);
     }
 
     @Override

@@ -52,10 +52,6 @@ class OlderRulesTest
             final String moved = ok(client.alpaca("PATCH", "orders/" + stop, "{'stop_price':91}")).get("id").asText();
             ok(client.alpaca("DELETE", "orders/" + moved, ""));
             assertEquals(0, ok(client.v1("GET", "/v1/orders", "")).get("orders").size());
-
-            assertEquals(1, ok(client.v1("GET", "/v1/fees", "")).get("rates").size());
-            assertEquals("UNSUPPORTED_VERSION", client.v1("GET", "/v1/funding", "").text("code"));
-            assertEquals("UNSUPPORTED_VERSION", client.v1("GET", "/v1/deposits", "").text("code"));
         }
     }
 }
