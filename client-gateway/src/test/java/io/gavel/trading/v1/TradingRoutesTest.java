@@ -417,7 +417,7 @@ class TradingRoutesTest
         final SigningClient viewer = newKey("`rights`:`READ`");
         for (final Route route : new TradingRoutes(null, null).routes())
         {
-            final String request = route.method().name() + " " + route.path().replaceFirst("\\{.*", "1");
+            final String request = route.method().name() + " " + route.path().replaceFirst("\\{\\w+}", "1");
             assertEquals(!request.startsWith("GET") || route.role() != Role.TRADER,
                 send(viewer, request).status() == 403, request);
         }
