@@ -52,7 +52,9 @@ final class MessageLine
             {
                 decoder.wrap(buffer, header.encodedLength(), header.blockLength(), header.version());
 
-                return decoder.toString().replaceFirst("\\(sbe.*?\\):", " ").replaceFirst("(commands|text)=[^|]*$", "");
+                // A digest covers salts, which the SDK does not draw from the seed.
+                return decoder.toString().replaceFirst("\\(sbe.*?\\):", " ").replaceFirst("(commands|text)=[^|]*$", "")
+                    .replaceFirst("digest=[^|]*.", "");
             }
         }
         if (ExecutionReportDecoder.SCHEMA_ID == header.schemaId())

@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
@@ -18,7 +19,7 @@ final class ForgedSnapshots extends Sabotage
     public List<byte[]> read(final List<byte[]> records)
     {
         final List<byte[]> whole = new ArrayList<>();
-        final Exchange exchange = new Exchange(EngineOutput.NONE);
+        final Exchange exchange = new Exchange(EngineOutput.NONE, NodeBuild.newestBehaviour());
         for (final byte[] record : records)
         {
             try
@@ -42,7 +43,7 @@ final class ForgedSnapshots extends Sabotage
     /** The hash that the engine expects, which it says where it is told another. */
     private static long hash(final List<byte[]> records)
     {
-        final Exchange exchange = new Exchange(EngineOutput.NONE);
+        final Exchange exchange = new Exchange(EngineOutput.NONE, NodeBuild.newestBehaviour());
         for (final byte[] record : records)
         {
             exchange.onSnapshotRecord(new UnsafeBuffer(record), 0, record.length);
