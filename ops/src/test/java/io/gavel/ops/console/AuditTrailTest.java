@@ -116,7 +116,7 @@ class AuditTrailTest
             for (long from = 2; from < 12_000; from += 500)
             {
                 trail.add(LongStream.range(from, from + 500).mapToObj(seq -> new AuditTrail.Entry(seq, "tom", "",
-                    seq % 2 == 0 ? "Halt" : "Transfer", "", "x".repeat(200),
+                    seq % 2 == 0 ? "Halt" : seq % 4 == 1 ? "Transfer" : "Add destination", "", "x".repeat(200),
                     seq % 2 == 0 ? AuditTrail.Outcome.REFUSED : AuditTrail.Outcome.DONE, "", seq)).toList(),
                     Checkpoint.BEGINNING);
             }

@@ -102,8 +102,8 @@ public final class CorporateChanges
         if (funded.isPresent() && reason == RejectReason.WRONG_SHARD && client.isSharded() &&
             client.shards().placement().home(funded.get().assetId()).shardId() != 0)
         {
-            throw new CommandFailure(reason + ": " + symbol + " has funding terms, so it must be on shard 0 for this: " +
-                "move it by ./gavel shard move " + symbol + " 0");
+            throw new CommandFailure(reason + ": " + symbol + " has funding terms, so it must be on shard 0 for " +
+                "this: move it by ./gavel shard move " + symbol + " 0");
         }
         if (funded.isPresent() && reason == RejectReason.ACTION_UNDER_WAY &&
             report.commandTemplateId() == SplitAssetDecoder.TEMPLATE_ID &&

@@ -33,9 +33,13 @@ final class AuditTrail implements AutoCloseable
 
     // Strangers must not fill the disk, nor push out what people did.
     private static final int ROWS_OF_NOBODY_MAX = 10_000;
-    // Nor must a trader: these are the rows that he can cause, and so many of them are as safe as any other.
-    private static final String IS_ANYBODYS = "(outcome = 'REFUSED' OR action IN " +
-        "('Kill', 'Release', 'Transfer', 'Add api key', 'Revoke api key', 'Set password'))";
+    // What a trader could cause before there was funding. Older builds still ask by it, so its index stays.
+    private static final String OF_TRADERS = "(outcome = 'REFUSED' OR action IN " +
+        "('Kill', 'Release', 'Transfer', 'Add api key', 'Revoke api key', 'Set password'";
+    // Nor must a trader or an outside system: these are the rows that they can cause, and so many are kept of each.
+    private static final String IS_ANYBODYS = OF_TRADERS + ", 'Add destination', 'Remove destination', " +
+        "'Request withdrawal', 'Cancel withdrawal', 'Report deposit', 'Report withdrawal', 'Restate withdrawal', " +
+        "'End reconciliation', 'Onboard trader', 'Report identity check'))";
     private static final int ROWS_OF_SENDER_KEPT = 1_000;
     private static final int TEXT_LENGTH_MAX = 500;
     private static final Progress REACHED = new Progress("reached", true);
@@ -48,12 +52,13 @@ final class AuditTrail implements AutoCloseable
         "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
         "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"), REACHED.epochStep(),
         Migration.additive("CREATE TABLE audit_kept AS SELECT NOT EXISTS (SELECT 1 FROM audit) AS is_new",
-        "CREATE INDEX audit_anybodys ON audit (who, time_ns) WHERE " + IS_ANYBODYS),
+        "CREATE INDEX audit_anybodys ON audit (who, time_ns) WHERE " + OF_TRADERS + "))"),
         // Each shard counts its own events.
         Migration.additive("ALTER TABLE audit ADD COLUMN shard INTEGER NOT NULL DEFAULT 0", "DROP INDEX audit_event",
         "CREATE UNIQUE INDEX audit_event ON audit (event_seq, time_ns, shard) WHERE event_seq > 0",
         "CREATE TABLE reached_shards (shard INTEGER PRIMARY KEY, event_seq BIGINT NOT NULL, " +
-        "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL)"));
+        "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL)"),
+        Migration.additive("CREATE INDEX audit_outsiders ON audit (who, time_ns) WHERE " + IS_ANYBODYS));
     // Seven years.
     private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
     private static final int DELETED_ROWS_MIN = 1_000;

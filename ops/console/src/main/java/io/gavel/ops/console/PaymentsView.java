@@ -83,8 +83,8 @@ final class PaymentsView implements View
         final Participant trader = call.has("participant") ? RiskActions.participant(call) : null;
         final long cursor = call.has("cursor") ? call.number("cursor", 0, Long.MAX_VALUE) : 0;
         final PaymentPage found = trader == null ?
-            PaymentList.read(at -> desk.open(null, null, at), cursor, each -> each.status() != AWAITING_APPROVAL, ROWS) :
-            PaymentList.read(at -> desk.history(trader.participantId(), null, null, at), cursor, each -> true, ROWS);
+            PaymentList.read(at -> desk.open(null, null, at), cursor, it -> it.status() != AWAITING_APPROVAL, ROWS) :
+            PaymentList.read(at -> desk.history(trader.participantId(), null, null, at), cursor, it -> true, ROWS);
         final Page.Panel panel = page.panel(trader == null ? "Under way" : "Payments of " + trader.name())
             .search(Field.text("participant", "Trader", "a name, for all his payments"));
         rows(panel, found, names);
