@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,6 +40,9 @@ class RolesOnEveryRouteTest
         "GET /api/v3/ticker/.*", "POST /api/v3/userDataStream", "GET /[fd]api/v1/exchangeInfo",
         "GET /sapi/v1/(system/status|margin/(isolated/)?allPairs|equity/market/exchangeInfo)"));
     private static final Pattern PUBLIC_STREAMS = Pattern.compile("(/stream)?/ws(/<names>)?");
+    // A custodian may have a webhook, as a trader may.
+    private static final Set<String> ALSO_FOR_CUSTODIANS = Set.of("GET /v1/notifier", "PUT /v1/notifier/webhook",
+        "DELETE /v1/notifier/webhook", "POST /v1/notifier/webhook/secret");
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private static TradedVenue venue;
@@ -79,8 +83,9 @@ class RolesOnEveryRouteTest
             for (final Role role : keys.keySet())
             {
                 final int status = status(route, keys.get(role));
+                final boolean isLetIn = role == owner || role == Role.CUSTODIAN && ALSO_FOR_CUSTODIANS.contains(route);
                 final boolean isRight = isPublic ? status == withoutKey && !isRefusal(status) :
-                    isRefusal(withoutKey) && isRefusal(status) == (role != owner);
+                    isRefusal(withoutKey) && isRefusal(status) != isLetIn;
                 if (!isRight)
                 {
                     wrong.add(route + " answers " + role + " with " + status + ", and a stranger with " + withoutKey);
