@@ -29,6 +29,9 @@ final class PaymentNotices
     // The newest change of a payment, and the last of the events that have come of it. Null before the first.
     private Payment cause;
     private long lastSeq;
+    // Whether it has made a debt, and whether its own amount has left the account.
+    private boolean hasLent;
+    private boolean hasTaken;
 
     PaymentNotices(final String person)
     {
@@ -47,6 +50,8 @@ final class PaymentNotices
     {
         cause = update.payment();
         lastSeq = update.eventSeq();
+        hasLent = false;
+        hasTaken = false;
         final String withdrawal =
             "withdrawal of " + amount(cause.amount()) + " to " + place(cause.address(), cause.tag());
         return switch (cause.status())
@@ -85,15 +90,25 @@ final class PaymentNotices
         usual.forEach(each -> byEvent.put(each.eventId(), each));
         for (final Update update : updates)
         {
-            // Another command would begin with its report, and so leave a gap.
-            if (null != cause && update.eventSeq() == lastSeq + 1 && update instanceof Movement movement &&
-                movement.accountId() == cause.accountId() && Movement.Kind.TRANSFER != movement.kind())
+            if (update instanceof Movement movement && isCaused(movement))
             {
-                lastSeq++;
                 byEvent.put(movement.eventId(), of(movement));
+                lastSeq = movement.eventSeq();
+                hasLent |= movement.amount().signum() > 0 && PaymentStatus.CREDITED != cause.status();
+                hasTaken |= movement.amount().signum() < 0;
             }
         }
         return List.copyOf(byEvent.values());
+    }
+
+    // Another command would begin with its report, and so leave a gap. But a debt suspends the account, and is paid
+    // from what its orders held only after their cancels.
+    private boolean isCaused(final Movement movement)
+    {
+        return null != cause && movement.accountId() == cause.accountId() &&
+            movement.asset().assetId() == cause.asset().assetId() && Movement.Kind.TRANSFER != movement.kind() &&
+            (movement.eventSeq() == lastSeq + 1 ||
+            hasLent && movement.amount().signum() < 0 && movement.timeNs() == cause.changedNs());
     }
 
     // A debt arises before money leaves, and is paid after money has come or is released.
@@ -107,14 +122,16 @@ final class PaymentNotices
                 of(movement, "funds.deposited", "A deposit added " + amount + " to " + account) :
                 of(movement, "debt.incurred", "You owe " + amount + ", which " + account + " no longer had");
         }
-        return switch (cause.status())
+        if (!hasTaken && PaymentStatus.REVERSED == cause.status())
         {
-            case REVERSED ->
-                of(movement, "funds.reversed", "A deposit was reversed, which took " + amount + " from " + account);
-            case COMPLETED -> of(movement, "funds.withdrawn", "A withdrawal took " + amount +
+            return of(movement, "funds.reversed", "A deposit was reversed, which took " + amount + " from " + account);
+        }
+        if (!hasTaken && PaymentStatus.COMPLETED == cause.status())
+        {
+            return of(movement, "funds.withdrawn", "A withdrawal took " + amount +
                 (0 == cause.fee().signum() ? "" : " and a fee of " + amount(cause.fee())) + " from " + account);
-            default -> of(movement, "debt.paid", "You have paid " + amount + " of your debt from " + account);
-        };
+        }
+        return of(movement, "debt.paid", "You have paid " + amount + " of your debt from " + account);
     }
 
     private Notices.OfEvent of(final Movement movement, final String type, final String text)

@@ -5,12 +5,14 @@ import com.sun.net.httpserver.HttpServer;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
+import io.gavel.client.NewOrder;
 import io.gavel.client.Withdrawal;
 import io.gavel.notifier.NotifierApi;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
+import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.SigningClient;
@@ -208,8 +210,11 @@ class FundingNoticesTest
 
         done(venue.operator().withdraw(trader.accountId(), "USD", new BigDecimal(1_000_008)));
         expect("funds.withdrawn: A withdrawal took 1000008 USD from " + account + ".");
+        // It holds 10.02 USD.
+        trader.sdk().placeOrder(NewOrder.limit("BTC/USD", Side.BUY, 1, "10").account(trader.accountId())).join();
         deposit("in-1", 50, PaymentStatus.REVERSED);
-        expect("debt.incurred: You owe 20 USD, which " + account + " no longer had.",
+        expect("debt.incurred: You owe 30.02 USD, which " + account + " no longer had.",
+            "debt.paid: You have paid 10.02 USD of your debt from " + account + ".",
             "funds.reversed: A deposit was reversed, which took 50 USD from " + account + ".");
         deposit("in-2", 25, PaymentStatus.CREDITED);
         expect("debt.paid: You have paid 20 USD of your debt from " + account + ".",
