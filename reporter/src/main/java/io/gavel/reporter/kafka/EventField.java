@@ -74,6 +74,12 @@ record EventField(String name, Kind kind, Type type, int offset, boolean isLater
         return name.substring(0, name.length() - kind.suffix.length());
     }
 
+    /** Whether it is a limit in which -1 means that there is none. A record then lacks the field. */
+    boolean isOptionalLimit()
+    {
+        return Kind.AMOUNT == kind && description.contains("; -1 for ");
+    }
+
     /** Reads a number of the event whose header is at an offset. */
     long number(final DirectBuffer buffer, final int eventOffset)
     {

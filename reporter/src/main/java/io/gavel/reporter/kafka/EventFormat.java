@@ -29,6 +29,7 @@ final class EventFormat
     private final EventField assetId;
     private final EventField accountId;
     private final EventField scope;
+    private final EventField exactRole;
     private final boolean hasSymbol;
     private final boolean changesListings;
 
@@ -44,11 +45,12 @@ final class EventFormat
         this.listings = listings;
         this.json = json;
         head = ("{\"type\":\"" + layout.name() + "\",\"id\":").getBytes(UTF_8);
-        members = layout.fields().stream().map(this::member).toArray(Member[]::new);
+        members = layout.exported().stream().map(this::member).toArray(Member[]::new);
         instrumentId = layout.field("instrumentId");
         assetId = layout.field("assetId");
         accountId = layout.field("accountId", "fromAccountId", "buyAccountId", "ownerId");
         scope = layout.field("scope");
+        exactRole = layout.field(EventLayout.EXACT_ROLE);
         hasSymbol = null != layout.field("symbol");
         changesListings = layout.name().matches("(Asset|Instrument)(Added|Renamed)");
     }
@@ -116,6 +118,10 @@ final class EventFormat
                 json.raw(member.label).text(buffer, textOffset + 1, length);
                 textOffset += 1 + length;
             }
+            else if (null != exactRole && exactRole.offset() < blockEnd && "role".equals(member.field.name()))
+            {
+                writeEnum(member.values.get((int)exactRole.number(buffer, offset)));
+            }
             else if (member.field.offset() < blockEnd)
             {
                 write(member, buffer, offset, instrument);
@@ -164,6 +170,10 @@ final class EventFormat
     // A number without a known unit keeps the name that says how the venue counts it.
     private void writeAmount(final Member member, final long minor, final Asset asset)
     {
+        if (-1 == minor && member.field.isOptionalLimit())
+        {
+            return;
+        }
         if (null == asset)
         {
             json.raw(member.label).quoted(minor);

@@ -21,12 +21,20 @@ import java.util.TreeMap;
 /** One type of event, read from the SBE schema of this build. */
 record EventLayout(int templateId, String name, String description, List<EventField> fields)
 {
+    static final String EXACT_ROLE = "exactRole";
+
     private static final Map<String, Integer> LENGTHS = Map.of("char", 1, "int8", 1, "uint8", 1, "int16", 2,
         "uint16", 2, "int32", 4, "uint32", 4, "int64", 8, "uint64", 8);
 
     boolean isPublic()
     {
         return templateId < EventStream.PRIVATE_TEMPLATE_ID_MIN;
+    }
+
+    /** The fields of its records. {@code role} has the true role there, so {@code exactRole} is not among them. */
+    List<EventField> exported()
+    {
+        return fields.stream().filter(field -> !EXACT_ROLE.equals(field.name())).toList();
     }
 
     /** The first of these fields that the event has; else null. */

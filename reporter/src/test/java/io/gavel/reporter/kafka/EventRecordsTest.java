@@ -14,6 +14,7 @@ import io.gavel.reporter.kafka.EventField.Kind;
 import io.gavel.schema.*;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -107,6 +108,37 @@ class EventRecordsTest
     }
 
     @Test
+    void shouldGiveTheTrueRoleInEventsOfEachVersion()
+    {
+        new ParticipantAddedEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .role(Role.MARKET_DATA_READER).exactRole(Role.CUSTODIAN);
+        assertEquals(List.of("CUSTODIAN", "absent"), List.of(feed(buffer).text("role"), last().text("exactRole")));
+
+        new RoleSetEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .role(Role.MARKET_DATA_READER).exactRole(Role.ONBOARDING);
+        assertEquals("ONBOARDING", feed(buffer).text("role"));
+
+        SchemaVersion.of(SchemaVersion.SHARDS)
+            .rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + RoleSetEncoder.BLOCK_LENGTH);
+        assertEquals("MARKET_DATA_READER", feed(buffer).text("role"));
+    }
+
+    @Test
+    void shouldKeyAPaymentByItsAccountAndLeaveOutALimitThatIsNone()
+    {
+        feed(events.instrument(1, "AAPL", 1));
+        new FundingTermsSetEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .assetId(1).dayLimitMinor(-1).approvalAboveMinor(50_000);
+        assertEquals(List.of("500.00", "absent", "absent"),
+            List.of(feed(buffer).text("approvalAbove"), last().text("dayLimit"), last().text("dayLimitMinor")));
+
+        new PaymentChangedEncoder().wrapAndApplyHeader(buffer, 0, header).accountId(7).assetId(1).amountMinor(1_250)
+            .status(PaymentStatus.CREDITED).previousStatus(PaymentStatus.NULL_VAL).reference("wire-1");
+        assertEquals(List.of("7", "12.50", "CREDITED", "absent", "wire-1"), List.of(feed(buffer).key,
+            last().text("amount"), last().text("status"), last().text("previousStatus"), last().text("reference")));
+    }
+
+    @Test
     void shouldAddTheEpochToEachIdAfterARestore()
     {
         feed(events.deposit(1, 1).epoch(9, 0).deposit(1, 1));
@@ -187,7 +219,7 @@ class EventRecordsTest
                 final MessageDecoderFlyweight decoder = randomEvent(layout, random);
                 final EventFormat format = new EventFormat(layout, listings, new JsonText());
                 final JsonNode json = parse(format.value(1, buffer, 0, listings.instrument(1)));
-                for (final EventField field : layout.fields())
+                for (final EventField field : layout.exported())
                 {
                     assertField(layout, field, decoder.getClass().getMethod(field.name()).invoke(decoder), json);
                 }
@@ -237,7 +269,8 @@ class EventRecordsTest
             case PRICE -> listing.price((Long)read);
             case AVERAGE_PRICE -> listing.price((Long)read).scaleByPowerOfTen(-4);
             case QUANTITY -> listing.quantity((Long)read);
-            case AMOUNT -> (isCash ? listing.quote() : listing.base()).toDecimal((Long)read);
+            case AMOUNT -> field.isOptionalLimit() && -1 == (Long)read ? "" :
+                (isCash ? listing.quote() : listing.base()).toDecimal((Long)read);
             case TICK_SIZE -> BigDecimal.valueOf((Long)read, Listing.TICK_SIZE_DECIMALS).stripTrailingZeros();
             case LOT_SIZE -> listing.base().toDecimal((Long)read).stripTrailingZeros();
             case DECIMAL -> BigDecimal.valueOf((Long)read, json.path("cashDecimals").asInt());

@@ -65,7 +65,7 @@ final class EventSchema
         {
             property(event, "symbol", "").put("type", "string");
         }
-        for (final EventField field : layout.fields())
+        for (final EventField field : layout.exported())
         {
             addField(event, layout, field);
             if (ALWAYS_THERE.contains(field.kind()) && !field.isLater())
@@ -104,10 +104,12 @@ final class EventSchema
     private static String meaning(final EventLayout layout, final EventField field)
     {
         final String told = field.description().isEmpty() ? "" : "; " + field.description();
+        final String usualUnit = "volumeMinor".equals(field.name()) ? "the asset of FeeTiersSet" : "the quote asset";
         return switch (field.kind())
         {
             case AMOUNT -> "amount of " +
-                (null == layout.unitOf(field) ? "the quote asset" : layout.unitOf(field).plainName()) + told;
+                (null == layout.unitOf(field) ? usualUnit : layout.unitOf(field).plainName()) +
+                told.replace("; -1 for ", "; absent for ");
             case AVERAGE_PRICE -> "volume weighted average price, rounded down";
             case PRICE -> "price" + told;
             default -> "quantity" + told;
