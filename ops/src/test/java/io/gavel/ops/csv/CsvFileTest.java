@@ -67,6 +67,8 @@ class CsvFileTest
         "name;tick_size/a;0,01/b;1,234/c;1.234/d;1 234,5 | a=0.01 b=1.234 c=1234 d=1234.5",
         "name;tick_size/a;1,000/b;0.5/c;1'000.5          | a=1000 b=0.5 c=1000.5",
         "name,tick_size/a,1.234/b,1E-08/c/d,.5           | a=1.234 b=1E-8 c=null d=0.5",
+        "name,tick_size/a,(12.5)/b,3-                    | a=-12.5 b=-3",
+        "name,tick_size/a,(-1)       | line 2: tick_size is \"(-1)\", expected a number",
         "name,tick_size,/a,1,/# note/name,tick_size,/b,2 | a=1 b=2",
         "name;tick_size/a;1,234      | line 2: tick_size is \"1,234\", which may be 1.234 or 1234",
         "name,tick_size/a,\"1,234\"  | line 2: tick_size is \"1,234\", which may be 1.234 or 1234",

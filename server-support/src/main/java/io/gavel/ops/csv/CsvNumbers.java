@@ -50,8 +50,11 @@ final class CsvNumbers
         return isPointUsual ? List.of(byPoint) : List.of(byPoint.min(byComma), byPoint.max(byComma));
     }
 
-    private static BigDecimal read(final String text, final char mark)
+    private static BigDecimal read(final String cell, final char mark)
     {
+        // Banks and accountants write a debit as (12.50) or as 12.50-.
+        final String text = cell.startsWith("(") && cell.endsWith(")") ? "-" + cell.substring(1, cell.length() - 1) :
+            cell.endsWith("-") ? "-" + cell.substring(0, cell.length() - 1) : cell;
         if (text.length() > LENGTH_MAX || !('.' == mark ? WITH_POINT : WITH_COMMA).matcher(text).matches())
         {
             return null;
