@@ -17,7 +17,7 @@ final class SnapshotDifference
 {
     // What names a row, where it is not the first of its numbers.
     private static final List<String> KEYS =
-        List.of("orderId", "matchId", "sessionId", "actionId", "key", "slot", "hash", "kind");
+        List.of("paymentId", "orderId", "matchId", "sessionId", "actionId", "key", "slot", "hash", "kind");
     private static final List<String> PARTS = List.of("scope", "ownerId", "participantId", "connectionId", "accountId",
         "instrumentId", "groupId", "feeClass", "assetId", "limitType", "clientSeq", "firstReportSeq", "shardId");
     private static final Set<String> BY_PARTICIPANT = Set.of("clOrdIds");

@@ -21,10 +21,13 @@ final class SnapshotRows implements SnapshotConsumer
 {
     private static final MessageSchema SCHEMA = MessageSchema.load("snapshot.xml");
     private static final Map<String, String> PLURALS = Map.of("asset", "assets", "instrument", "instruments",
-        "participant", "participants", "connection", "connections", "session", "sessions", "group", "groups");
+        "participant", "participants", "connection", "connections", "session", "sessions", "group", "groups",
+        "payment", "payments", "destination", "destinations", "volumeDay", "volumes", "volumeSource", "volumes");
 
     private final Consumer consumer;
     private long sessions;
+    // The day or the shard that the next volumes are of. Empty for the day that is under way.
+    private ObjectNode ofVolumes = Output.object();
 
     /** Takes rows. */
     @FunctionalInterface
@@ -76,6 +79,15 @@ final class SnapshotRows implements SnapshotConsumer
             return;
         }
         final String group = groupOf(record);
+        // These records take turns, so they share one section.
+        if ("volumes".equals(section) && null == group)
+        {
+            ofVolumes = record.deepCopy();
+        }
+        else if ("volumes".equals(section))
+        {
+            record.setAll(ofVolumes);
+        }
         // A market's timers and the like belong to the one record that has them.
         if (null == group || "timers".equals(group) || SnapshotShardsDecoder.TEMPLATE_ID == templateId)
         {
