@@ -2,6 +2,7 @@ package io.gavel.reporter;
 
 import io.gavel.reporter.compliance.OrderTrail;
 import io.gavel.reporter.compliance.Surveillance;
+import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Fees;
 import io.gavel.reporter.report.Holders;
 import io.gavel.reporter.report.Query;
@@ -49,7 +50,8 @@ public enum Kind
     {
         return Stream.of(values()).filter(kind -> kind.label().equals(label)).findAny().orElseThrow(() ->
             ReportException.wrong("there is no such report, expected one of " +
-            Stream.of(values()).map(Kind::label).collect(Collectors.joining(", ")) + " or " + Reconciliation.LABEL));
+            Stream.of(values()).map(Kind::label).collect(Collectors.joining(", ")) + ", " + Custody.LABEL +
+            " or " + Reconciliation.LABEL));
     }
 
     /** As people write it. */

@@ -10,6 +10,7 @@ import io.gavel.reporter.ledger.JoinedLedger;
 import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.ledger.LedgerView;
+import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.Reconciliation;
@@ -235,6 +236,16 @@ public final class Reports
         try (LedgerView ledger = openAll())
         {
             return run(Reconciliation.LABEL, reconciliation, new Selection(ledger, query, false), sink);
+        }
+    }
+
+    /** The same for a comparison with a custodian's file, which knows its differences afterwards. */
+    public <R extends Rows> R compare(final Custody custody, final Query query, final Function<Sheet.Heading, R> sink)
+    {
+        final Query asked = Custody.checked(query);
+        try (LedgerView ledger = openAll())
+        {
+            return run(Custody.LABEL, custody, new Selection(ledger, asked, false), sink);
         }
     }
 

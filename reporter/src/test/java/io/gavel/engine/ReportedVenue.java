@@ -274,10 +274,16 @@ public final class ReportedVenue implements EngineOutput, EventSource
     /** Sends any command of the operator, and gives it its number. */
     public RejectReason command(final MessageEncoderFlyweight command)
     {
+        return command(0, command);
+    }
+
+    /** The same for any participant. */
+    public RejectReason command(final int participantId, final MessageEncoderFlyweight command)
+    {
         final UnsafeBuffer bytes = Message.bytes(command);
-        bytes.putLong(MessageHeaderEncoder.ENCODED_LENGTH, seq(0), ByteOrder.LITTLE_ENDIAN);
+        bytes.putLong(MessageHeaderEncoder.ENCODED_LENGTH, seq(participantId), ByteOrder.LITTLE_ENDIAN);
         encoder.buffer.putBytes(0, bytes, 0, bytes.capacity());
-        return send(0, bytes.capacity());
+        return send(participantId, bytes.capacity());
     }
 
     private void must(final int length)

@@ -2,12 +2,14 @@ package io.gavel.reporter;
 
 import io.gavel.client.query.ReportedShards;
 import io.gavel.client.transport.Message;
+import io.gavel.engine.ReportedBank;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.reporter.ledger.LedgerView;
+import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.Reconciliation;
 import io.gavel.reporter.report.ReportException;
@@ -15,6 +17,7 @@ import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.schema.CorrectTradeEncoder;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
@@ -224,6 +227,27 @@ class ShardReportsTest
     private static String refusal(final Reports reports)
     {
         return assertThrows(ReportException.class, () -> run(reports, Kind.STATEMENT)).getMessage();
+    }
+
+    @Test
+    void shouldCompareACustodiansFileWithTheBalancesOfAllShards() throws IOException
+    {
+        shards.get(0).setFees(HOUSE, 0, 0);
+        final ReportedBank bank = new ReportedBank(shards.get(0)).keep(USD, 150);
+        bank.setRebate(1_000, 3_000);
+        shards.carry();
+        bank.deposit("wire-1", ANN, USD, 50_000, PaymentStatus.CREDITED);
+        bank.withdraw("out-1", BOB, USD, 10_000);
+        trade(shards, ANN, BOB, CCC, 10, 10_000);
+        shards.send(BOB, USD, 700, 0, 1);
+        final Path file = Files.writeString(directory.resolve("bank.csv"),
+            "reference,asset,amount,kind\nwire-1,USD,500\n,USD,400400,balance\n");
+
+        assertEquals("MISSING_IN_FILE out-1\n",
+            joined().compare(new Custody(file), Query.of(), Table::new).lines("what", "reference"));
+        assertEquals(List.of("ann TAKER 3.00", "bob MAKER -1.00", "bob WITHDRAWAL 1.50"),
+            run(joined(), Kind.FEES).lines("participant", "kind", "fees").lines().sorted().toList());
+        assertEquals("", reconcile(joined(), snapshots()).lines("what"));
     }
 
     /** Trades, busts, splits, dividends, transfers and moves over some months. One shard takes no move. */

@@ -1,5 +1,6 @@
 package io.gavel.reporter;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.ReportedVenue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ public abstract class SmallMarket
     @BeforeEach
     void open() throws IOException
     {
-        venue = new ReportedVenue("2008-01-02T09:00:00Z");
+        venue = new ReportedVenue("2008-01-02T09:00:00Z", behaviour());
         venue.addInstrument("ACME", venue.addAsset("ACME", 0), ReportedVenue.USD, ReportedVenue.CENT, 1);
         Stream.of("alice", "bob", "house").forEach(name -> venue.addAccount(venue.addTrader(name)));
         venue.addAccount(ALICE);
@@ -35,6 +36,11 @@ public abstract class SmallMarket
         venue.adjust(BOB, ReportedVenue.USD, 10_000_000);
         venue.adjust(BOB, ACME, 1_000);
         ledger = new ReportedLedger(venue, directory.resolve("reporter"));
+    }
+
+    protected int behaviour()
+    {
+        return Behaviour.SIXTH;
     }
 
     @AfterEach

@@ -54,6 +54,7 @@ public final class Examples
         report surveillance --close-minutes 10
         report reconcile
         report reconcile --against balances.csv --day yesterday
+        report custody --against bank.csv --day yesterday
         status
         status --members 10.0.0.1:9000,10.0.0.2:9000,10.0.0.3:9000 --json
         hash

@@ -8,6 +8,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
+import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.Reconciliation;
@@ -44,7 +45,7 @@ public final class ReportCommand extends VenueCommand
     private static final String DAY = "2026-03-02, today or yesterday";
 
     @Parameters(paramLabel = "KIND", description = "statement, trades, holders, fees, settlement, tax, orders, " +
-        "surveillance, reconcile or journal.")
+        "surveillance, reconcile, custody or journal.")
     private String kind;
 
     @Option(names = "--reports", paramLabel = "DIR|JDBC-URL",
@@ -66,7 +67,8 @@ public final class ReportCommand extends VenueCommand
     private Path file;
 
     @Option(names = "--against", paramLabel = "FILE",
-        description = "For reconcile: a CSV file of account, asset and balance (default: the engine's balances).")
+        description = "For reconcile: a CSV file of account, asset and balance (default: the engine's balances). " +
+        "For custody: the custodian's CSV file of reference, asset and amount.")
     private Path against;
 
     @Option(names = "--last-snapshot", description = "For reconcile: compare at the newest snapshot, and take none.")
@@ -84,7 +86,8 @@ public final class ReportCommand extends VenueCommand
         @Option(names = "--day", paramLabel = "DAY", description = DAY + " (default: today).")
         private String day;
 
-        @Option(names = "--from", paramLabel = "DAY", description = "The first of several days.")
+        @Option(names = "--from", paramLabel = "DAY",
+        description = "The first of several days. Without any day, custody takes all.")
         private String from;
 
         @Option(names = "--to", paramLabel = "DAY", description = "The last of them (default: today).")
@@ -179,9 +182,14 @@ public final class ReportCommand extends VenueCommand
             {
                 return reconcile(form);
             }
+            if (Custody.LABEL.equals(kind) && !takesNoSnapshot)
+            {
+                return compareCustody(form);
+            }
             if (null != against || takesNoSnapshot)
             {
-                throw output.wrongArgument("--against and --last-snapshot are for reconcile only");
+                throw output.wrongArgument(takesNoSnapshot ?
+                    "--last-snapshot is for reconcile only" : "--against is for reconcile and custody only");
             }
             final Kind asked = Kind.of(kind);
             final Reports reports = reports();
@@ -218,6 +226,18 @@ public final class ReportCommand extends VenueCommand
             null == against ? withEngine(reports, asked) : Reconciliation.withFile(against);
         write(form, sheets -> reports.reconcile(reconciliation, asked, sheets));
         return 0 == reconciliation.breaks() ? 0 : Errors.FAILED;
+    }
+
+    private int compareCustody(final Format form) throws IOException
+    {
+        if (null == against)
+        {
+            throw output.wrongArgument("custody needs the custodian's CSV file: name it by --against");
+        }
+        final Reports reports = reports();
+        final Custody custody = new Custody(against);
+        write(form, sheets -> reports.compare(custody, query(true), sheets));
+        return 0 == custody.differences() ? 0 : Errors.FAILED;
     }
 
     private Reconciliation withEngine(final Reports reports, final Query asked) throws IOException, InterruptedException

@@ -103,6 +103,19 @@ class ReportCommandTest
     }
 
     @Test
+    void shouldFailWhereTheCustodianHoldsAnotherAmount() throws IOException
+    {
+        Files.writeString(directory.resolve("same.csv"), "kind,reference,asset,amount\nbalance,,USD,12.50\n");
+        Files.writeString(directory.resolve("less.csv"), "kind,reference,asset,amount\nbalance,,USD,12\n");
+        final Run same = report("custody --against @same.csv");
+        final Run less = report("custody --against @less.csv");
+
+        assertEquals(List.of(0, 1), List.of(same.status(), less.status()));
+        assertTrue(same.out().endsWith("\ncompared: 0 payments, 0 differences\n"), same::out);
+        assertTrue(less.out().contains("the file has 0.50 less"), less::out);
+    }
+
+    @Test
     void shouldLeaveAFileAsItWasWhereTheReportIsRefused() throws IOException
     {
         final Path file = Files.writeString(directory.resolve("kept.csv"), "as it was");
@@ -115,7 +128,9 @@ class ReportCommandTest
     @CsvSource(delimiter = '|', textBlock = """
         profits                           | there is no such report, expected one of statement,
         trades --wash-sales all           | trades takes no washSales
-        trades --against @x.csv           | are for reconcile only
+        trades --against @x.csv           | is for reconcile and custody only
+        custody                           | name it by --against
+        custody --last-snapshot           | is for reconcile only
         trades --format xlsx              | expected table, csv, json or html
         trades --json --format csv        | contradict each other
         trades --output @nowhere/x.csv    | expected a file in a directory that exists

@@ -16,6 +16,8 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FundsReceivedDecoder;
 import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Side;
 import io.gavel.schema.SnapshotBalancesDecoder;
 import io.gavel.schema.SnapshotFundsDecoder;
@@ -42,10 +44,9 @@ final class Bookkeeper
         .on(new TradeBustedDecoder(), this::keepAsHalf)
         .on(new TradeCorrectedDecoder(), this::keepAsHalf)
         .on(new TradeReversedDecoder(), this::onReversed)
-        .on(new BalanceAdjustedDecoder(), event ->
-            adjust(Kind.DEPOSIT, Kind.WITHDRAWAL, event.accountId(), event.assetId(), event.deltaMinor()))
-        .on(new TransferredDecoder(), moved ->
-            move(Kind.TRANSFER, moved.fromAccountId(), moved.toAccountId(), moved.assetId(), moved.amountMinor()))
+        .on(new PaymentChangedDecoder(), this::onPayment)
+        .on(new BalanceAdjustedDecoder(), this::onAdjusted)
+        .on(new TransferredDecoder(), this::onTransferred)
         .on(new EntitlementDecoder(), this::onEntitlement)
         .on(new FundsSentDecoder(), sent ->
             book(new Funds(sent.accountId(), sent.assetId(), sent.shardId(), true), sent.amountMinor()))
@@ -56,7 +57,7 @@ final class Bookkeeper
         .on(new SnapshotFundsDecoder(), held -> held.rows().forEach(this::bringForward))
         .on(new SnapshotBalancesDecoder(), held -> held.rows().forEach(row ->
             move(Kind.BROUGHT_FORWARD, Entry.OUTSIDE, row.accountId(), row.assetId(), row.balanceMinor())));
-    // The event whose entry needs the next one of its kind: a trade's first execution, a bust or a correction.
+    // The event whose entry needs a later one: a trade's first execution, a bust, a correction or a payment.
     private byte[] half;
     private int length;
 
@@ -90,7 +91,7 @@ final class Bookkeeper
     {
         if (null != half)
         {
-            throw new IllegalStateException("a trade, bust or correction lacks its second event");
+            throw new IllegalStateException("a trade, bust, correction or payment lacks its second event");
         }
         half = new byte[length];
         event.buffer().getBytes(event.offset() - MessageHeaderDecoder.ENCODED_LENGTH, half);
@@ -158,6 +159,59 @@ final class Bookkeeper
             Party.of(event.sellAccountId(), quoteMinor - event.sellerMinor()));
     }
 
+    private void onPayment(final PaymentChangedDecoder event)
+    {
+        if (PaymentState.of(event).hasMovedMoney())
+        {
+            keepAsHalf(event);
+        }
+    }
+
+    private PaymentChangedDecoder payment(final DirectBuffer event)
+    {
+        return new PaymentChangedDecoder().wrapAndApplyHeader(event, 0, header);
+    }
+
+    // Without a payment before it, an operator has booked it by hand.
+    private void onAdjusted(final BalanceAdjustedDecoder event)
+    {
+        if (null == half)
+        {
+            adjust(Kind.DEPOSIT, Kind.WITHDRAWAL, event.accountId(), event.assetId(), event.deltaMinor());
+            return;
+        }
+        final PaymentChangedDecoder payment = payment(new UnsafeBuffer(half));
+        // The fee account pays itself no fee, so no Transferred follows its own withdrawal.
+        if (0 == payment.feeMinor() || payment.accountId() == catalog.get().feeAccountId())
+        {
+            book(payment(takeHalf()), 0);
+        }
+    }
+
+    // Behind a payment it is the withdrawal's fee.
+    private void onTransferred(final TransferredDecoder event)
+    {
+        if (null == half)
+        {
+            move(Kind.TRANSFER, event.fromAccountId(), event.toAccountId(), event.assetId(), event.amountMinor());
+        }
+        else
+        {
+            book(payment(takeHalf()), event.amountMinor());
+        }
+    }
+
+    private void book(final PaymentChangedDecoder payment, final long feeMinor)
+    {
+        final Kind kind = PaymentStatus.CREDITED == payment.status() ? Kind.DEPOSIT :
+            PaymentStatus.REVERSED == payment.status() ? Kind.DEPOSIT_REVERSED : Kind.WITHDRAWAL;
+        final Party account = new Party(payment.accountId(), 0, payment.reference(), null, feeMinor);
+        final Party outside = Party.of(Entry.OUTSIDE, 0);
+        book.add(kind, new Terms(payment.paymentId(), 0, 0, 0, 0), new Amount(payment.assetId(), payment.amountMinor()),
+            new Amount(payment.assetId(), 0), Kind.DEPOSIT == kind ? account : outside,
+            Kind.DEPOSIT == kind ? outside : account);
+    }
+
     private void adjust(
         final Kind ofMore, final Kind ofLess, final long accountId, final int assetId, final long deltaMinor)
     {
@@ -183,12 +237,13 @@ final class Bookkeeper
         }
     }
 
-    // These leave the balance as it is. They give the totals, and the shard's part of the whole venue's balance.
+    // These leave the balance as it is. They give the totals, the debt, and the shard's part of the whole balance.
     private void bringForward(final SnapshotFundsDecoder.RowsDecoder row)
     {
         book(new Funds(row.accountId(), row.assetId(), row.shardId(), false), row.receivedLow());
+        move(Kind.DEBT, Entry.OUTSIDE, row.accountId(), row.assetId(), row.debtMinor());
         adjust(Kind.BROUGHT_FORWARD, Kind.BROUGHT_FORWARD, row.accountId(), row.assetId(),
-            row.sentLow() - row.receivedLow());
+            row.sentLow() - row.receivedLow() - row.debtMinor());
         book(new Funds(row.accountId(), row.assetId(), row.shardId(), true), row.sentLow());
     }
 

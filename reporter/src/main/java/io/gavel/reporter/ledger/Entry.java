@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * One line of the ledger. The base amount goes from one account to another, the quote amount goes the other way, and
- * each may pay a fee in the quote asset. No entry changes an earlier one: a bust is a trade with negative amounts.
+ * each may pay a fee in the quote asset. A rebate is a fee below zero. No entry changes an earlier one: a bust is a
+ * trade with negative amounts.
  *
  * @param to         gets the base amount: the buyer of a trade, or the holder in a corporate action.
  * @param reversesId the entry that a restore has taken back by this one; else 0.
@@ -29,8 +30,10 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
         BROUGHT_FORWARD,
         /** To or from the same account on another shard. */
         FUNDS_SENT, FUNDS_RECEIVED,
-        /** What a restored shard lends an account that had sent it away, and what the account pays back. */
-        DEBT, DEBT_PAID;
+        /** What an account is lent because it has spent what it must give back, and what it repays. */
+        DEBT, DEBT_PAID,
+        /** The custodian has taken a credited deposit back. */
+        DEPOSIT_REVERSED;
 
         /** Whether it only changes which shard has an amount. */
         public boolean isBetweenShards()
@@ -67,7 +70,7 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
     /**
      * What a trade or a corporate action says beyond its amounts; 0 where it does not apply.
      *
-     * @param matchId the trade's id, the action's, or for funds the other shard's.
+     * @param matchId the trade's id, the action's, the payment's, or for funds the other shard's.
      */
     public record Terms(long matchId, int instrumentId, long priceTicks, int newShares, int oldShares)
     {
@@ -85,7 +88,11 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
         }
     }
 
-    /** An account, and in a trade its execution. The liquidity is null elsewhere. */
+    /**
+     * An account, and in a trade its execution. The liquidity is null elsewhere.
+     *
+     * @param clOrdId in a payment, the custodian's reference.
+     */
     public record Party(long accountId, long orderId, String clOrdId, Liquidity liquidity, long feeMinor)
     {
         static Party of(final long accountId, final long feeMinor)
@@ -127,6 +134,12 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
         postings.add(new Posting(feeAccountId, quote.assetId, to.feeMinor + from.feeMinor, null, true));
         postings.removeIf(posting -> 0 == posting.minor || OUTSIDE == posting.accountId);
         return postings;
+    }
+
+    /** The id of the payment that has made it; 0 for all else, such as what an operator has booked by hand. */
+    public long paymentId()
+    {
+        return Kind.DEPOSIT == kind || Kind.WITHDRAWAL == kind || Kind.DEPOSIT_REVERSED == kind ? terms.matchId : 0;
     }
 
     /** Whether it counts still: a restore has neither made it nor taken it back. */

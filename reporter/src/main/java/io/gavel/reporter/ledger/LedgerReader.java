@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
 
 /** Reads the ledger as of one commit, from any process. A failure is a {@link DatabaseException}. For one thread. */
 public final class LedgerReader implements LedgerView
@@ -259,6 +260,12 @@ public final class LedgerReader implements LedgerView
     public void entries(final Entry.Kind kind, final Consumer<Entry> consumer)
     {
         entries.of(kind, consumer);
+    }
+
+    /** Each payment as it stood before a day, with the id of the day of that change. Only shard 0 has payments. */
+    public void payments(final int endDayId, final ObjIntConsumer<PaymentState> consumer)
+    {
+        new Payments(sql).before(endDayId, this::betweenPages, consumer);
     }
 
     /** The entries that hold and were made behind an event, newest first. */

@@ -20,6 +20,7 @@ import io.gavel.schema.EpochBeganEncoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotAccountsDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
@@ -59,6 +60,7 @@ final class LedgerWriter implements ProjectionWriter
         .on(new AdminReportDecoder(), this::onAdminReport)
         .on(new DayClosedDecoder(), closed -> endDay())
         .on(new DayRolledDecoder(), this::onRolled)
+        .on(new PaymentChangedDecoder(), this::addPayment)
         .on(new AccountAddedDecoder(), added -> addAccount(added.accountId(), added.participantId()))
         .on(new SnapshotAccountsDecoder(),
             held -> held.accounts().forEach(row -> addAccount(row.accountId(), row.participantId())));
@@ -252,6 +254,11 @@ final class LedgerWriter implements ProjectionWriter
         }
     }
 
+    private void addPayment(final PaymentChangedDecoder event)
+    {
+        new Payments(sql).add(day.id(), event);
+    }
+
     private void addAccount(final long accountId, final int participantId)
     {
         sql.update("INSERT INTO report_accounts VALUES (?, ?, ?)", accountId, participantId, eventSeq);
@@ -325,6 +332,7 @@ final class LedgerWriter implements ProjectionWriter
             keptSeq).forEach(body -> lostParticipants.onMessage(new UnsafeBuffer(body), 0));
         sql.update("UPDATE report_catalog SET lost_day_id = ? WHERE event_seq > ? AND lost_day_id IS NULL",
             day.id(), keptSeq);
+        new Payments(sql).loseBehind(keptSeq, day.id());
         catalog = new Catalog(sql, Integer.MAX_VALUE);
         dayEndNs = Long.MIN_VALUE;
         isRestored = false;

@@ -53,7 +53,11 @@ final class Tables
             // What a day has added to a total of funds between shards.
             Migration.additive("CREATE TABLE report_funds (account_id BIGINT, day_id INTEGER, asset_id INTEGER, " +
             "shard_id INTEGER, is_sent INTEGER, high BIGINT NOT NULL, low BIGINT NOT NULL, " +
-            "PRIMARY KEY (account_id, day_id, asset_id, shard_id, is_sent))")));
+            "PRIMARY KEY (account_id, day_id, asset_id, shard_id, is_sent))"),
+            // Each change of a deposit or a withdrawal. The body is its event.
+            Migration.additive("CREATE TABLE report_payments" + id + "payment_id BIGINT NOT NULL, " +
+            "day_id INTEGER NOT NULL, event_seq BIGINT NOT NULL, lost_day_id INTEGER, body BYTEA NOT NULL)",
+            "CREATE INDEX report_payments_changes ON report_payments (payment_id, id)")));
     }
 
     private static String party(final String side)

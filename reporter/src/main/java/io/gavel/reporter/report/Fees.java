@@ -7,12 +7,13 @@ import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
-/** What the venue earned, by day, payer and instrument. What busts and corrections gave back is below 0. */
+/** What the venue earned, by day, payer and instrument. Rebates, and the fees that it gave back, are below 0. */
 public final class Fees implements Report
 {
     @Override
@@ -35,13 +36,15 @@ public final class Fees implements Report
                     selection.includes(party.accountId()))
                 {
                     final Listing listing = selection.catalog().instrument(entry.terms().instrumentId());
-                    final Asset currency = listing.quote();
+                    final Asset currency = selection.catalog().asset(entry.quote().assetId());
                     final LocalDate date = selection.day(entry.stamp().dayId()).date();
                     final String kind = 0 != entry.reversesId() ? "RESTORE" :
                         EnumNames.of(null == party.liquidity() ? entry.kind() : party.liquidity());
-                    final List<String> names =
-                        List.of(selection.owner(party.accountId()), listing.symbol(), kind, currency.symbol());
-                    sums.add(date, names, 0, currency.toDecimal(entry.quote().minor()));
+                    // A withdrawal has no instrument.
+                    final List<String> names = Arrays.asList(selection.owner(party.accountId()),
+                        null == listing ? null : listing.symbol(), kind, currency.symbol());
+                    final Entry.Amount value = null == listing ? entry.base() : entry.quote();
+                    sums.add(date, names, 0, currency.toDecimal(value.minor()));
                     sums.add(date, names, 1, currency.toDecimal(party.feeMinor()));
                     totals.merge(currency.symbol(), currency.toDecimal(party.feeMinor()), BigDecimal::add);
                 }

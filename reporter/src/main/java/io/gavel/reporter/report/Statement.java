@@ -20,14 +20,14 @@ public final class Statement implements Report
     /** The lines that are named otherwise than their entry. */
     private enum Line
     {
-        OPENING, BUY, SELL, FEE, FEE_EARNED, RESTORE, CLOSING
+        OPENING, BUY, SELL, FEE, REBATE, FEE_EARNED, RESTORE, CLOSING
     }
 
     @Override
     public List<String> columns()
     {
         return List.of(">account", "participant", "time", "kind", "asset", ">amount", ">balance", "symbol", ">price",
-            ">trade_id", ">order_id", "cl_ord_id", "detail", ">event_id", ">assetId");
+            ">trade_id", ">order_id", "cl_ord_id", "detail", ">event_id", ">assetId", ">payment_id", "reference");
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class Statement implements Report
             if (assets.test(assetId))
             {
                 rows.add(accountId, selection.owner(accountId), null, line, asset.symbol(), null,
-                    asset.toDecimal(minor), null, null, null, null, null, null, null, assetId);
+                    asset.toDecimal(minor), null, null, null, null, null, null, null, assetId, null, null);
             }
         });
     }
@@ -86,6 +86,8 @@ public final class Statement implements Report
         final Asset asset = selection.catalog().asset(posting.assetId());
         final Listing listing = selection.catalog().instrument(entry.terms().instrumentId());
         final Entry.Party order = null == posting.party() || 0 == posting.party().orderId() ? null : posting.party();
+        // The fee account's owner does not learn of others' payments.
+        final boolean isOwnPayment = 0 != entry.paymentId() && null != posting.party();
         final boolean isReversal = 0 != entry.reversesId();
         rows.add(posting.accountId(), selection.owner(posting.accountId()), Selection.time(entry.stamp().timeNs()),
             isReversal ? Line.RESTORE : kind(entry, posting), asset.symbol(), asset.toDecimal(posting.minor()),
@@ -94,16 +96,25 @@ public final class Statement implements Report
             null == listing ? null : entry.terms().matchId(), null == order ? null : order.orderId(),
             null == order ? null : order.clOrdId(),
             isReversal ? "takes back " + EnumNames.of(kind(entry, posting)) : detail(entry, posting),
-            entry.stamp().eventId(), posting.assetId());
+            entry.stamp().eventId(), posting.assetId(), isOwnPayment ? entry.paymentId() : null,
+            isOwnPayment ? posting.party().clOrdId() : null);
     }
 
     private static Enum<?> kind(final Entry entry, final Entry.Posting posting)
     {
         if (posting.isFee())
         {
-            return null == posting.party() ? Line.FEE_EARNED : Line.FEE;
+            return null == posting.party() ? Line.FEE_EARNED : isRebate(entry, posting) ? Line.REBATE : Line.FEE;
         }
         return Entry.Kind.TRADE != entry.kind() ? entry.kind() : posting.party() == entry.to() ? Line.BUY : Line.SELL;
+    }
+
+    // A bust turns the sign, and so does a restore. The sign of a correction does not tell what it corrects.
+    private static boolean isRebate(final Entry entry, final Entry.Posting fee)
+    {
+        final long bookedMinor = 0 == entry.reversesId() ? fee.minor() : -fee.minor();
+        return Entry.Kind.TRADE == entry.kind() && bookedMinor > 0 ||
+            Entry.Kind.BUST == entry.kind() && bookedMinor < 0;
     }
 
     private String name(final Entry.Party other)
@@ -118,6 +129,7 @@ public final class Statement implements Report
         return switch (entry.kind())
         {
             case TRANSFER -> posting.party() == entry.to() ? "from " + name(entry.from()) : "to " + name(entry.to());
+            case WITHDRAWAL -> posting.isFee() ? "of a withdrawal" : null;
             case FUNDS_SENT -> "to shard " + entry.terms().matchId();
             case FUNDS_RECEIVED -> "from shard " + entry.terms().matchId();
             case SPLIT -> entry.terms().newShares() + " for " + entry.terms().oldShares();

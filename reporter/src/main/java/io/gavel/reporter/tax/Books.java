@@ -30,6 +30,7 @@ final class Books
     private final Set<Integer> assetsWithLots = new HashSet<>();
     private final Map<Match, List<Entry>> changes = new HashMap<>();
     private final Set<Match> splitActions = new HashSet<>();
+    private final Set<Long> reversedPaymentIds = new HashSet<>();
     // One entry of each.
     private final NavigableSet<Entry> splits;
     // Accounts of one participant that have passed lots between them share a set.
@@ -59,6 +60,21 @@ final class Books
         ledger.entries(Entry.Kind.CORRECTION, this::addChange);
         ledger.entries(Entry.Kind.TRANSFER, this::join);
         ledger.entries(Entry.Kind.SPLIT, this::addSplit);
+        ledger.entries(Entry.Kind.DEPOSIT_REVERSED, this::addReversal);
+    }
+
+    private void addReversal(final Entry reversal)
+    {
+        if (reversal.holds())
+        {
+            reversedPaymentIds.add(reversal.paymentId());
+        }
+    }
+
+    /** Whether the custodian has taken a deposit back, at any time. */
+    boolean isReversed(final Entry deposit)
+    {
+        return reversedPaymentIds.contains(deposit.paymentId());
     }
 
     private void addChange(final Entry change)

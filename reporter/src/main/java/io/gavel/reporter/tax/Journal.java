@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * The accounts' books in beancount's format. A sale names no lot and no gain: beancount picks the lots, first in, first
  * out, and works the gain out. An account has its lots below {@code Lots}, and all else below {@code Plain}: money, and
- * shares whose trade was taken back later.
+ * shares whose trade or deposit was taken back later.
  */
 public final class Journal implements Report
 {
@@ -32,6 +32,7 @@ public final class Journal implements Report
     private static final String OPENING = "Equity:Opening";
     private static final String DIVIDENDS = "Income:Dividends";
     private static final String FEES = "Income:Fees";
+    private static final String WITHDRAWAL_FEES = "Expenses:WithdrawalFees";
     private static final String UNKNOWN_BASIS = "Income:UnknownBasis";
 
     private Selection selection;
@@ -40,6 +41,7 @@ public final class Journal implements Report
     private LocalDate firstDate;
     private Set<Long> group;
     private boolean hasOpened;
+    private boolean hasWithdrawalFees;
     private long labels;
 
     @Override
@@ -63,6 +65,11 @@ public final class Journal implements Report
         Stream.of(DEPOSITS, TRANSFERS, ACTIONS, CONVERSIONS, OPENING, DIVIDENDS, FEES, UNKNOWN_BASIS)
             .forEach(account -> rows.add(firstDate + " open " + account));
         books.groups(accountIds -> write(accountIds, lastDate));
+        if (hasWithdrawalFees)
+        {
+            rows.add("");
+            rows.add(firstDate + " open " + WITHDRAWAL_FEES);
+        }
     }
 
     private void write(final Set<Long> accountIds, final LocalDate lastDate)
@@ -134,6 +141,11 @@ public final class Journal implements Report
         rows.add(books.date(entry) + " * " + quoted(narration(entry)));
         rows.add("  event: \"" + entry.stamp().eventId() + "\"");
         writeAssets(change, plain);
+        if (0 != entry.paymentId() && 0 != entry.from().feeMinor() && !group.contains(entry.feeAccountId()))
+        {
+            hasWithdrawalFees = true;
+            rows.add("  " + WITHDRAWAL_FEES + "  " + units(entry.quote().assetId(), entry.from().feeMinor()));
+        }
 
         final List<Sale> gains = change.sales.stream().filter(sale -> null != sale.gainMinor()).toList();
         final String other = otherAccount(entry, change);
@@ -194,7 +206,8 @@ public final class Journal implements Report
     {
         return switch (entry.kind())
         {
-            case DEPOSIT, WITHDRAWAL -> DEPOSITS;
+            case DEPOSIT, DEPOSIT_REVERSED -> DEPOSITS;
+            case WITHDRAWAL -> group.contains(entry.from().accountId()) ? DEPOSITS : FEES;
             case BROUGHT_FORWARD -> OPENING;
             case TRANSFER, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID -> TRANSFERS;
             case SPLIT, CASH_IN_LIEU -> ACTIONS;

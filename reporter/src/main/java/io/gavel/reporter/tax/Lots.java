@@ -29,6 +29,8 @@ final class Lots
     private final IntPredicate hasWashSales;
     private final Map<Balance, Position> positions = new TreeMap<>();
     private final Set<Books.Match> changedTrades = new HashSet<>();
+    // What balances have of deposits that are reversed later. That is in no lot, and is spent only after all lots.
+    private final Map<Balance, Long> voidMinor = new TreeMap<>();
     private Orders orders = new Orders();
     private long lotNumber;
     // The cash for the fraction of the split that comes next.
@@ -108,11 +110,12 @@ final class Lots
             switch (entry.kind())
             {
                 case TRADE -> onTrade();
-                case DEPOSIT, WITHDRAWAL, TRANSFER, BROUGHT_FORWARD, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID ->
-                    onMove();
+                case DEPOSIT -> onDeposit();
+                case DEPOSIT_REVERSED -> onDepositReversed();
+                case TRANSFER, BROUGHT_FORWARD, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID -> onMove();
                 case CASH_IN_LIEU -> onCashInLieu();
                 case SPLIT -> onSplit();
-                case DIVIDEND -> post(entry.postings());
+                case DIVIDEND, WITHDRAWAL -> post(entry.postings());
                 // A trade that was seen has counted this already. Others are from before the ledger began.
                 case BUST, CORRECTION ->
                     post(changedTrades.contains(new Books.Match(entry)) ? List.of() : entry.postings());
@@ -221,6 +224,38 @@ final class Lots
         change.sales.addAll(sales);
     }
 
+    private void onDeposit()
+    {
+        if (books.isReversed(entry))
+        {
+            voidMinor.merge(
+                new Balance(entry.to().accountId(), entry.base().assetId()), entry.base().minor(), Long::sum);
+        }
+        else
+        {
+            onMove();
+        }
+    }
+
+    // It takes back the deposit itself, and lots only for what of it was spent.
+    private void onDepositReversed()
+    {
+        final Balance balance = new Balance(entry.from().accountId(), entry.base().assetId());
+        final long spentMinor = entry.base().minor() - takeVoid(balance, entry.base().minor());
+        if (spentMinor > 0 && isFollowed(balance))
+        {
+            take(balance, spentMinor);
+        }
+    }
+
+    /** Gives how much there was, up to the wanted amount. */
+    private long takeVoid(final Balance balance, final long wantedMinor)
+    {
+        final long takenMinor = Math.min(wantedMinor, voidMinor.getOrDefault(balance, 0L));
+        voidMinor.computeIfPresent(balance, (key, minor) -> minor - takenMinor);
+        return takenMinor;
+    }
+
     private void onMove()
     {
         final Balance from = new Balance(entry.from().accountId(), entry.base().assetId());
@@ -267,6 +302,7 @@ final class Lots
         change.taken.merge(balance, takenMinor, Long::sum);
         if (takenMinor < quantityMinor)
         {
+            takeVoid(balance, quantityMinor - takenMinor);
             taken.add(new Lot(date, 0, quantityMinor - takenMinor, null));
         }
         return taken;
