@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 class RestoreTest
 {
-    private static final char[] PASSWORD = "firm-secret".toCharArray();
+    static final char[] PASSWORD = "firm-secret".toCharArray();
 
     private static final MasterKey MASTER_KEY = new MasterKey("a master key that is long enough for a test");
 
@@ -162,7 +162,7 @@ class RestoreTest
             () -> firmOf(cluster), accountId, gateway)), Router.DIRECT, Clock.systemUTC());
     }
 
-    private static ClientGateway gateway(final TestCluster cluster, final GavelClient operator, final Path directory)
+    static ClientGateway gateway(final TestCluster cluster, final GavelClient operator, final Path directory)
         throws IOException
     {
         Firm.accepted(operator.operator().addParticipant("web", PASSWORD, Role.GATEWAY));
@@ -173,7 +173,7 @@ class RestoreTest
         return ClientGateway.launch(settings);
     }
 
-    private static BrokerSettings.Gateway key(final ClientGateway gateway, final GavelClient operator)
+    static BrokerSettings.Gateway key(final ClientGateway gateway, final GavelClient operator)
     {
         final int firmId = operator.accounts().join().get(0).participantId();
         final NewKey key = NewKey.guessable("firm", MASTER_KEY.sealingKey(), firmId);
@@ -182,12 +182,12 @@ class RestoreTest
         return new BrokerSettings.Gateway(URI.create(gateway.url()), key.key().keyId(), key.secret());
     }
 
-    private static GavelClient.Context firmOf(final TestCluster cluster)
+    static GavelClient.Context firmOf(final TestCluster cluster)
     {
         return new GavelClient.Context().members(cluster.membersText()).participant("firm").password(PASSWORD);
     }
 
-    private static long setUp(final TestCluster cluster)
+    static long setUp(final TestCluster cluster)
     {
         try (GavelClient client = connectOperator(cluster))
         {
@@ -213,7 +213,7 @@ class RestoreTest
         }
     }
 
-    private static GavelClient connectOperator(final TestCluster cluster)
+    static GavelClient connectOperator(final TestCluster cluster)
     {
         return GavelClient.connect(operatorOf(cluster));
     }
