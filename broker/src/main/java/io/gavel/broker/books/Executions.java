@@ -45,7 +45,8 @@ public final class Executions
         String text(final Assets assets, final Listings.Pair pair)
         {
             return Books.text(quantity) + " " + assets.get(pair.baseId()).symbol() + " at " + Books.text(price) + " " +
-                assets.get(pair.quoteId()).symbol() + (fee.signum() == 0 ? "" : ", fee " + Books.text(fee));
+                assets.get(pair.quoteId()).symbol() +
+                (fee.signum() == 0 ? "" : (fee.signum() > 0 ? ", fee " : ", rebate ") + Books.text(fee.abs()));
         }
     }
 

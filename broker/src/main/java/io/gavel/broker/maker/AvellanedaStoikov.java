@@ -8,7 +8,7 @@ import java.time.Duration;
  * The strategy of Avellaneda and Stoikov, "High-frequency trading in a limit order book" (2008). With inventory q and
  * remaining time t it quotes around {@code mid - q gamma sigma^2 t}, with a spread of
  * {@code gamma sigma^2 t + (2 / gamma) ln(1 + gamma / k)}. Prices count ticks, time seconds, and q whole quotes.
- * The paper knows no fee. A fee moves each best quote outwards by just that fee.
+ * The paper knows no fee. A fee moves each best quote outwards by just that fee, and a rebate inwards.
  */
 public final class AvellanedaStoikov implements Strategy
 {
@@ -49,7 +49,9 @@ public final class AvellanedaStoikov implements Strategy
         final double risk = riskPerNs * (horizonNs - now.elapsedNs % horizonNs);
         final double mid = (now.bidTicks + now.askTicks) / 2.0;
         final double reservation = mid - risk * now.inventoryLots / lots;
-        final double halfSpread = (risk + spreadAtHorizon) / 2 + now.feeRate * mid;
+        final double withoutFee = (risk + spreadAtHorizon) / 2;
+        // No rebate brings the quotes closer than a tick, or they would cross.
+        final double halfSpread = Math.max(withoutFee + now.feeRate * mid, Math.min(withoutFee, 0.5));
         quotes.set(Side.BUY, (long)Math.floor(reservation - halfSpread), lots);
         quotes.set(Side.SELL, (long)Math.ceil(reservation + halfSpread), lots);
     }

@@ -11,7 +11,7 @@ public final class Situation
     public long askLots;
     /** What the account has, less the target. It may be negative. */
     public long inventoryLots;
-    /** What a fill costs, as a share of its worth: 0.0001 is a basis point. As it was at the start. */
+    /** What a fill cost at the start, as a share of its worth: 0.0001 is a basis point. A rebate is below zero. */
     public double feeRate;
     /** Since the maker began. */
     public long elapsedNs;

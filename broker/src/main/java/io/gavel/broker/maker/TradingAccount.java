@@ -2,7 +2,6 @@ package io.gavel.broker.maker;
 
 import io.gavel.client.AccountSummary;
 import io.gavel.client.CommandReport;
-import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.RawOrders;
@@ -80,14 +79,15 @@ final class TradingAccount implements AutoCloseable
         }
     }
 
-    /** Asks what share of its worth a fill of a quote costs. */
+    /** Asks what share of its worth a fill of a quote costs. A rebate is below zero. */
     double feeRate()
     {
         final int feeClass = answer(client.tradingStates()).instruments().stream()
             .filter(state -> state.instrument().instrumentId() == listing.instrumentId())
             .mapToInt(TradingState::feeClass).sum();
+        // A rebate is at most the taker's fee, whose rate nobody tells. The maker's own is the best guess.
         return answer(client.fees()).stream().filter(rates -> rates.feeClass() == feeClass)
-            .mapToInt(FeeRates::makerRate).sum() / 1e6;
+            .mapToInt(rates -> rates.makerRate() - Math.min(rates.makerRebateRate(), rates.takerRate())).sum() / 1e6;
     }
 
     private long onlyAccount()

@@ -60,6 +60,8 @@ final class CatchUp implements AutoCloseable
     private NavigableMap<Integer, Omnibus> places;
     private List<VenueAsset> assets = List.of();
     private Map<Long, BigDecimal> difference = Map.of();
+    // By symbol, as the staff were last told.
+    private Map<String, BigDecimal> debts = Map.of();
     // The transfers that are being read, and the difference that they are to explain.
     private CompletableFuture<GatewayClient.Movements> reading;
     private Map<Long, BigDecimal> toExplain;
@@ -254,6 +256,7 @@ final class CatchUp implements AutoCloseable
             }
             return settle(books, look, read, eventIds, epochs.get(BookedIds.MERGED));
         });
+        noteDebts(look.account);
         places = booked.places;
         assets = newAssets;
         differsSinceNs =
@@ -268,6 +271,23 @@ final class CatchUp implements AutoCloseable
         {
             startReading(epochs, difference);
         }
+    }
+
+    // The ledger follows the account's balances, which don't show what the firm owes.
+    private void noteDebts(final Account account)
+    {
+        final Map<String, BigDecimal> now = new TreeMap<>();
+        account.balances().stream().filter(each -> each.debt().signum() > 0)
+            .forEach(each -> now.merge(each.asset().symbol(), each.debt(), BigDecimal::add));
+        now.forEach((asset, debt) ->
+        {
+            if (debt.compareTo(debts.getOrDefault(asset, BigDecimal.ZERO)) > 0)
+            {
+                dealer.incident("the firm owes " + debt.stripTrailingZeros().toPlainString() + " " + asset + " at " +
+                    venue + ", which the ledger does not show. The venue takes it from the next deposits");
+            }
+        });
+        debts = now;
     }
 
     private Booked settle(final Books books, final Look look, final GatewayClient.Movements read,

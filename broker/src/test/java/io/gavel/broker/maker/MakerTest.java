@@ -405,6 +405,21 @@ class MakerTest
     }
 
     @Test
+    void shouldQuoteCloserForARebateWithoutCrossingAndCountItAsProfit() throws IOException
+    {
+        sandbox.operator().ledger().setFeeAccount(sandbox.trader("fees").accountId()).join();
+        sandbox.operator().ledger().setFees(new FeeRates(-1, 0, 0, 2_000, 0, 1_000)).join();
+        start(new AvellanedaStoikov(0.01, 2, 1.5, Duration.ofSeconds(100), 10));
+        assertEquals(List.of("BUY 10 at 319.99", "SELL 10 at 320.01"), quotes());
+
+        bob.sell("AAPL", 10, "319.99").join();
+        settle();
+
+        // Ten cents below the middle, and a rebate of 3.1999.
+        assertEquals("3.2999", maker.profit().stripTrailingZeros().toPlainString());
+    }
+
+    @Test
     void shouldFetchItsCashToItsShardAndEndWhenTheInstrumentMoves() throws IOException
     {
         sandbox.close();
