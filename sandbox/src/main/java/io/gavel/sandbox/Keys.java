@@ -1,6 +1,5 @@
 package io.gavel.sandbox;
 
-import io.gavel.client.ApiKey;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
 
@@ -19,17 +18,16 @@ final class Keys
     {
         final NewKey made =
             NewKey.guessable(mayWithdraw ? name + " withdraws" : name, MASTER_KEY.sealingKey(), participantId);
-        final ApiKey key = new ApiKey(made.key().keyId(), participantId, made.key().kind(), made.key().rights(), 0, "",
-            made.key().credential(), mayWithdraw);
+        final NewKey key = mayWithdraw ? made.withdrawing() : made;
         final boolean isThere;
         synchronized (sandbox.engine)
         {
-            isThere = sandbox.engine.venue().participants().apiKeys().get(key.keyId()) != null;
+            isThere = sandbox.engine.venue().participants().apiKeys().get(key.key().keyId()) != null;
         }
         if (!isThere)
         {
-            Setup.done("add a key for " + name, sandbox.operatorClient().addApiKey(key));
+            Setup.done("add a key for " + name, sandbox.operatorClient().addApiKey(key.key()));
         }
-        return new NewKey(key, made.secret());
+        return key;
     }
 }

@@ -12,6 +12,7 @@ import io.gavel.symbols.AssetUses;
 import io.gavel.symbols.Pair;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -173,8 +174,8 @@ final class Setup
         final List<Asset> known = client.assets().join();
         assets.forEach((symbol) -> check(known.contains(asset(known, symbol, 0)),
             "asset '" + symbol + "': the sandbox has none of this symbol"));
-        final List<FundedAsset> funded = client.funding().assets().join();
         final int id = system(name, Role.CUSTODIAN);
+        final List<FundedAsset> funded = client.funding().assets().join();
         for (final String asset : assets)
         {
             final FundingTerms terms = funded.stream().map(FundedAsset::terms)
@@ -191,6 +192,9 @@ final class Setup
     synchronized int system(final String name, final Role role)
     {
         checkName(name);
+        final int needed = SchemaVersion.behaviourOf(SchemaVersion.FUNDING);
+        check(client.behaviourVersion() >= needed,
+            "the role " + role + " needs behaviour " + needed + ", and the sandbox has " + client.behaviourVersion());
         final Participant known =
             operator.participants().join().stream().filter((each) -> each.name().equals(name)).findAny().orElse(null);
         if (known == null)

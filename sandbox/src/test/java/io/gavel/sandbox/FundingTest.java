@@ -280,8 +280,15 @@ class FundingTest
         assertEquals(RejectReason.FUNDING_NOT_OFFERED, alice.withdraw("AAPL", "1", "depot-1").rejectReason());
         try (Sandbox older = Sandbox.start(Sandbox.START, 0, 9))
         {
-            assertInstanceOf(VersionMismatchException.class,
-                assertThrows(CompletionException.class, () -> older.custodian("bank")).getCause());
+            assertEquals("the role CUSTODIAN needs behaviour 10, and the sandbox has 9",
+                refusal(() -> older.custodian("bank")));
+            for (final Executable call : List.<Executable>of(() -> older.operatorClient().funding().assets().join(),
+                () -> older.trader("bob").withdrawalKeyId(),
+                () -> older.operator().ledger().setFees(new FeeRates(NO_PARTICIPANT, 0, 0, 1, 0, 1)).join()))
+            {
+                assertInstanceOf(
+                    VersionMismatchException.class, assertThrows(CompletionException.class, call).getCause());
+            }
         }
     }
 

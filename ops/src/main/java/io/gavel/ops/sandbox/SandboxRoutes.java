@@ -4,6 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.DayDesk;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.DurationConverter;
+import io.gavel.sandbox.Access;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Outcome;
 import io.gavel.sandbox.Outcomes;
@@ -23,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +52,15 @@ record SandboxRoutes(SandboxServer server, Requests requests, Executor steering)
     {
     }
 
-    record TraderCall(String name, Map<String, BigDecimal> balances)
+    record TraderCall(String name, Map<String, BigDecimal> balances, Boolean mayWithdraw)
+    {
+    }
+
+    record CustodianCall(String name, List<String> assets)
+    {
+    }
+
+    record OnboardingCall(String name)
     {
     }
 
@@ -71,6 +81,8 @@ record SandboxRoutes(SandboxServer server, Requests requests, Executor steering)
         post(routes, "book", BookCall.class, (call, context) -> book(call));
         post(routes, "outcomes", OutcomeCall.class, (call, context) -> outcomes(call));
         post(routes, "traders", TraderCall.class, (call, context) -> trader(call));
+        post(routes, "custodians", CustodianCall.class, (call, context) -> custodian(call));
+        post(routes, "onboarding", OnboardingCall.class, (call, context) -> onboarding(call));
         post(routes, "reset", ResetCall.class, (call, context) -> reset(context));
     }
 
@@ -182,7 +194,22 @@ record SandboxRoutes(SandboxServer server, Requests requests, Executor steering)
     private Object trader(final TraderCall call)
     {
         check(call.name != null, "name is missing");
-        return server.current().trader(call.name, call.balances);
+        final Access access = server.current().trader(call.name, call.balances);
+        return Boolean.TRUE.equals(call.mayWithdraw) ? server.current().accessToWithdraw(call.name) : access;
+    }
+
+    private Object custodian(final CustodianCall call)
+    {
+        check(call.name != null, "name is missing");
+        final List<String> assets = Objects.requireNonNullElse(call.assets, List.of());
+        check(assets.stream().allMatch(Objects::nonNull), "assets: expected symbols");
+        return server.current().custodian(call.name, assets);
+    }
+
+    private Object onboarding(final OnboardingCall call)
+    {
+        check(call.name != null, "name is missing");
+        return server.current().onboarding(call.name);
     }
 
     private Object reset(final Context context)

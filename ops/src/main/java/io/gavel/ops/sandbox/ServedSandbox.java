@@ -117,6 +117,28 @@ final class ServedSandbox implements AutoCloseable
         return gateways.access(name);
     }
 
+    /** A trader's second key, which has the right to withdraw. */
+    Access accessToWithdraw(final String trader)
+    {
+        return gateways.accessToWithdraw(trader);
+    }
+
+    /** The key of a custodian, who is added where it is new, and gets these assets. */
+    Access custodian(final String name, final List<String> assets)
+    {
+        checkName(name);
+        sandbox.custodian(name, assets.toArray(String[]::new));
+        return gateways.access(name);
+    }
+
+    /** The key of a sign-up service, which is added where it is new. */
+    Access onboarding(final String name)
+    {
+        checkName(name);
+        sandbox.onboarding(name);
+        return gateways.access(name);
+    }
+
     private static void checkName(final String name)
     {
         if (OWN_PREFIXES.stream().anyMatch(name::startsWith))

@@ -9,6 +9,7 @@ import io.gavel.ops.demo.DemoAccess;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.yaml.YamlFile;
 import io.gavel.sandbox.Sandbox;
+import io.gavel.trading.SigningClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,6 +168,34 @@ class SandboxServerTest
         assertEquals(2, steer("clock", "").get("speed").asInt());
 
         assertEquals(steer("clock", "{'speed': 0}"), steer("clock", ""));
+    }
+
+    @Test
+    void shouldGiveTheKeysForASignUpADepositAndAWithdrawal() throws IOException, InterruptedException
+    {
+        final SigningClient bank = client(steer("custodians", "{'name': 'bank', 'assets': ['USD']}"));
+        final SigningClient service = client(steer("onboarding", "{'name': 'sign-up'}"));
+        final SigningClient trader = client(steer("traders", "{'name': 'bob', 'mayWithdraw': true}"));
+        final String destination = "{\"asset\":\"USD\",\"address\":\"iban-1\"";
+
+        assertEquals("CREDITED", bank.send("POST", "/v1/custodian/deposits", """
+            {"reference":"wire-1","accountId":1,"asset":"USD","amount":"10000","status":"CREDITED"}""").text("status"));
+        assertEquals(403, client(steer("traders", "{'name': 'bob'}"))
+            .send("POST", "/v1/destinations", destination + "}").status());
+        trader.send("POST", "/v1/destinations", destination + "}");
+        final String id = trader.send("POST", "/v1/withdrawals", destination + ",\"clientId\":\"a\",\"amount\":60000}")
+            .text("paymentId");
+
+        assertEquals("TAKEN", bank.send("POST", "/v1/custodian/withdrawals/" + id + "/take", "").text("status"));
+        assertEquals("UNKNOWN_ACCOUNT", service.send("POST", "/v1/onboarding/identity-checks", """
+            {"accountId":1,"status":"VERIFIED","reference":"check-1"}""").text("code"));
+        assertEquals(400, post("custodians", "{'name': 'bob'}").statusCode());
+        assertEquals(400, post("custodians", "{'name': 'vault', 'assets': ['GOLD']}").statusCode());
+    }
+
+    private static SigningClient client(final JsonNode access)
+    {
+        return new SigningClient(bob.url(), access.get("apiKey").asText(), access.get("secret").asText());
     }
 
     @Test
