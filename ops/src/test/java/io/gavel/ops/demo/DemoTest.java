@@ -174,6 +174,24 @@ class DemoTest
 
     @Test
     @Order(4)
+    void shouldDepositAndWithdrawThroughThePretendBank() throws Exception
+    {
+        final SigningClient alice =
+            new SigningClient(demo.access().url(), demo.access().apiKey(), demo.access().secret());
+        Files.writeString(demo.deposits(), "wire-1 " + demo.person().accountId() + " USD 500 CREDITED\n");
+        await().atMost(PATIENCE).until(
+            () -> "CREDITED".equals(alice.send("GET", "/v1/deposits", "").body().at("/deposits/0/status").asText()));
+
+        alice.send("POST", "/v1/destinations", "{\"asset\":\"USD\",\"address\":\"iban-1\"}");
+        final String id = alice.send("POST", "/v1/withdrawals", """
+            {"clientId":"a","asset":"USD","amount":"200","address":"iban-1"}""").text("paymentId");
+
+        await().atMost(PATIENCE)
+            .until(() -> "COMPLETED".equals(alice.send("GET", "/v1/withdrawals/" + id, "").text("status")));
+    }
+
+    @Test
+    @Order(4)
     void shouldAddAParticipantWithAnAccountThatIsFundedAndLogsOn() throws Exception
     {
         final Path password = Files.writeString(temporary.resolve("password"), "s3cret\n");

@@ -26,6 +26,7 @@ import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,6 +57,7 @@ final class Demo implements AutoCloseable
     private final DemoVenues others;
     private final SplittableRandom random;
     private DemoCrowd crowd;
+    private DemoBank bank;
     private VenueKeeper keeper;
     private Console console;
     private volatile DemoBroker broker;
@@ -141,7 +143,8 @@ final class Demo implements AutoCloseable
             final DemoAccounts accounts = accounts(operator);
             crowd = new DemoCrowd(accounts, venue, market, MAKERS, random.nextLong(), rate, progress);
             person = accounts.funded(DemoAccounts.PERSON);
-            apiKey = venue.clientGateway().addKey(operator, person.participantId());
+            apiKey = venue.clientGateway().addKeyToWithdraw(operator, person.participantId());
+            bank = new DemoBank(accounts.addBank(), venue.directory().resolve("bank"), progress);
         }
         startNs = System.nanoTime();
         crowd.start();
@@ -183,6 +186,12 @@ final class Demo implements AutoCloseable
             IntStream.range(0, market.listings().size()).filter(index -> DemoMarket.shardOf(index, count) == id)
             .mapToObj(index -> market.listings().get(index).symbol() + " ").collect(Collectors.joining()) +
             "on the nodes " + venue.shard(id).members() + "\n").collect(Collectors.joining());
+    }
+
+    /** The file of the pretend bank's deposits. */
+    Path deposits()
+    {
+        return bank.deposits();
     }
 
     /** Lines about the retail broker; empty where there is none. */
@@ -279,7 +288,8 @@ final class Demo implements AutoCloseable
         {
             return "more than " + RESTARTS_MAX + " restarts: see the logs in " + venue.directory();
         }
-        return Optional.ofNullable(crowd.failure()).orElseGet(others::failure);
+        return Optional.ofNullable(crowd.failure()).or(() -> Optional.ofNullable(bank.failure()))
+            .orElseGet(others::failure);
     }
 
     /**
@@ -290,6 +300,7 @@ final class Demo implements AutoCloseable
     DemoSummary finish() throws InterruptedException
     {
         crowd.stop();
+        bank.close();
         final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final List<String> problems = new ArrayList<>();
         new Patience(SETTLE_TIMEOUT, 20).await(() -> crowd.counts().commands() == crowd.counts().answers());
@@ -373,7 +384,7 @@ final class Demo implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(broker, keeper, console, others, crowd);
+        CloseHelper.closeAll(broker, keeper, console, others, bank, crowd);
         venue.close();
     }
 }

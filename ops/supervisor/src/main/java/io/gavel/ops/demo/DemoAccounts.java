@@ -48,11 +48,16 @@ final class DemoAccounts
         /** How a simulated trader logs on as this participant. */
         GavelClient.Context at(final LocalVenue venue)
         {
-            final GavelClient.Context context = new GavelClient.Context()
-                .members(venue.members().toString()).participant(name).password(password)
-                .connectTimeout(Duration.ofSeconds(30)).backPressureTimeout(Duration.ofSeconds(1));
-            return venue.shardCount() > 1 ? context.allShards() : context;
+            return logon(venue, name, password);
         }
+    }
+
+    private static GavelClient.Context logon(final LocalVenue venue, final String name, final char[] password)
+    {
+        final GavelClient.Context context = new GavelClient.Context()
+            .members(venue.members().toString()).participant(name).password(password)
+            .connectTimeout(Duration.ofSeconds(30)).backPressureTimeout(Duration.ofSeconds(1));
+        return venue.shardCount() > 1 ? context.allShards() : context;
     }
 
     /** Everybody pays fees but the simulated traders, who would run out of money in a long demo. */
@@ -94,6 +99,16 @@ final class DemoAccounts
         balances(name, PERSON_CASH, PERSON_LOTS);
         apply(name + ".yaml");
         return funded(name);
+    }
+
+    /** Gives the currency a custodian, and says how that logs on. */
+    GavelClient.Context addBank() throws IOException, InterruptedException
+    {
+        line("participants:\n  - {name: %s, role: CUSTODIAN}", DemoBank.NAME);
+        line("funding:\n  - {asset: %s, custodian: %s, minimum: 10, fee: 1, approvalAbove: 100000, " +
+            "destinationWait: 0s}", DemoMarket.CURRENCY, DemoBank.NAME);
+        apply(DemoBank.NAME + ".yaml");
+        return logon(venue, DemoBank.NAME, Secrets.fromFile(secrets.resolve(DemoBank.NAME + ".password")));
     }
 
     /** A participant that was added here. From now on commands know its password. */

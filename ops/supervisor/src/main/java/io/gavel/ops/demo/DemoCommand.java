@@ -191,6 +191,8 @@ public final class DemoCommand extends GavelCommand
             "  ./gavel order new AAPL buy 100 325.00\n" +
             "  ./gavel fix order AAPL buy 10\n" +
             "  ./gavel report statement --of alice\n" +
+            "  echo wire-1 " + demo.person().accountId() + " " + DemoMarket.CURRENCY + " 500 CREDITED >> " +
+            demo.deposits() + "\n" +
             "Or paste into node, after npm install ccxt (scripts find address and key in .gavel/demo.json):\n" +
             access.ccxt().indent(2) +
             "Or the README's example of the SDK, whose arguments are:\n" +

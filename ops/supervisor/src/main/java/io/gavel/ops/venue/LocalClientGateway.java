@@ -230,6 +230,14 @@ public final class LocalClientGateway
         return key;
     }
 
+    /** The same for a key that also has the right to withdraw. */
+    public NewKey addKeyToWithdraw(final GavelClient operator, final int traderId) throws InterruptedException
+    {
+        final NewKey key = NewKey.hmac(sealingKey(), traderId, KeyRights.TRADE, null, List.of()).withdrawing();
+        VenueOptions.done(operator.addApiKey(key.key()));
+        return key;
+    }
+
     /** The system's number of its newest process, also where that has ended. */
     public long pid()
     {
