@@ -25,6 +25,12 @@ class DrillsTest
         Drills.assertPassWithPatientNodes("small-packets");
     }
 
+    @Test
+    void shouldPayAndCreditOnceThroughKillsAndARestore() throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes("funding");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"small-packets-wireguard", "replace-host", "resize", "region-loss"})
     @Tag("long")
