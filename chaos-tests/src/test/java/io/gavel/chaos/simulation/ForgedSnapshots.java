@@ -36,7 +36,7 @@ final class ForgedSnapshots extends Sabotage
                 break;
             }
         }
-        whole.add(end(whole.size(), hash(whole)));
+        whole.add(end(whole, hash(whole)));
         return whole;
     }
 
@@ -48,7 +48,7 @@ final class ForgedSnapshots extends Sabotage
         {
             exchange.onSnapshotRecord(new UnsafeBuffer(record), 0, record.length);
         }
-        final byte[] end = end(records.size(), 1);
+        final byte[] end = end(records, 1);
         try
         {
             exchange.onSnapshotRecord(new UnsafeBuffer(end), 0, end.length);
@@ -62,11 +62,14 @@ final class ForgedSnapshots extends Sabotage
         return 1;
     }
 
-    private static byte[] end(final int records, final long hash)
+    private static byte[] end(final List<byte[]> records, final long hash)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(
             new byte[MessageHeaderEncoder.ENCODED_LENGTH + SnapshotEndEncoder.BLOCK_LENGTH]);
-        new SnapshotEndEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).records(records).hash(hash);
-        return Arrays.copyOf(buffer.byteArray(), SchemaVersion.FIRST.rewrite(buffer, 0, buffer.capacity()));
+        new SnapshotEndEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).records(records.size())
+            .hash(hash);
+        final SchemaVersion version = records.isEmpty() ?
+            SchemaVersion.FIRST : SchemaVersion.of(SchemaVersion.numberIn(new UnsafeBuffer(records.get(0)), 0));
+        return Arrays.copyOf(buffer.byteArray(), version.rewrite(buffer, 0, buffer.capacity()));
     }
 }

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 @Tag("slow")
 class SabotageTest
 {
-    private static final int SEEDS = 30;
+    private static final int SEEDS = 100;
     private static final int SPOILED_NODE = 1;
     // As the SDK's journal describes itself.
     private static final int JOURNAL_HEADER_LENGTH = 4_096;
