@@ -160,7 +160,7 @@ class ConsoleTest
     {
         final Set<String> ofRiskOfficers = Set.of(
             "halt", "resume", "halt-market", "resume-market", "kill", "release", "account-status", "limit",
-            "password");
+            "password", "approve-withdrawal", "decline-withdrawal");
         final long before = eventSeq();
         final Visitor stranger = new Visitor(rig.console);
         final List<String> expected = new ArrayList<>();
