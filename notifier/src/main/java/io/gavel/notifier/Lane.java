@@ -100,7 +100,7 @@ final class Lane
         final boolean sweeps = nowMs >= leaseUntilMs || nowMs >= nextSweepMs;
         // A commit that fails may have been made, and may have claimed messages that nobody sends.
         leaseUntilMs = 0;
-        final List<Attempt> attempts = store.transactRepeatable(sql ->
+        final List<Attempt> attempts = store.transactUnsynced(sql ->
         {
             record(sql, ended, nowMs);
             return mayBegin && lease(sql, nowMs, sweeps, stillUnderWay.keySet()) ?

@@ -121,7 +121,7 @@ public final class Store implements AutoCloseable
     /**
      * The same for work that is done again if a crash of PostgreSQL loses it. Its commit does not wait for the disk.
      */
-    public <T> T transactRepeatable(final Work<T> work)
+    public <T> T transactUnsynced(final Work<T> work)
     {
         return transact("BEGIN; SET LOCAL synchronous_commit = off", work);
     }

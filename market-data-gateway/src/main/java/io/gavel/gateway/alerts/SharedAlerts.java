@@ -152,7 +152,7 @@ public final class SharedAlerts implements Alerts, TradeListener
         int count;
         do
         {
-            count = outbox.store().transactRepeatable(sql ->
+            count = outbox.store().transactUnsynced(sql ->
             {
                 final List<AlertCall.Outcome> outcomes =
                     outbox.outcomes(sql, tables.baseId(), tables.lastId(), OUTCOMES_AT_ONCE);
