@@ -21,7 +21,7 @@ final class Dispatcher implements AutoCloseable
     private static final Logger LOGGER = System.getLogger(Dispatcher.class.getName());
     // For what other processes have stored. What this one stores wakes the thread.
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    // Gathers answers, so that they share a commit.
+    // Gathers answers, so that they share a commit. A large round has gathered them already.
     private static final long REST_MS = 20;
     private static final long RETRY_MS = 500;
     private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -70,7 +70,7 @@ final class Dispatcher implements AutoCloseable
                 hasFailed |= !attempt(() -> done.set(lane.doWork(store, clock.millis(), true)));
                 work += done.get();
             }
-            final long restMs = hasFailed ? RETRY_MS : REST_MS;
+            final long restMs = hasFailed ? RETRY_MS : work < Lane.AT_ONCE ? REST_MS : 0;
             Threads.await(() -> Thread.sleep(restMs));
             if (0 == work)
             {

@@ -13,6 +13,9 @@ import javax.crypto.spec.SecretKeySpec;
 /** The keys that all processes of a notifier share. The first process makes them, and they never change. */
 final class Keys
 {
+    // Finding one among the JDK's providers takes longer than using it.
+    private static final ThreadLocal<Mac> MACS = new ThreadLocal<>();
+
     private volatile String secret;
     private volatile VapidKeys push;
 
@@ -65,7 +68,8 @@ final class Keys
     {
         try
         {
-            final Mac mac = Mac.getInstance("HmacSHA256");
+            final Mac mac = null == MACS.get() ? Mac.getInstance("HmacSHA256") : MACS.get();
+            MACS.set(mac);
             mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         }

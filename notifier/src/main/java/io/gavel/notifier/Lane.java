@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,12 +38,13 @@ final class Lane
     static final int OF_PERSON_MAX = 16;
     /** Mails or pushes that a person gets at once in a digest's time. Further ones go into the digest. */
     static final int BEFORE_DIGEST = 3;
+    /** Attempts that one round begins. */
+    static final int AT_ONCE = 128;
 
     private static final Logger LOGGER = System.getLogger(Lane.class.getName());
     private static final long PAUSE_MAX_MS = TimeUnit.HOURS.toMillis(6);
     private static final long OUTAGE_PAUSE_MAX_MS = 30_000;
     private static final long LEASE_MS = 5_000;
-    private static final int AT_ONCE = 128;
 
     final Channel channel;
     final AtomicLong delivered = new AtomicLong();
@@ -293,7 +295,8 @@ final class Lane
     private void record(final Transaction sql, final List<Ended> ended, final long nowMs) throws SQLException
     {
         final List<String> deleted = new ArrayList<>();
-        final List<List<?>> changed = new ArrayList<>();
+        // Most attempts end alike, and so share a statement.
+        final Map<List<?>, List<String>> idsByValues = new HashMap<>();
         for (final Ended each : ended)
         {
             final Message message = each.message();
@@ -306,15 +309,19 @@ final class Lane
             else
             {
                 final boolean isOutage = Carrier.Verdict.OUTAGE == result.verdict();
-                changed.add(List.of(state, message.attempts() - (isOutage ? 1 : 0), isOutage ? 1 : 0,
-                    nowMs + (Message.WAITING == state ? pauseMs(message.attempts()) : 0), result.error(),
-                    Objects.requireNonNullElse(result.target(), message.target()), message.triggerId() > 0 ? 1 : 0,
-                    message.id(), message.attempts()));
+                idsByValues.computeIfAbsent(Arrays.asList(state, message.attempts() - (isOutage ? 1 : 0),
+                    isOutage ? 1 : 0, nowMs + (Message.WAITING == state ? pauseMs(message.attempts()) : 0),
+                    result.error(), result.target(), message.triggerId() > 0 ? 1 : 0, message.attempts()),
+                    values -> new ArrayList<>()).add(message.id());
             }
         }
         sql.updateAmong("DELETE FROM notifier_messages WHERE id", deleted);
-        sql.batch("UPDATE notifier_messages SET state = ?, attempts = ?, due_ms = CASE WHEN 1 = ? THEN due_ms ELSE ? " +
-            "END, error = ?, target = ?, has_news = ? WHERE id = ? AND attempts = ?", changed);
+        for (final Map.Entry<List<?>, List<String>> alike : idsByValues.entrySet())
+        {
+            sql.updateAmong("UPDATE notifier_messages SET state = ?, attempts = ?, due_ms = CASE WHEN 1 = ? " +
+                "THEN due_ms ELSE ? END, error = ?, target = COALESCE(?, target), has_news = ? " +
+                "WHERE attempts = ? AND id", alike.getValue(), alike.getKey().toArray());
+        }
     }
 
     /** Drops subscriptions that are gone, lets e-mail take over from push, and returns the message's next state. */

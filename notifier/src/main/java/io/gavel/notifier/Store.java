@@ -31,8 +31,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 public final class Store implements AutoCloseable
 {
     /**
-     * Every statement has an index. A queue is nearly empty when its statistics are taken, so the planner would
-     * read its whole table or a bitmap, and with that all rows that were deleted since the last vacuum.
+     * Every frequent statement on a large table has an index. A queue is nearly empty when its statistics are taken,
+     * so the planner would read its whole table or a bitmap, and with that all rows deleted since the last vacuum.
      */
     public static final String PLANNER_SETTINGS =
         "SET jit = off; SET enable_seqscan = off; SET enable_bitmapscan = off";

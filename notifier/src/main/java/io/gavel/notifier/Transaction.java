@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Runs statements on a connection whose transaction somebody else ends. An array as a parameter needs PostgreSQL.
@@ -62,11 +63,11 @@ public record Transaction(Connection connection, boolean isPostgres)
     }
 
     /** Runs a statement that ends with a column, for the rows that have one of some texts there. */
-    void updateAmong(final String sql, final Collection<String> texts) throws SQLException
+    void updateAmong(final String sql, final Collection<String> texts, final Object... values) throws SQLException
     {
         if (!texts.isEmpty())
         {
-            update(sql + isAmong(), texts(texts));
+            update(sql + isAmong(), Stream.concat(Stream.of(values), Stream.of(texts(texts))).toArray());
         }
     }
 

@@ -5,6 +5,7 @@ import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.republish.ShardIds;
+import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Transaction;
 
 import java.sql.ResultSet;
@@ -273,6 +274,19 @@ record AlertTables(int shardId)
             List.of(each.id(), each.alertId(), each.user(), each.timeNs(), each.state().name(), each.attempts(),
             each.webhook(),
             each.json(), each.isEnd())).toList());
+    }
+
+    /** Notes how triggers' webhooks have answered. */
+    static void noteOutcomes(final Transaction sql, final List<AlertCall.Outcome> outcomes) throws SQLException
+    {
+        final Map<List<?>, List<Long>> idsByValues = outcomes.stream().collect(Collectors.groupingBy(
+            each -> List.of(TriggerNotices.state(each).name(), each.attempts()),
+            Collectors.mapping(AlertCall.Outcome::triggerId, Collectors.toList())));
+        for (final Map.Entry<List<?>, List<Long>> alike : idsByValues.entrySet())
+        {
+            sql.update("UPDATE alert_triggers SET state = ?, attempts = ? WHERE id = ANY (?)",
+                alike.getKey().get(0), alike.getKey().get(1), array(alike.getValue()));
+        }
     }
 
     /** The triggers behind an id that fit a condition in SQL, oldest first. */

@@ -41,6 +41,11 @@ final class Matching
     private long roundEndNs;
     private int firstPart;
 
+    /** The changes of one round: the number before them, and the last one. */
+    private record Turn(long changeBefore, AlertTables.Stamp last)
+    {
+    }
+
     /** The changes that the copy would need next are deleted, or the database has gone back. */
     static final class OutOfStepException extends RuntimeException
     {
@@ -137,10 +142,13 @@ final class Matching
             {
                 places.clear();
             }
-            final AlertTables.Stamp last = store(sql, hits);
+            final Turn turn = hits.isEmpty() ? null : store(sql, hits);
             new Places(tables.shardId()).write(sql, places);
             sql.connection().commit();
-            written = last;
+            if (null != turn)
+            {
+                onStored(turn);
+            }
         }
         catch (final SQLException | RuntimeException e)
         {
@@ -161,6 +169,19 @@ final class Matching
             outbox.wake();
         }
         return isOver(hits);
+    }
+
+    /**
+     * Where nobody else has changed an alert meanwhile, the copy has these changes, and need not read them. Stranded
+     * alerts are crossed off only by reading.
+     */
+    private void onStored(final Turn turn)
+    {
+        written = turn.last();
+        if (turn.changeBefore() == read.number() && stranded.isEmpty())
+        {
+            read = written;
+        }
     }
 
     /** Returns false where there are more. */
@@ -246,14 +267,9 @@ final class Matching
         });
     }
 
-    /** The database decides: an alert that its user has just deleted does not trigger. Returns the last change. */
-    private AlertTables.Stamp store(final Transaction sql, final List<Hit> hits) throws SQLException
+    /** The database decides: an alert that its user has just deleted does not trigger. Null for no change. */
+    private Turn store(final Transaction sql, final List<Hit> hits) throws SQLException
     {
-        if (hits.isEmpty())
-        {
-            return written;
-        }
-
         final Map<Long, Alert> before = new LinkedHashMap<>();
         final Map<Long, Alert> after = new HashMap<>();
         for (final Hit hit : hits)
@@ -281,8 +297,8 @@ final class Matching
         }
         AlertTables.insertTriggers(sql, triggers);
         outbox.add(sql, TriggerNotices.notices(triggers), TriggerNotices.calls(triggers));
-        return changed.isEmpty() ? written : tables.finish(sql,
+        return changed.isEmpty() ? null : new Turn(head.change(), tables.finish(sql,
             new AlertTables.Head(head.alertId(), head.triggerId() + triggers.size(), head.change(), alerts),
-            changed.keySet());
+            changed.keySet()));
     }
 }

@@ -156,9 +156,7 @@ public final class SharedAlerts implements Alerts, TradeListener
             {
                 final List<AlertCall.Outcome> outcomes =
                     outbox.outcomes(sql, tables.baseId(), tables.lastId(), OUTCOMES_AT_ONCE);
-                sql.batch("UPDATE alert_triggers SET state = ?, attempts = ? WHERE id = ?", outcomes.stream()
-                    .map(each -> List.of(TriggerNotices.state(each).name(), each.attempts(), each.triggerId()))
-                    .toList());
+                AlertTables.noteOutcomes(sql, outcomes);
                 outbox.acknowledge(sql, outcomes);
                 return outcomes.size();
             });
