@@ -20,12 +20,15 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -39,19 +42,19 @@ import javax.net.ssl.SSLException;
  */
 final class Connections implements AutoCloseable
 {
+    static final int IDLE_MAX = 256;
+    /** Calls that one server gets at once. It would not keep more connections, and making them slows it down. */
+    static final int OF_SERVER_MAX = 128;
+
     private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final int ANSWER_TIMEOUT_MS = 10_000;
-    // Short, as a server that serves one connection at a time can take no other meanwhile.
-    private static final int IDLE_MS = 200;
-    private static final int IDLE_MAX = 256;
-    // A name may get another address.
-    private static final long REUSE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int IDLE_FACTOR_AMONG_SEVERAL = 10;
 
     private final Function<Server, CompletableFuture<InetSocketAddress>> addresses;
-    private final int idleMs;
+    private final Times times;
     private final SslContext tls;
     private final EventLoopGroup loop;
     private final Map<Server, Deque<Connection>> idle = new HashMap<>();
+    private final Map<Server, Line> lines = new HashMap<>();
     private int idleCount;
 
     /** Where a request goes. */
@@ -63,19 +66,32 @@ final class Connections implements AutoCloseable
     {
     }
 
-    /** Each new connection goes to the address that the function gives. */
-    Connections(final Function<Server, CompletableFuture<InetSocketAddress>> addresses)
+    /**
+     * How long a connection lasts.
+     *
+     * @param answerMs without an answer.
+     * @param idleMs   without a call. Short, as a server that serves one connection at a time takes no other meanwhile.
+     * @param reuseMs  after which it takes no further call, as its name may have got another address.
+     * @param slowMs   after which a call no longer counts among those that its server gets at once.
+     */
+    record Times(int answerMs, int idleMs, int reuseMs, int slowMs)
     {
-        this(addresses, IDLE_MS);
+        static final Times DEFAULT = new Times(10_000, 200, 30_000, 1_000);
     }
 
-    Connections(final Function<Server, CompletableFuture<InetSocketAddress>> addresses, final int idleMs)
+    /**
+     * Each new connection goes to the address that the function gives.
+     *
+     * @param authority a PEM file that vouches for servers; null for the JDK's authorities.
+     */
+    Connections(
+        final Function<Server, CompletableFuture<InetSocketAddress>> addresses, final Times times, final File authority)
     {
         this.addresses = addresses;
-        this.idleMs = idleMs;
+        this.times = times;
         try
         {
-            tls = SslContextBuilder.forClient().build();
+            tls = SslContextBuilder.forClient().trustManager(authority).build();
         }
         catch (final SSLException e)
         {
@@ -88,19 +104,21 @@ final class Connections implements AutoCloseable
     CompletableFuture<Integer> send(final Server server, final Supplier<FullHttpRequest> request)
     {
         final Call call = new Call(server, request, new CompletableFuture<>());
-        failOnError(call, CompletableFuture.runAsync(() ->
-        {
-            final Deque<Connection> open = idle.get(server);
-            if (null == open)
-            {
-                connect(call);
-            }
-            else
-            {
-                open.getLast().send(call);
-            }
-        }, loop));
+        failOnError(call, CompletableFuture.runAsync(() -> lines.computeIfAbsent(server, Line::new).add(call), loop));
         return call.status();
+    }
+
+    private void begin(final Call call)
+    {
+        final Deque<Connection> open = idle.get(call.server());
+        if (null == open)
+        {
+            connect(call);
+        }
+        else
+        {
+            open.getLast().send(call);
+        }
     }
 
     private static void failOnError(final Call call, final CompletableFuture<Void> step)
@@ -157,11 +175,56 @@ final class Connections implements AutoCloseable
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
+    /** One server's calls. While it is busy with many, further ones wait for their connections. */
+    private final class Line
+    {
+        private final Server server;
+        private final Queue<Call> waiting = new ArrayDeque<>();
+        // Without those that are slow: a path that hangs must not hold up the other paths of its host.
+        private final Map<Call, Future<?>> underWay = new IdentityHashMap<>();
+
+        Line(final Server server)
+        {
+            this.server = server;
+        }
+
+        void add(final Call call)
+        {
+            if (underWay.size() >= OF_SERVER_MAX)
+            {
+                waiting.add(call);
+                return;
+            }
+            underWay.put(call, loop.schedule(() -> makeRoom(call), times.slowMs(), TimeUnit.MILLISECONDS));
+            // As a task of its own, so that the connection is idle by then.
+            call.status().whenCompleteAsync((status, failure) -> makeRoom(call), loop);
+            begin(call);
+        }
+
+        private void makeRoom(final Call call)
+        {
+            final Future<?> timer = underWay.remove(call);
+            if (null == timer)
+            {
+                return;
+            }
+            timer.cancel(false);
+            if (!waiting.isEmpty())
+            {
+                add(waiting.remove());
+            }
+            else if (underWay.isEmpty())
+            {
+                lines.remove(server);
+            }
+        }
+    }
+
     /** Carries one call at a time. */
     private final class Connection extends SimpleChannelInboundHandler<HttpObject>
     {
         private final Server server;
-        private final long reuseUntilNs = System.nanoTime() + REUSE_NS;
+        private final long reuseUntilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(times.reuseMs());
         private Channel channel;
         private Future<?> timeout = CompletableFuture.completedFuture(null);
         // Null once its status has come.
@@ -180,7 +243,7 @@ final class Connections implements AutoCloseable
             isReused = leaveIdle();
             waiting = call;
             isAnswerWhole = false;
-            closeAfter(ANSWER_TIMEOUT_MS);
+            closeAfter(times.answerMs());
             channel.writeAndFlush(call.request().get(), channel.voidPromise());
         }
 
@@ -193,14 +256,15 @@ final class Connections implements AutoCloseable
                 end(new IOException("no answer"), isReused);
                 return;
             }
-            if (message instanceof HttpResponse response && null != waiting)
+            // An interim answer, such as 100 Continue, is followed by the real one.
+            if (message instanceof HttpResponse response && null != waiting &&
+                HttpStatusClass.INFORMATIONAL != response.status().codeClass())
             {
-                isKeptAlive =
-                    HttpUtil.isKeepAlive(response) && HttpStatusClass.INFORMATIONAL != response.status().codeClass();
+                isKeptAlive = HttpUtil.isKeepAlive(response);
                 waiting.status().complete(response.status().code());
                 waiting = null;
             }
-            isAnswerWhole = message instanceof LastHttpContent;
+            isAnswerWhole = null == waiting && message instanceof LastHttpContent;
         }
 
         /** A body that has not come with the status is not waited for. */
@@ -215,9 +279,10 @@ final class Connections implements AutoCloseable
             if (isKeptAlive && isAnswerWhole && channel.isActive() && idleCount < IDLE_MAX &&
                 System.nanoTime() - reuseUntilNs < 0)
             {
+                // A server that has another one open serves several at a time.
+                closeAfter(times.idleMs() * (idle.containsKey(server) ? IDLE_FACTOR_AMONG_SEVERAL : 1));
                 idle.computeIfAbsent(server, none -> new ArrayDeque<>()).addLast(this);
                 idleCount++;
-                closeAfter(idleMs);
             }
             else
             {

@@ -65,7 +65,8 @@ public final class Poster implements Post
     {
         allowed = rules(allowedNetworks);
         connections = new Connections(
-            server -> CompletableFuture.supplyAsync(() -> address(server.host(), server.port()), resolvers));
+            server -> CompletableFuture.supplyAsync(() -> address(server.host(), server.port()), resolvers),
+            Connections.Times.DEFAULT, null);
     }
 
     /** Whether the constructor takes a text. */
@@ -153,28 +154,28 @@ public final class Poster implements Post
     @Override
     public CompletableFuture<Integer> post(final String url, final Map<String, String> headers, final byte[] body)
     {
-        final URI uri = URI.create(url);
+        final URI uri = URI.create(URI.create(url).toASCIIString());
         return connections.send(
             new Connections.Server(uri.getHost(), port(uri), isTls(uri)), () -> request(uri, headers, body));
     }
 
+    /** A user reads the failure, so it does not tell him which names the venue's own network has. */
     InetSocketAddress address(final String host, final int port)
+    {
+        return addressesOf(host).map(each -> new InetSocketAddress(each, port)).filter(each -> isAllowed(each, allowed))
+            .findFirst().orElseThrow(() -> new CompletionException(
+            new IOException(host + " is not known, or is in the venue's own network")));
+    }
+
+    private static Stream<InetAddress> addressesOf(final String host)
     {
         try
         {
-            for (final InetAddress each : InetAddress.getAllByName(host))
-            {
-                final InetSocketAddress address = new InetSocketAddress(each, port);
-                if (isAllowed(address, allowed))
-                {
-                    return address;
-                }
-            }
-            throw new CompletionException(new IOException(host + " is in the venue's own network"));
+            return Stream.of(InetAddress.getAllByName(host));
         }
         catch (final UnknownHostException e)
         {
-            throw new CompletionException(e);
+            return Stream.empty();
         }
     }
 

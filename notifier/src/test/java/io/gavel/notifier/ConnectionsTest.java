@@ -1,28 +1,41 @@
 package io.gavel.notifier;
 
+import io.gavel.gateway.Certificates;
+import io.gavel.notifier.Connections.Times;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLServerSocket;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(60)
 class ConnectionsTest
@@ -30,7 +43,9 @@ class ConnectionsTest
     private static final String REQUEST = "POST / HTTP/1.1\r\n\r\n";
     private static final String DONE = "HTTP/1.1 204 No Content\r\n\r\n";
     private static final int PATIENCE_MS = 30_000;
+    private static final int NEVER_MS = 10 * PATIENCE_MS;
 
+    private final List<Socket> sockets = new ArrayList<>();
     private ServerSocket server;
     private Connections connections;
 
@@ -39,23 +54,26 @@ class ConnectionsTest
     {
         server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         server.setSoTimeout(PATIENCE_MS);
-        connections = connections(10 * PATIENCE_MS);
+        open(new Times(NEVER_MS, NEVER_MS, NEVER_MS, NEVER_MS), null);
     }
 
     @AfterEach
     void stop()
     {
         CloseHelper.closeAll(connections, server);
+        CloseHelper.closeAll(sockets);
     }
 
-    private Connections connections(final int idleMs)
+    private void open(final Times times, final File authority)
     {
-        return new Connections(any -> completedFuture((InetSocketAddress)server.getLocalSocketAddress()), idleMs);
+        CloseHelper.close(connections);
+        connections = new Connections(
+            any -> completedFuture((InetSocketAddress)server.getLocalSocketAddress()), times, authority);
     }
 
     private CompletableFuture<Integer> send(final String host)
     {
-        return connections.send(new Connections.Server(host, 80, false),
+        return connections.send(new Connections.Server(host, server.getLocalPort(), server instanceof SSLServerSocket),
             () -> new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/"));
     }
 
@@ -131,11 +149,140 @@ class ConnectionsTest
     @Test
     void shouldCloseAnIdleConnection() throws IOException
     {
-        connections.close();
-        connections = connections(1);
+        open(new Times(NEVER_MS, 1, NEVER_MS, NEVER_MS), null);
         try (Socket socket = used("a.example", DONE, 204))
         {
             assertEquals(-1, socket.getInputStream().read());
         }
+    }
+
+    @Test
+    void shouldNotUseAnOldConnectionAgain() throws IOException
+    {
+        open(new Times(NEVER_MS, NEVER_MS, 0, NEVER_MS), null);
+        try (Socket socket = used("a.example", DONE, 204))
+        {
+            assertEquals(-1, socket.getInputStream().read());
+        }
+    }
+
+    @Test
+    void shouldBoundTheIdleConnectionsOfAllHosts() throws IOException
+    {
+        for (int i = 0; i <= Connections.IDLE_MAX; i++)
+        {
+            sockets.add(used(i + ".example", DONE, 204));
+        }
+        assertEquals(-1, sockets.get(Connections.IDLE_MAX).getInputStream().read());
+
+        final CompletableFuture<Integer> call = send(Connections.IDLE_MAX - 1 + ".example");
+        answer(sockets.get(Connections.IDLE_MAX - 1), DONE);
+        assertEquals(204, call.join());
+    }
+
+    /** Makes as many calls to one host as it gets at once, and one more. */
+    private List<CompletableFuture<Integer>> crowd(final int connected) throws IOException
+    {
+        final List<CompletableFuture<Integer>> calls = new ArrayList<>();
+        for (int i = 0; i <= Connections.OF_SERVER_MAX; i++)
+        {
+            calls.add(send("a.example"));
+            if (i < connected)
+            {
+                sockets.add(accept());
+            }
+        }
+        return calls;
+    }
+
+    @Test
+    void shouldLetACallToABusyServerWaitForOneOfItsConnections() throws IOException
+    {
+        final List<CompletableFuture<Integer>> calls = crowd(Connections.OF_SERVER_MAX);
+        sockets.add(used("b.example", DONE, 204));
+
+        answer(sockets.get(0), DONE);
+        answer(sockets.get(0), "HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n");
+
+        assertEquals(503, calls.get(Connections.OF_SERVER_MAX).join());
+    }
+
+    @Test
+    void shouldNotLetCallsThatHangHoldUpOthersToTheirHost() throws IOException
+    {
+        open(new Times(NEVER_MS, NEVER_MS, NEVER_MS, 1), null);
+        final List<CompletableFuture<Integer>> calls = crowd(Connections.OF_SERVER_MAX + 1);
+
+        answer(sockets.get(Connections.OF_SERVER_MAX), DONE);
+
+        assertEquals(204, calls.get(Connections.OF_SERVER_MAX).join());
+    }
+
+    @Test
+    void shouldGiveUpOnASilentServer() throws IOException
+    {
+        open(new Times(1, NEVER_MS, NEVER_MS, NEVER_MS), null);
+        final CompletableFuture<Integer> call = send("a.example");
+        try (Socket socket = accept())
+        {
+            assertEquals(REQUEST, new String(socket.getInputStream().readAllBytes(), US_ASCII));
+        }
+
+        assertEquals("no answer", assertThrows(CompletionException.class, call::join).getCause().getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 100 Continue\r\n\r\n", "HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n"})
+    void shouldWaitForTheAnswerBehindAnInterimOne(final String interim) throws IOException
+    {
+        used("a.example", interim + DONE, 204).close();
+    }
+
+    @Test
+    void shouldEncodeAPathThatIsNotAscii() throws IOException
+    {
+        try (Poster poster = new Poster(server.getInetAddress().getHostAddress() + "/32"))
+        {
+            poster.post("http://127.0.0.1:" + server.getLocalPort() + "/b\u00f6rse?%20", Map.of(), new byte[0]);
+            try (Socket socket = accept())
+            {
+                assertEquals("POST /b%C3%B6rse?%20 HTTP/1.1",
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII)).readLine());
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldSpeakTlsOnlyWithAServerThatHasATrustedCertificateForItsName(@TempDir final Path directory)
+        throws IOException
+    {
+        server.close();
+        server = Certificates.forJdk(Certificates.selfSigned(directory, "a.example")).getServerSocketFactory()
+            .createServerSocket(0, 8, InetAddress.getLoopbackAddress());
+        server.setSoTimeout(PATIENCE_MS);
+        assertHandshakeFails("a.example");
+
+        open(new Times(NEVER_MS, NEVER_MS, NEVER_MS, NEVER_MS),
+            directory.resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME).toFile());
+        try (Socket socket = used("a.example", DONE, 204))
+        {
+            assertHandshakeFails("b.example");
+
+            final CompletableFuture<Integer> again = send("a.example");
+            answer(socket, DONE);
+            assertEquals(204, again.join());
+        }
+    }
+
+    private void assertHandshakeFails(final String host) throws IOException
+    {
+        final CompletableFuture<Integer> call = send(host);
+        try (Socket socket = accept())
+        {
+            assertThrows(IOException.class, () -> answer(socket, DONE));
+        }
+        final String reason = Carrier.reason(assertThrows(CompletionException.class, call::join));
+        assertTrue(reason.contains("certification path") || reason.contains("name matching " + host), reason);
     }
 }
