@@ -277,7 +277,8 @@ public final class NotifierApi
             .put("secret",
             "whsec_" + Base64.getEncoder().encodeToString(keys.webhookSecret(person, contacts.secretGeneration)))
             .put("oldSecretUntil", changes.clock().millis() < contacts.oldSecretUntilMs ?
-            Instant.ofEpochMilli(contacts.oldSecretUntilMs).toString() : null);
+            Instant.ofEpochMilli(contacts.oldSecretUntilMs).toString() : null)
+            .put("lastError", store.<String>run(sql -> Queues.lastError(sql, person, Channel.WEBHOOK)));
         return new Answer(200, JSON_TYPE, view.toString());
     }
 

@@ -127,6 +127,14 @@ final class Queues
         }
     }
 
+    /** Why the newest of a person's messages has failed that is still tried; null for none. */
+    static String lastError(final Transaction sql, final String person, final Channel channel) throws SQLException
+    {
+        return sql.list(row -> row.getString(1), "SELECT error FROM notifier_messages WHERE person = ? AND " +
+            "channel = ? AND state <= " + Message.SENDING + " AND error <> '' ORDER BY number DESC LIMIT 1", person,
+            channel.name()).stream().findAny().orElse(null);
+    }
+
     /** Counts each channel's messages, and deletes the oldest dead letters where there are too many. */
     List<DeadLetters.Count> tend(final Transaction sql) throws SQLException
     {

@@ -12,7 +12,7 @@
  * @property {Record<string, string[]>} choices
  * @property {?{address: string, confirmed: boolean}} email
  * @property {{key: string, browsers: Browser[]}} push
- * @property {{url: ?string, secret: string, oldSecretUntil: ?string}} webhook
+ * @property {{url: ?string, secret: string, oldSecretUntil: ?string, lastError: ?string}} webhook
  */
 
 const ROOT = '/v1/notifier';
@@ -280,9 +280,10 @@ class Webhook extends ValueSection
     }
 
     /** @param {Settings} settings */
-    draw({webhook: {url, secret, oldSecretUntil}})
+    draw({webhook: {url, secret, oldSecretUntil, lastError}})
     {
-        this.show(url ?? '', 'Each notice is posted there as JSON, and signed as Standard Webhooks describes.');
+        this.show(url ?? '', lastError ? `A call has failed, and is tried again: ${lastError}.` :
+            'Each notice is posted there as JSON, and signed as Standard Webhooks describes.');
         // Text that is set anew is no longer selected.
         if (secret !== this.secret.textContent)
         {

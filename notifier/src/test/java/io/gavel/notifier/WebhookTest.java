@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -62,6 +63,26 @@ class WebhookTest
             final NotifierRig.Posted after = tell(rig);
             verify(second, after);
             assertThrows(WebhookVerificationException.class, () -> verify(first, after));
+        }
+    }
+
+    @Test
+    void shouldSayWhyACallFailsWhileItIsStillTried(@TempDir final Path directory) throws Exception
+    {
+        try (NotifierRig rig = new NotifierRig(directory.resolve("notifier.db"), "retry.ms", "3600000");
+            Poster poster = new Poster(""))
+        {
+            rig.receiver = post -> CompletableFuture.supplyAsync(() -> poster.address("localhost", 80).getPort());
+            rig.hook("ann");
+            rig.tell("ann", Topic.FILL, "One");
+            NotifierRig.await(() -> "localhost is not known, or is in the venue's own network".equals(
+                rig.call("ann", "GET", "", "").at("/webhook/lastError").asText()));
+            assertTrue(rig.call("bob", "GET", "", "").at("/webhook/lastError").isNull());
+
+            rig.receiver = post -> CompletableFuture.completedFuture(204);
+            rig.advance(Duration.ofHours(1));
+            rig.awaitEmpty(Channel.WEBHOOK);
+            assertTrue(rig.call("ann", "GET", "", "").at("/webhook/lastError").isNull());
         }
     }
 

@@ -423,9 +423,12 @@ class SharedAlertsTest
     {
         url = FrozenStores.load("alerts-format-1/alerts.sql", server).replaceFirst("&password=\\w+", "");
         final Gateway gateway = launchWithMailbox();
+        final JsonNode settings = call(gateway, "GET", "/v1/notifier", "");
+        // The frozen answer is older than this field.
+        settings.withObject("/webhook").remove("lastError");
         assertEquals(
             GatewayRig.parse(Files.readString(Path.of("src/test/resources/frozen/alerts-format-1/settings.json"))),
-            call(gateway, "GET", "/v1/notifier", ""));
+            settings);
         tradeAt(100);
         tradeAt(105);
 
