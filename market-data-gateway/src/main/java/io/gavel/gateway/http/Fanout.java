@@ -53,7 +53,8 @@ final class Fanout implements StreamLoop
     // Of the event loop.
     private final Set<Audience> audiences = new LinkedHashSet<>();
     private final Map<Topic, Set<Audience>> byTopic = new HashMap<>();
-    private final Map<Map.Entry<StreamFormat, Set<Topic>>, Audience> shared = new HashMap<>();
+    // The shared audiences that have room for a client. Invariant: no set is empty.
+    private final Map<Map.Entry<StreamFormat, Set<Topic>>, Set<Audience>> withRoom = new HashMap<>();
     // The audiences that have frames, and the tasks that wait for them. Each says how many clients it wrote to.
     private final Queue<IntSupplier> turns = new ArrayDeque<>();
     private final List<StreamHandler> written = new ArrayList<>();
@@ -271,10 +272,11 @@ final class Fanout implements StreamLoop
         {
             flushAudiences();
             // Two that become one must have no frames that are held.
-            audiences.stream().filter(audience -> !audience.isShared)
-                .flatMap(audience -> Stream.of(audience, shared.getOrDefault(audience.interest(), audience))).toList()
+            final List<Audience> alone = audiences.stream().filter(audience -> !audience.isShared).toList();
+            Stream.concat(alone.stream(), alone.stream().map(Audience::interest).distinct()
+                .flatMap(interest -> withRoom.getOrDefault(interest, Set.of()).stream())).toList()
                 .forEach(Audience::flush);
-            audiences.stream().filter(audience -> !audience.isShared).toList().forEach(this::share);
+            alone.forEach(this::share);
         }
         final List<Audience> ofFormat = audiences.stream().filter(audience -> format == audience.format).toList();
         ofFormat.forEach(audience -> audience.clients.forEach(StreamHandler::onHeartbeat));
@@ -333,13 +335,10 @@ final class Fanout implements StreamLoop
     {
         final Audience audience = client.audience;
         audience.clients.remove(client);
+        noteRoom(audience);
         if (audience.clients.isEmpty())
         {
             audiences.remove(audience);
-            if (audience.isShared)
-            {
-                shared.remove(audience.interest(), audience);
-            }
             audience.topics.forEach(topic -> forget(audience, topic));
         }
     }
@@ -371,13 +370,10 @@ final class Fanout implements StreamLoop
     /** An audience is written to in one turn. Its size is bounded, as all other work waits for that. */
     private void share(final Audience audience)
     {
-        final Audience same = shared.get(audience.interest());
-        audience.isShared = null == same || same.clients.size() >= WRITES_AT_ONCE;
-        if (audience.isShared)
-        {
-            shared.put(audience.interest(), audience);
-        }
-        else
+        final Set<Audience> others = withRoom.get(audience.interest());
+        final Audience same = null == others ? audience : others.iterator().next();
+        same.isShared = true;
+        if (same != audience)
         {
             for (final StreamHandler client : audience.clients)
             {
@@ -385,6 +381,20 @@ final class Fanout implements StreamLoop
                 client.audience = same;
                 same.clients.add(client);
             }
+        }
+        noteRoom(same);
+    }
+
+    private void noteRoom(final Audience audience)
+    {
+        if (audience.isShared && !audience.clients.isEmpty() && audience.clients.size() < WRITES_AT_ONCE)
+        {
+            withRoom.computeIfAbsent(audience.interest(), interest -> new LinkedHashSet<>()).add(audience);
+        }
+        else if (audience.isShared)
+        {
+            withRoom.computeIfPresent(
+                audience.interest(), (interest, all) -> all.remove(audience) && all.isEmpty() ? null : all);
         }
     }
 

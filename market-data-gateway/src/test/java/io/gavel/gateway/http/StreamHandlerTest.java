@@ -240,6 +240,27 @@ class StreamHandlerTest
     }
 
     @Test
+    void shouldFillAnAudienceAgainThatClientsHaveLeft()
+    {
+        final List<EmbeddedStream> crowd = new ArrayList<>();
+        for (int round = 0; round < 3; round++)
+        {
+            // All but one of each full audience leave.
+            final List<EmbeddedStream> added = Stream.generate(this::connect).limit(Fanout.WRITES_AT_ONCE).toList();
+            for (int i = 0; i < 20; i++)
+            {
+                tick(added.toArray(EmbeddedStream[]::new));
+            }
+            crowd.add(added.get(0));
+            added.stream().skip(1).forEach(EmbeddedStream::finishAndReleaseAll);
+        }
+
+        assertEquals(1,
+            crowd.stream().map(client -> client.pipeline().get(StreamHandler.class).audience).distinct().count());
+        crowd.forEach(EmbeddedStream::finishAndReleaseAll);
+    }
+
+    @Test
     void shouldTellALargeTickInStepsAndWriteEachClientOnce()
     {
         final EmbeddedStream[] crowd = crowdOfThreeParts();
