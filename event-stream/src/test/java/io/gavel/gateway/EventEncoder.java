@@ -184,6 +184,16 @@ public final class EventEncoder
             .cashAmount(cents).cashDecimals((short)2).encodedLength());
     }
 
+    /** CorporateActionBegan of a split of SHARE. */
+    public EventEncoder splitBegan(final long actionId, final int newShares, final int oldShares)
+    {
+        next();
+        return end(new CorporateActionBeganEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+            .timeNs(timeNs).actionId(actionId).actionType(CorporateActionType.SPLIT).assetId(SHARE.assetId())
+            .symbol(SHARE.symbol()).newSymbol("").newShares(newShares).oldShares(oldShares).cashAssetId(0)
+            .cashAmount(0).cashDecimals((short)0).encodedLength());
+    }
+
     /** CorporateActionBegan of a change of SHARE's symbol. */
     public EventEncoder renameBegan(final long actionId, final String symbol)
     {

@@ -206,7 +206,7 @@ public final class Gateway implements Monitored, AutoCloseable
         final Checkpoint from = checkpoints.restore();
         if (null != alerts.desk())
         {
-            republisher.markets().all().forEach(alerts.desk()::remember);
+            alerts.desk().remember(republisher.markets());
         }
         final EventFeed feed = new EventFeed(new EventFeed.Context()
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)

@@ -1,6 +1,7 @@
 package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.book.Market;
+import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeHistory;
@@ -291,13 +292,21 @@ public final class AlertDesk implements Alerts, TradeListener
         return UUID.nameUUIDFromBytes(user.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
     }
 
-    /** Before the feed's thread begins: has the trades of a checkpoint for the windows of conditions. */
-    public void remember(final Market market)
+    /** Before the feed's thread begins: fills the windows with a checkpoint's trades since the last splits. */
+    public void remember(final Markets markets)
     {
-        final List<Trade> newestFirst = market.trades().newest(TradeHistory.CAPACITY);
-        for (int i = newestFirst.size() - 1; i >= 0; i--)
+        final Map<Integer, Long> splitsNs = markets.splitsNs();
+        for (final Market market : markets.all())
         {
-            onTrade(market, newestFirst.get(i), 0);
+            final long splitNs = splitsNs.getOrDefault(market.instrument().base().assetId(), Long.MIN_VALUE);
+            final List<Trade> newestFirst = market.trades().newest(TradeHistory.CAPACITY);
+            for (int i = newestFirst.size() - 1; i >= 0; i--)
+            {
+                if (newestFirst.get(i).timeNs() > splitNs)
+                {
+                    onTrade(market, newestFirst.get(i), 0);
+                }
+            }
         }
     }
 

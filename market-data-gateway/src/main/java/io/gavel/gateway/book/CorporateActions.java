@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The corporate actions and outside ids that events, a node's snapshot or a checkpoint have told. Actions from before
@@ -76,6 +77,13 @@ public final class CorporateActions
             }
         }
         return newest;
+    }
+
+    /** By asset: the time at which its newest split began. */
+    Map<Integer, Long> splitsNs()
+    {
+        return actions.stream().filter(each -> each.newShares != each.oldShares)
+            .collect(Collectors.toMap(Stored::assetId, Stored::timeNs, Math::max));
     }
 
     /** Null for none. */

@@ -273,6 +273,12 @@ public final class Markets
             .limit(null == range ? CorporateActions.PAGE_MAX : range.count()).map(this::named).toList();
     }
 
+    /** By the id of each asset that was split: the log time at which its newest split began. */
+    public Map<Integer, Long> splitsNs()
+    {
+        return actions.splitsNs();
+    }
+
     private Action named(final Stored action)
     {
         final Asset cashAsset = assets.get(action.cashAssetId());

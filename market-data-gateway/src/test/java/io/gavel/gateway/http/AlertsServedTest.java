@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.URI;
@@ -79,15 +81,23 @@ class AlertsServedTest
         }
     }
 
-    @Test
-    void shouldNotTakeASplitForAMove() throws IOException
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotTakeASplitForAMove(final boolean restarts) throws IOException
     {
         try (GatewayRig rig = new GatewayRig(directory))
         {
             rig.events().instrument(7, "AAPL", 1).added(7, 1, Side.SELL, 150, 1).executed(7, 1, Side.BUY, 150, 1, 0);
             rig.publish();
             add(rig, "{\"symbol\":\"AAPL\",\"condition\":\"MOVES\",\"percent\":\"10\",\"minutes\":5}");
-            rig.events().adjusted(7, 100, 3, 2).added(7, 2, Side.SELL, 100, 1).executed(7, 2, Side.BUY, 100, 1, 0)
+            rig.events().splitBegan(1, 3, 2).adjusted(7, 100, 3, 2).actionEnded(1);
+            rig.publish();
+            if (restarts)
+            {
+                rig.gateway().close();
+                rig.startGateway();
+            }
+            rig.events().added(7, 2, Side.SELL, 100, 1).executed(7, 2, Side.BUY, 100, 1, 0)
                 .added(7, 3, Side.SELL, 110, 1).executed(7, 3, Side.BUY, 110, 1, 0);
             rig.publish();
 
