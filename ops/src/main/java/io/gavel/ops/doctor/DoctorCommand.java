@@ -77,7 +77,7 @@ public final class DoctorCommand extends VenueCommand
         if (file != null && file.clientGateway() != null)
         {
             findings.addAll(VenueChecks.masterKey(file.clientGateway()));
-            findings.addAll(VenueChecks.certificate(file.clientGateway()));
+            findings.addAll(VenueChecks.warnings(file.clientGateway()));
         }
     }
 

@@ -14,12 +14,17 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Checks the parts of a venue that run. One that does not answer gives no finding: the status command tells of it. */
 final class VenueChecks
 {
     private static final int ARCHIVE_PORT_OFFSET = 4;
+    // By what a client gateway's health may warn of.
+    private static final Map<String, String> WARNING_MENDS =
+        new TreeMap<>(Map.of("certificate", Verdict.CERTIFICATE_MEND, "notifier", Verdict.NOTIFIER_MEND));
 
     private VenueChecks()
     {
@@ -104,12 +109,18 @@ final class VenueChecks
             Finding.ok("strict", "callers have to prove who they are"));
     }
 
-    static List<Finding> certificate(final URI clientGateway) throws InterruptedException
+    static List<Finding> warnings(final URI clientGateway) throws InterruptedException
     {
-        return NodeStatus.json(clientGateway.resolve("/v1/health"))
-            .map(health -> health.path("certificateWarning").asText()).filter(warning -> !warning.isEmpty())
-            .map(warning -> new Finding("certificate", Finding.Level.WARNING,
-                clientGateway + " says that " + warning, Verdict.CERTIFICATE_MEND)).stream().toList();
+        final List<Finding> findings = new ArrayList<>();
+        NodeStatus.json(clientGateway.resolve("/v1/health")).ifPresent(health -> WARNING_MENDS.forEach((check, mend) ->
+        {
+            final String warning = health.path(check + "Warning").asText();
+            if (!warning.isEmpty())
+            {
+                findings.add(new Finding(check, Finding.Level.WARNING, clientGateway + " says that " + warning, mend));
+            }
+        }));
+        return findings;
     }
 
     static List<Finding> masterKey(final URI clientGateway) throws InterruptedException

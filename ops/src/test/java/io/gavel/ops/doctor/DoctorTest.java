@@ -1,10 +1,13 @@
 package io.gavel.ops.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.watch.Verdict;
 import io.gavel.process.Jvm;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,6 +119,36 @@ class DoctorTest
         assertTrue(examine(config(1024, temporary, "gavel.idel=spin")).get("configuration").contains("gavel.idle"));
         final Path blocked = Files.createFile(temporary.resolve("file")).resolve("data");
         assertTrue(examine(config(1024, blocked)).get("disk").contains("choose another"));
+    }
+
+    @Test
+    void shouldPassOnTheWarningsOfAClientGateway() throws IOException
+    {
+        final byte[] health = "{\"certificateWarning\":\"it ends\",\"notifierWarning\":\"mail waits\"}".getBytes(UTF_8);
+        final HttpServer gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        gateway.createContext("/v1/health", exchange ->
+        {
+            try (exchange)
+            {
+                exchange.sendResponseHeaders(200, health.length);
+                exchange.getResponseBody().write(health);
+            }
+        });
+        gateway.start();
+        try
+        {
+            final int port = TestCluster.freeMembers(1).nodes().get(0).basePort();
+            final Path venue = Files.writeString(temporary.resolve("venue.properties"), "gavel.members=127.0.0.1:" +
+                port + "\ngavel.client.gateway.url=http://127.0.0.1:" + gateway.getAddress().getPort() + "/\n");
+            final Map<String, String> mends = mends(Run.of("doctor", "--json", "--venue", venue.toString()).json());
+
+            assertEquals(Verdict.CERTIFICATE_MEND, mends.get("certificate"));
+            assertEquals(Verdict.NOTIFIER_MEND, mends.get("notifier"));
+        }
+        finally
+        {
+            gateway.stop(0);
+        }
     }
 
     private static Map<String, String> examine(final Path config) throws IOException

@@ -32,6 +32,9 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     public static final String CERTIFICATE_MEND =
         "Run ./gavel certificate show on the venue's folder, then ./gavel certificate renew.";
 
+    /** What to do about a notifier that can't send in time. */
+    public static final String NOTIFIER_MEND = "The gateways' logs say why. See docs/operating/runbooks-notifier.md.";
+
     /** What to do about a follower key that a node refuses. */
     public static final String FOLLOWER_KEY_MEND = "Restart the process there with the key that ./gavel credential " +
         "follower --config FILE prints. Each node's file must have that key.";
@@ -294,8 +297,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     {
         return sample.gateways().stream().filter(gateway -> !gateway.notifierWarning().isEmpty())
             .map(gateway -> warning("Notifications are late.",
-                "The " + gateway.name() + " says that " + gateway.notifierWarning() + ".",
-                "The gateways' logs say why. See docs/operating/runbooks-notifier.md."));
+                "The " + gateway.name() + " says that " + gateway.notifierWarning() + ".", NOTIFIER_MEND));
     }
 
     private static Stream<Verdict> strictness(final Sample sample)
