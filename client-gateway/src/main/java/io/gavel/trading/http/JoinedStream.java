@@ -68,6 +68,7 @@ final class JoinedStream implements FrameHandler
     private int requestsWaiting;
     private boolean isPaused;
     private String toldState;
+    private int toldUnauthorized;
     private boolean isClosed;
 
     /** The targets are the stream's address at each shard; they throw an {@link ApiException} where there is none. */
@@ -310,6 +311,7 @@ final class JoinedStream implements FrameHandler
         String state;
         byte[] feedMessage;
         int frames;
+        int unauthorized = toldUnauthorized;
 
         Link(final int shardId)
         {
@@ -444,7 +446,7 @@ final class JoinedStream implements FrameHandler
                 feedMessage = "feed".equals(type) ? BufferUtil.toArray(frame.getPayload()) : feedMessage;
                 onState(this, frame, written);
             }
-            else if (isNeeded())
+            else if (isNeeded() && isNews(message))
             {
                 tell(frame, written);
                 if ("INSTRUMENT_MOVED".equals(message.path("error").asText()))
@@ -456,6 +458,18 @@ final class JoinedStream implements FrameHandler
             {
                 written.succeeded();
             }
+        }
+
+        /** Every shard refuses a token of alerts, and ends its key's subscription. The first to do so is passed on. */
+        private boolean isNews(final ObjectNode error)
+        {
+            if (!"UNAUTHORIZED".equals(error.path("error").asText()))
+            {
+                return true;
+            }
+            final boolean isFirst = ++unauthorized > toldUnauthorized;
+            toldUnauthorized = Math.max(toldUnauthorized, unauthorized);
+            return isFirst;
         }
 
         private boolean isNeeded()
