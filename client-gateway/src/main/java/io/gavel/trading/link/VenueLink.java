@@ -1,6 +1,7 @@
 package io.gavel.trading.link;
 
 import io.gavel.client.CommandRejectedException;
+import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
@@ -13,6 +14,7 @@ import io.gavel.venue.SchemaVersion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +25,8 @@ import java.util.function.IntConsumer;
 /** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
 public final class VenueLink
 {
+    private static final int ACTION_LOG_BEHAVIOUR = 8;
+
     private static final int ANYBODY = -1;
 
     // With the participant of each.
@@ -119,6 +123,13 @@ public final class VenueLink
     public <T extends Report> CompletableFuture<T> delivered(final T answer)
     {
         return embedded == null ? CompletableFuture.completedFuture(answer) : embedded.onAnswer(answer);
+    }
+
+    /** The first shard's corporate actions behind an id. None where the venue keeps no log of them. */
+    public CompletableFuture<List<CorporateActionNotice>> corporateActions(final long afterActionId)
+    {
+        return client.behaviourVersion() < ACTION_LOG_BEHAVIOUR ? CompletableFuture.completedFuture(List.of()) :
+            client.shard(0).corporateActions(afterActionId);
     }
 
     public boolean knowsConditions()

@@ -1,5 +1,7 @@
 package io.gavel.trading.notices;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.ExecutionReport;
 import io.gavel.notifier.Notice;
 import io.gavel.notifier.Topic;
@@ -43,6 +45,11 @@ final class Notices
         return PERSON_PREFIX + participantId + ":" + name;
     }
 
+    static int participantId(final String person)
+    {
+        return Integer.parseInt(person.split(":")[1]);
+    }
+
     /** At most one for each event. */
     List<OfEvent> of(final List<Update> updates)
     {
@@ -63,12 +70,24 @@ final class Notices
         return notices;
     }
 
-    OfEvent ofNewKey(final long eventId, final long timeNs)
+    /** The key's id is null where it is not known. */
+    OfEvent ofNewKey(final long eventId, final Instant time, final String keyId)
     {
-        return new OfEvent(eventId, new Notice(person, Topic.API_KEY, "api_key.added", cause(eventId),
-            Instant.EPOCH.plusNanos(timeNs),
-            "You have a new API key: if you did not ask for it, list your keys and revoke it at once.",
-            "{\"type\":\"key\",\"seq\":" + eventId + "}"));
+        return new OfEvent(eventId, new Notice(person, Topic.API_KEY, "api_key.added", cause(eventId), time,
+            "You have a new API key" + (null == keyId ? "" : ", " + keyId) +
+            ": if you did not ask for it, list your keys and revoke it at once.",
+            JsonNodeFactory.instance.objectNode().put("type", "key").put("seq", eventId).put("keyId", keyId)
+            .toString()));
+    }
+
+    Notice ofSymbolChange(final CorporateActionNotice change)
+    {
+        // With the time, as a restored venue gives out the ids of lost actions again.
+        return new Notice(person, Topic.CORPORATE_ACTION, "symbol.changed",
+            "action " + change.actionId() + " " + change.timeNs(), Instant.EPOCH.plusNanos(change.timeNs()),
+            change.symbol() + ", which you hold, has the new symbol " + change.newSymbol() + ".",
+            JsonNodeFactory.instance.objectNode().put("type", "symbol").put("asset", change.symbol())
+            .put("newAsset", change.newSymbol()).toString());
     }
 
     OfEvent ofOperatorsCancel(final Execution cancel)
@@ -148,7 +167,8 @@ final class Notices
                 switch (first.corporateAction())
             {
                     case SPLIT -> "A split ";
-                    case CASH_DIVIDEND -> "A dividend ";
+                    case CASH_DIVIDEND -> null == first.share() ? "A dividend " :
+                        "A dividend on " + first.share().symbol() + " ";
                     default -> "A corporate action ";
                 } + movements.stream().map(Notices::change).collect(Collectors.joining(" and ")), data));
         }

@@ -59,6 +59,7 @@ public final class TraderNotices implements AutoCloseable
     private final Subscriptions subscriptions;
     private final Lookups lookups;
     private final ParticipantSet served;
+    private final SymbolChanges symbolChanges;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
         1, new DefaultThreadFactory("trader-notices", true), new ThreadPoolExecutor.DiscardPolicy());
     // The fields from here on are the thread's own.
@@ -79,6 +80,7 @@ public final class TraderNotices implements AutoCloseable
         this.served = served;
         notifier.api().onChoices(this::onChoices);
         thread.scheduleWithFixedDelay(() -> attempt(this::poll), 0, POLL_SECONDS, TimeUnit.SECONDS);
+        symbolChanges = new SymbolChanges(outbox, lookups);
     }
 
     /** The name by which the notifier knows a trader. */
@@ -114,11 +116,6 @@ public final class TraderNotices implements AutoCloseable
         return topics.stream().anyMatch(topic -> Topic.ALERT != topic);
     }
 
-    private static int participantId(final String person)
-    {
-        return Integer.parseInt(person.split(":")[1]);
-    }
-
     private void poll()
     {
         final Map<String, Long> cursors = outbox.cursors(Notices.PERSON_PREFIX);
@@ -139,7 +136,7 @@ public final class TraderNotices implements AutoCloseable
 
     private void follow(final String person, final long cursor)
     {
-        if (served.has(participantId(person)) && !followers.containsKey(person))
+        if (served.has(Notices.participantId(person)) && !followers.containsKey(person))
         {
             new Follower(person, cursor).start(cursor);
         }
@@ -190,7 +187,7 @@ public final class TraderNotices implements AutoCloseable
         Follower(final String person, final long cursor)
         {
             this.person = person;
-            participantId = participantId(person);
+            participantId = Notices.participantId(person);
             words = new Notices(person);
             this.cursor = cursor;
             payments = new PaymentNotices(person);
@@ -256,7 +253,16 @@ public final class TraderNotices implements AutoCloseable
         @Override
         public void onNewKey(final long eventSeq, final long timeNs)
         {
-            add(epochs.id(eventSeq), List.of(words.ofNewKey(epochs.id(eventSeq), timeNs)));
+            final long eventId = epochs.id(eventSeq);
+            add(eventId, List.of(words.ofNewKey(eventId, Instant.EPOCH.plusNanos(timeNs), null)));
+        }
+
+        /** A new key's id is read here, as the thread of the updates must not wait for a commit. */
+        private Notice completed(final Notices.OfEvent told)
+        {
+            final Notice notice = told.notice();
+            return Topic.API_KEY != notice.topic() ? notice : words.ofNewKey(told.eventId(), notice.time(),
+                subscriptions.addedKeyId(epochs.seq(told.eventId())).join().orElse(null)).notice();
         }
 
         @Override
@@ -352,7 +358,7 @@ public final class TraderNotices implements AutoCloseable
             {
                 final long fromId = cursor;
                 final List<Notice> notices =
-                    taken.stream().filter(each -> each.eventId() > fromId).map(Notices.OfEvent::notice)
+                    taken.stream().filter(each -> each.eventId() > fromId).map(this::completed)
                     .filter(notice -> notice.time().isAfter(toldUpTo)).toList();
                 final OptionalLong now =
                     outbox.post(person, fromId, toId, notices) ? OptionalLong.of(toId) : outbox.cursor(person);
@@ -385,6 +391,7 @@ public final class TraderNotices implements AutoCloseable
     @Override
     public void close()
     {
+        symbolChanges.close();
         thread.shutdownNow();
         custodians.close();
         try

@@ -14,17 +14,18 @@ import java.math.BigDecimal;
  * @param otherAccountId of a transfer; else 0.
  * @param epoch          of the venue at that time.
  * @param corporateAction that caused it, or null.
+ * @param share          of that action; null where it is not known.
  */
 public record Movement(long eventSeq, long timeNs, int participantId, long accountId, Kind kind, Asset asset,
-    BigDecimal amount, BigDecimal balance, long otherAccountId, int epoch, CorporateActionType corporateAction)
-    implements Update
+    BigDecimal amount, BigDecimal balance, long otherAccountId, int epoch, CorporateActionType corporateAction,
+    Asset share) implements Update
 {
     /** One that no corporate action caused. */
     public Movement(final long eventSeq, final long timeNs, final int participantId, final long accountId,
         final Kind kind, final Asset asset, final BigDecimal amount, final BigDecimal balance, final long otherId,
         final int epoch)
     {
-        this(eventSeq, timeNs, participantId, accountId, kind, asset, amount, balance, otherId, epoch, null);
+        this(eventSeq, timeNs, participantId, accountId, kind, asset, amount, balance, otherId, epoch, null, null);
     }
 
     /** At a venue that was never restored. */

@@ -284,6 +284,12 @@ public final class RecordsReader
         return rows.subList(0, Math.min(limit, rows.size()));
     }
 
+    /** The id of the API key that an event has added; empty where an older build has recorded that event. */
+    public Optional<String> addedKeyId(final long eventSeq)
+    {
+        return sql.first(row -> row.getString(1), "SELECT key_id FROM record_keys WHERE event_seq = ?", eventSeq);
+    }
+
     /** The participants whose keys changed behind an event, and perhaps just before it. */
     List<Integer> keyChanges(final long afterSeq)
     {

@@ -374,12 +374,12 @@ final class RecordsWriter implements ProjectionWriter
         if (0 != event.deltaMinor())
         {
             move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
-                event.deltaMinor(), event.heldMinor() + event.deltaMinor(), 0, epoch, event.actionType()));
+                event.deltaMinor(), event.heldMinor() + event.deltaMinor(), 0, epoch, event.actionType(), 0));
         }
         if (0 != event.cashMinor())
         {
             move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.cashAssetId(),
-                event.cashMinor(), event.cashBalanceMinor(), 0, epoch, event.actionType()));
+                event.cashMinor(), event.cashBalanceMinor(), 0, epoch, event.actionType(), event.assetId()));
             change(event.payerAccountId(), event.cashAssetId(), -event.cashMinor(), event.payerBalanceMinor());
             settle();
         }
@@ -389,7 +389,7 @@ final class RecordsWriter implements ProjectionWriter
     {
         addMovement(Tables.id(eventSeq), 0,
             new MovementBody(event.timeNs(), event.payerAccountId(), event.cashAssetId(),
-            -event.paidMinor(), event.balanceMinor(), 0, epoch, event.actionType()));
+            -event.paidMinor(), event.balanceMinor(), 0, epoch, event.actionType(), 0));
         settle();
     }
 
@@ -537,15 +537,15 @@ final class RecordsWriter implements ProjectionWriter
     private void onAdjusted(final BalanceAdjustedDecoder event)
     {
         move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
-            event.deltaMinor(), event.balanceMinor(), 0, epoch, null));
+            event.deltaMinor(), event.balanceMinor(), 0, epoch));
     }
 
     private void onTransferred(final TransferredDecoder event)
     {
         move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.fromAccountId(), event.assetId(),
-            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch, null));
+            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch));
         move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.toAccountId(), event.assetId(),
-            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch, null));
+            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch));
     }
 
     // One row for the trader, and one for the asset's custodian.
@@ -573,7 +573,7 @@ final class RecordsWriter implements ProjectionWriter
     private void onDebtChanged(final DebtChangedDecoder event)
     {
         move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
-            event.deltaMinor(), event.balanceMinor(), 0, epoch, null));
+            event.deltaMinor(), event.balanceMinor(), 0, epoch));
     }
 
     private void move(final long id, final MovementBody movement)
@@ -624,6 +624,9 @@ final class RecordsWriter implements ProjectionWriter
     private void onKeyAdded(final ApiKeyAddedDecoder event)
     {
         final boolean isMarked = marks.takeNewKey() || !hasShards;
+        // Older builds take a row that has a body for a movement, so the key's id has a table of its own.
+        tables.now().update("INSERT INTO record_keys VALUES (?, ?) ON CONFLICT (event_seq) DO UPDATE SET " +
+            "key_id = excluded.key_id", eventSeq, event.keyId());
         addRow(isMarked ? Tables.lastId(eventSeq) : Tables.id(eventSeq), event.participantId(), 0, ExecutionBody.EMPTY);
     }
 

@@ -60,6 +60,8 @@ final class Tables
         steps.add(new Migration(false, connection -> leaveOutYoungOrders(database, connection)));
         steps.add(new Migration(false, Tables::shardTables));
         steps.add(new Migration(false, DayStarts::create));
+        steps.add(Migration.additive(
+            "CREATE TABLE IF NOT EXISTS record_keys (event_seq BIGINT PRIMARY KEY, key_id TEXT NOT NULL)"));
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
     }
 
@@ -159,7 +161,8 @@ final class Tables
     static void clear(final Database database, final Connection connection) throws SQLException
     {
         database.clear(connection, REACHED.table(), "record_blocks", "record_batches", "record_index", "record_aged",
-            "record_accounts", "record_balances", "record_positions", REACHED.table() + "_shards", Lateness.TABLE);
+            "record_accounts", "record_balances", "record_positions", REACHED.table() + "_shards", Lateness.TABLE,
+            "record_keys");
         Sql.update(connection, "UPDATE record_young SET first_id = 0");
         Sql.update(connection, DayStarts.FORGET);
         Sql.update(connection, "UPDATE record_state SET rewrites = rewrites + 1, forgotten_seq = 0, " +

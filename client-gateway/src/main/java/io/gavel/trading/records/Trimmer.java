@@ -94,6 +94,7 @@ final class Trimmer
             row -> row.id() > last.id() || !ended.contains(row.orderId())), last.id());
         Tables.completeFrom(store.sql, last.timeNs() + 1);
         Tables.forgetUpTo(store.sql, last.eventSeq());
+        store.sql.update("DELETE FROM record_keys WHERE event_seq <= ?", last.eventSeq());
         lookedAtId = last.id();
     }
 

@@ -4,6 +4,7 @@ import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
@@ -105,6 +106,12 @@ public final class Lookups
             }
             return last.thenApply(all -> accounts);
         });
+    }
+
+    /** As {@link VenueLink#corporateActions}. They include every change of symbol, whichever shard has the asset. */
+    public CompletableFuture<List<CorporateActionNotice>> corporateActions(final long afterActionId)
+    {
+        return link.corporateActions(afterActionId);
     }
 
     /** What the participant pays, by fee class. */

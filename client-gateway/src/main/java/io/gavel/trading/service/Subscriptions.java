@@ -15,6 +15,7 @@ import org.agrona.CloseHelper;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +103,12 @@ public final class Subscriptions implements AutoCloseable
     public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
     {
         return records.askBehind(0, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
+    }
+
+    /** As {@link RecordsReader#addedKeyId}, once that event is committed. */
+    public CompletableFuture<Optional<String>> addedKeyId(final long eventSeq)
+    {
+        return records.askBehind(eventSeq, patienceNs, reader -> reader.addedKeyId(eventSeq));
     }
 
     /** The venue's newest event, once it has answered the commands that are under way here. */

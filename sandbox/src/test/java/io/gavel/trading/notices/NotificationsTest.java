@@ -30,6 +30,7 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,11 +51,13 @@ class NotificationsTest
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final String ALERT = "{'symbol':'%s','condition':'AT_OR_ABOVE','price':'%s'}";
+    private static final String SUBSCRIBE = "{\"op\":\"subscribe\",\"channel\":\"alerts\",\"token\":\"%s\"}";
 
     private Sandbox sandbox;
     private SandboxGateways gateways;
     private Trader alice;
     private SigningClient client;
+    private WebSocket stream;
     private int lettersRead;
 
     private void start(final int shards, final boolean hasAlerts)
@@ -113,13 +116,69 @@ class NotificationsTest
         sandbox.clock().advance(Duration.ofSeconds(1));
         expect("corporate_action.booked: A split added 10100 AAPL to" + account + ".");
 
-        ok("DELETE /v1/keys/" + ok("POST /v1/keys {'rights':'READ'}").get("keyId").asText());
-        expect("api_key.added: You have a new API key: if you did not ask for it, list your keys and revoke it at " +
-            "once.");
+        done(operator.corporateActions().payDividend(
+            "AAPL", new CorporateActionDesk.Payment(richAccountId(), new BigDecimal("0.01"), "USD"), 2));
+        sandbox.clock().advance(Duration.ofSeconds(1));
+        expect("corporate_action.booked: A dividend on AAPL added 202 USD to" + account + ".");
+
+        final String keyId = ok("POST /v1/keys {'rights':'READ'}").get("keyId").asText();
+        ok("DELETE /v1/keys/" + keyId);
+        expect("api_key.added: You have a new API key, " + keyId + ": if you did not ask for it, list your keys and " +
+            "revoke it at once.");
         alice.buy("MSFT", 7, "90").join();
         done(operator.risk().kill(Scope.PARTICIPANT, alice.participantId()));
         expect("order.cancelled: Your order to buy 7 MSFT at 90.00 USD was cancelled by a kill switch, or because " +
             "your access was turned off.");
+    }
+
+    private long richAccountId()
+    {
+        return sandbox.trader("company", Map.of("USD", new BigDecimal("1e9"))).accountId();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 1, 2 })
+    void shouldTellOnlyHoldersOfANewSymbolThoughOneOfThemIsDisabled(final int shards) throws Exception
+    {
+        start(shards, false);
+        final GavelOperator operator = sandbox.operator();
+        final Trader bob = sandbox.trader("bob");
+        assertEquals(200,
+            clientOf("bob").send("PUT", "/v1/notifier/choices", "{\"CORPORATE_ACTION\":[\"EMAIL\"]}").status());
+        done(operator.disableParticipant(bob.participantId()));
+        done(operator.withdraw(alice.accountId(), "MSFT", alice.balance("MSFT")));
+        chooseMail("CORPORATE_ACTION");
+
+        done(operator.corporateActions().changeSymbol("MSFT", "SOFT", 1));
+        sandbox.clock().advance(Duration.ofSeconds(1));
+        done(operator.corporateActions().changeSymbol("AAPL", "APPLE", 2));
+        expect("symbol.changed: AAPL, which you hold, has the new symbol APPLE.");
+    }
+
+    @Test
+    void shouldEndTheSubscriptionOfARevokedKeyOnceForAllShards() throws Exception
+    {
+        start(2, true);
+        await().atMost(LONG).until(() -> 200 == send("GET /v1/alerts").status());
+        final JsonNode key = ok("POST /v1/keys {'rights':'READ'}");
+        final String token = new SigningClient(gateways.url(), key.get("keyId").asText(), key.get("secret").asText())
+            .send("POST", "/v1/alerts/token", "").text("token");
+        final List<String> messages = subscribe(token);
+        await().atMost(LONG).until(() -> 2 == count(messages, "subscribed"));
+
+        ok("DELETE /v1/keys/" + key.get("keyId").asText());
+        await().atMost(LONG).until(() -> count(messages, "UNAUTHORIZED") > 0);
+        // A shard's answers keep their order, so no error follows the last "subscribed".
+        stream.sendText(SUBSCRIBE.formatted("guessed"), true).join();
+        stream.sendText(SUBSCRIBE.formatted(ok("POST /v1/alerts/token").get("token").asText()), true).join();
+        await().atMost(LONG).until(() -> 4 == count(messages, "subscribed"));
+
+        assertEquals(2, count(messages, "UNAUTHORIZED"), messages::toString);
+    }
+
+    private static long count(final List<String> messages, final String word)
+    {
+        return messages.stream().filter(text -> text.contains(word)).count();
     }
 
     @ParameterizedTest
@@ -147,8 +206,7 @@ class NotificationsTest
         final String token = ok("POST /v1/alerts/token").get("token").asText();
         assertEquals(401, plain("GET", "/v1/alerts", "Authorization", "Bearer " + token).statusCode());
         final List<String> messages = subscribe(token);
-        await().atMost(LONG)
-            .until(() -> shards == messages.stream().filter(text -> text.contains("subscribed")).count());
+        await().atMost(LONG).until(() -> shards == count(messages, "subscribed"));
         alice.buy("AAPL", 1, "320.01").join();
         await().atMost(LONG).until(
             () -> messages.stream().anyMatch(text -> text.contains("\"alertId\":" + added.text("alertId") + ",")));
@@ -205,7 +263,7 @@ class NotificationsTest
     private List<String> subscribe(final String token)
     {
         final List<String> messages = new CopyOnWriteArrayList<>();
-        HTTP.newWebSocketBuilder().buildAsync(
+        stream = HTTP.newWebSocketBuilder().buildAsync(
             URI.create(gateways.url().replace("http", "ws") + "/v1/stream?alerts=true"), new WebSocket.Listener()
         {
             @Override
@@ -214,7 +272,7 @@ class NotificationsTest
                 messages.add(text.toString());
                 return WebSocket.Listener.super.onText(socket, text, isLast);
             }
-        }).join().sendText("{\"op\":\"subscribe\",\"channel\":\"alerts\",\"token\":\"" + token + "\"}", true).join();
+        }).join().sendText(SUBSCRIBE.formatted(token), true).join();
         return messages;
     }
 
