@@ -1,5 +1,7 @@
 package io.gavel.broker;
 
+import com.sun.net.httpserver.HttpServer;
+import io.gavel.broker.venue.GatewayClient;
 import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
@@ -15,10 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -134,6 +142,54 @@ class BrokerOnShardsTest
 
         firm.awaitBalances(Balance.SUSPENSE, "MSFT 10");
         firm.audit();
+    }
+
+    @Test
+    void shouldAskAGatewayAgainThatLacksAShardAndSuspendOnlyWhatItNeverExplains() throws IOException
+    {
+        open(true);
+        firm.broker.close();
+        final AtomicInteger emptyAnswers = new AtomicInteger();
+        final HttpServer slow = inFrontOf(firm.gateway, emptyAnswers);
+        try
+        {
+            firm.gateway = new BrokerSettings.Gateway(URI.create("http://127.0.0.1:" + slow.getAddress().getPort()),
+                firm.gateway.apiKey(), firm.gateway.secret());
+            firm.start();
+
+            emptyAnswers.set(1);
+            Firm.accepted(firm.sandbox.operator().deposit(firm.omnibus.accountId(), "MSFT", BigDecimal.TEN));
+            auditWithoutIncidents();
+
+            emptyAnswers.set(Integer.MAX_VALUE);
+            Firm.accepted(firm.sandbox.operator().deposit(firm.omnibus.accountId(), "MSFT", BigDecimal.ONE));
+            firm.awaitBalances(Balance.SUSPENSE, "MSFT 1");
+        }
+        finally
+        {
+            slow.stop(0);
+        }
+    }
+
+    /** Passes requests on, but answers a number of them with no transfers. */
+    private static HttpServer inFrontOf(final BrokerSettings.Gateway gateway, final AtomicInteger emptyAnswers)
+        throws IOException
+    {
+        final GatewayClient real = new GatewayClient(gateway, Clock.systemUTC());
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange ->
+        {
+            try (exchange)
+            {
+                final URI asked = exchange.getRequestURI();
+                final byte[] body = (emptyAnswers.getAndDecrement() > 0 ? "{\"transfers\":[]}" :
+                    real.get(asked.getPath(), asked.getRawQuery()).toString()).getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        server.start();
+        return server;
     }
 
     @Test
