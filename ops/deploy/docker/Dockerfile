@@ -6,7 +6,7 @@ FROM eclipse-temurin:25-jdk
 RUN apt-get update && apt-get install -y --no-install-recommends curl openssl && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 gavel \
     && useradd --uid 10001 --gid gavel --home-dir /var/lib/gavel gavel \
-    && install -d -o gavel -g gavel /var/lib/gavel /reports \
+    && install -d -o gavel -g gavel /var/lib/gavel /reports /notifier \
         /secrets/operator /secrets/door /secrets/master /secrets/follower /secrets/node \
     && ln -s /opt/gavel/gavel /usr/local/bin/gavel
 

@@ -117,8 +117,8 @@ services:
     <<: *event-reader
     hostname: gateway
     command: gateway --config /gateway
-    configs: [gateway]
-    volumes: ["gateway:/var/lib/gavel", "secret-follower:/secrets/follower:ro"]
+    configs: [gateway, notifier.properties]
+    volumes: ["gateway:/var/lib/gavel", "notifier:/notifier", "secret-follower:/secrets/follower:ro"]
   client-gateway:
     <<: *gavel
     hostname: client-gateway
@@ -126,6 +126,8 @@ services:
       client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/
       --participant door --password-file /secrets/door/door.password --master-key-file /secrets/master/key
       --reports /reports --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+      --notifier /notifier.properties
+    configs: [venue, notifier.properties]
     depends_on:
       setup: {condition: service_completed_successfully}
     healthcheck:
@@ -135,14 +137,16 @@ services:
     ports: ["127.0.0.1:8091:8091"]
     volumes:
       - client-gateway:/var/lib/gavel
+      - notifier:/notifier
       - reports:/reports
       - secret-door:/secrets/door:ro
       - secret-master:/secrets/master:ro
   console:
     <<: *event-reader
-    command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed
+    command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed --notifier /notifier.properties
+    configs: [venue, notifier.properties]
     ports: ["127.0.0.1:8070:8070"]
-    volumes: ["console:/var/lib/gavel", "reports:/reports", "secret-follower:/secrets/follower:ro"]
+    volumes: ["console:/var/lib/gavel", "notifier:/notifier", "reports:/reports", "secret-follower:/secrets/follower:ro"]
   # Its volume shares a disk with the nodes', so it pauses before they would refuse orders.
   reporter:
     <<: *event-reader
@@ -183,6 +187,11 @@ configs:
       gavel.gateway.data.dir=/var/lib/gavel/data
       gavel.gateway.limit.connections=0
       gavel.gateway.limit.requests=0
+      gavel.gateway.notifier=/notifier.properties
+  # Webhooks work with this. docs/operating/notifier.md has the keys for e-mail and push.
+  notifier.properties:
+    content: |
+      database=/notifier/notifier.db
   venue:
     content: |
       gavel.members=node0:9000,node1:9000,node2:9000
@@ -200,6 +209,7 @@ volumes:
   gateway:
   client-gateway:
   console:
+  notifier:
   reports:
   backup:
   secret-operator:

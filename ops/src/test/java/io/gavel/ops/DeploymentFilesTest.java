@@ -3,6 +3,7 @@ package io.gavel.ops;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,27 @@ class DeploymentFilesTest
         for (final String file : List.of(COMPOSE, KUBERNETES, PAGE))
         {
             find(file, "(?:-D|`|\\\\n)(gavel\\.[a-z.]+)").forEach(key -> assertNotNull(NodeSetting.byKey(key), key));
+        }
+    }
+
+    @Test
+    void shouldGiveBothGatewaysAndTheConsoleOneNotifierThatEachMayWrite() throws IOException
+    {
+        final String file = find("etc/gateway.properties", "^gavel.gateway.notifier=(.*)").get(0);
+        assertEquals(List.of(file, file), find("etc/environment", "^(?:CLIENT_GATEWAY|CONSOLE)_.* --notifier (\\S+)"));
+        final Path database =
+            Path.of(NotifierSettings.read(Path.of(file.replace("/etc/gavel", "deploy/etc"))).database());
+        for (final String unit : List.of("gateway", "client-gateway", "console"))
+        {
+            find("systemd/gavel-" + unit + ".service",
+                "^StateDirectory=.*(" + Path.of("/var/lib").relativize(database.getParent()) + ")");
+        }
+
+        assertEquals("/notifier/notifier.db",
+            NotifierSettings.read(extract(COMPOSE, "notifier.properties:\\s+content: .((?:\\n {6}.*)+)")).database());
+        for (final String use : List.of("notifier[ =]/notifier.properties", "notifier.properties]", ":/notifier\\b"))
+        {
+            assertEquals(3, find(COMPOSE, "(" + use + ")").size(), use);
         }
     }
 
