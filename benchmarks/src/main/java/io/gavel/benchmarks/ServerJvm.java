@@ -2,6 +2,7 @@ package io.gavel.benchmarks;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.HugePages;
+import io.gavel.ops.venue.VenueChild;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
@@ -17,18 +18,22 @@ public final class ServerJvm implements AutoCloseable
     private final BufferedReader said;
 
     /**
-     * Starts it.
+     * Starts it. It asks for huge pages where there are any, as the gateways do.
      *
-     * @param heap         as {@code -Xmx} takes it.
-     * @param hasHugePages whether it asks for them where there are any, as a client gateway does.
+     * @param heap      as {@code -Xmx} takes it.
+     * @param isGateway whether it gets the other flags of a market data gateway too.
      */
-    public ServerJvm(final Class<?> main, final String heap, final boolean hasHugePages, final List<?> arguments)
+    public ServerJvm(final Class<?> main, final String heap, final boolean isGateway, final List<?> arguments)
         throws IOException
     {
         final Jvm jvm = new Jvm(main, "-Xmx" + heap);
-        if (hasHugePages && HugePages.areThere())
+        if (HugePages.areThere())
         {
             jvm.flags(HugePages.FLAG);
+        }
+        if (isGateway)
+        {
+            VenueChild.GATEWAY_FLAGS.forEach(jvm::flags);
         }
         name = main.getSimpleName();
         process = jvm.process(arguments.toArray()).start();

@@ -127,7 +127,7 @@ public final class AlertsCommand extends Benchmark
     {
         final AlertTape tape = new AlertTape(alerts, symbols, clients);
         try (ProcessDirectory files = ProcessDirectory.create(directory, "gavel-alerts-");
-            ServerJvm server = new ServerJvm(AlertsServer.class, 1_024 + alerts / 8_000 + "m", false,
+            ServerJvm server = new ServerJvm(AlertsServer.class, 1_024 + alerts / 8_000 + "m", true,
                 Stream.concat(Stream.of(files.path(), alerts, symbols, clients, rate), urls.stream()).toList());
             Wires wires = new Wires())
             {

@@ -149,7 +149,7 @@ public final class FanoutCommand extends Benchmark
 
     private ServerJvm start(final Side side) throws IOException
     {
-        return new ServerJvm(FanoutServer.class, HEAP, false, Side.BROADCAST != side ? List.of(symbols, rate) :
+        return new ServerJvm(FanoutServer.class, HEAP, true, Side.BROADCAST != side ? List.of(symbols, rate) :
             List.of(symbols, rate, Math.max(1, symbolsEach * rate / 10)));
     }
 }

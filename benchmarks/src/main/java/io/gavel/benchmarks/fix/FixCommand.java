@@ -131,7 +131,7 @@ public final class FixCommand extends Benchmark
     {
         final List<Object> arguments = new ArrayList<>(List.of(kind, venue.directory().resolve(kind + "-acceptor")));
         arguments.addAll(names(kind));
-        return new ServerJvm(BareAcceptor.class, HEAP, true, arguments);
+        return new ServerJvm(BareAcceptor.class, HEAP, false, arguments);
     }
 
     private Side peer(final String kind, final ServerJvm server, final FixLoad load) throws IOException

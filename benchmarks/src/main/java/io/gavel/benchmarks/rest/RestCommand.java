@@ -90,7 +90,7 @@ public final class RestCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         progress.onProgress("starting the venue", 0, 1);
-        try (ServerJvm echo = new ServerJvm(EchoServer.class, HEAP, true, List.of(traders, isEchoDirect));
+        try (ServerJvm echo = new ServerJvm(EchoServer.class, HEAP, false, List.of(traders, isEchoDirect));
             LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(HEAP)
                 .withClientGateway("--requests=0", "--connections=0").clientGatewayHeap(HEAP)
                 .startTimeout(Duration.ofMinutes(3)));

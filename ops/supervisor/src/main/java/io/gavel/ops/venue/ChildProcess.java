@@ -77,6 +77,10 @@ final class ChildProcess
             // and a wider young generation is collected less often.
             jvm.flags("-XX:InitialRAMPercentage=5");
         }
+        else if (VenueChild.GATEWAY.equals(kind))
+        {
+            VenueChild.GATEWAY_FLAGS.forEach(jvm::flags);
+        }
         if (HugePages.areThere())
         {
             jvm.flags(HugePages.FLAG);

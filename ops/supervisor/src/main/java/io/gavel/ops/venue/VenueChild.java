@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,6 +24,12 @@ public final class VenueChild
 
     /** Runs a gateway. */
     public static final String GATEWAY = "gateway";
+
+    /**
+     * For a gateway's JVM, as the launcher has them. New clients, alerts and windows live long. In a large young
+     * generation they would gather, and be copied again and again in long pauses.
+     */
+    public static final List<String> GATEWAY_FLAGS = List.of("-XX:MaxNewSize=80m", "-XX:MaxTenuringThreshold=1");
 
     /** Runs the command whose arguments are the lines of the configuration file. */
     static final String COMMAND = "command";
