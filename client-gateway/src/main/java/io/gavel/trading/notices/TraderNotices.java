@@ -261,7 +261,7 @@ public final class TraderNotices implements AutoCloseable
         private Notice completed(final Notices.OfEvent told)
         {
             final Notice notice = told.notice();
-            return Topic.API_KEY != notice.topic() ? notice : words.ofNewKey(told.eventId(), notice.time(),
+            return !"api_key.added".equals(notice.type()) ? notice : words.ofNewKey(told.eventId(), notice.time(),
                 subscriptions.addedKeyId(epochs.seq(told.eventId())).join().orElse(null)).notice();
         }
 

@@ -45,7 +45,7 @@ final class PaymentRows
     // With an action, as the event's first byte would else be read as one.
     private static byte[] noMovement(final int epoch)
     {
-        return new MovementBody(0, 0, 0, 0, 0, 0, epoch, CorporateActionType.SPLIT).bytes();
+        return new MovementBody(0, 0, 0, 0, 0, 0, epoch, CorporateActionType.SPLIT, 0).bytes();
     }
 
     static boolean isDestination(final Row row)
