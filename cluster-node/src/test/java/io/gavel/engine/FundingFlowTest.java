@@ -213,7 +213,8 @@ class FundingFlowTest
         assertSeen("NULL_VAL to TAKEN", "NULL_VAL to FAILED", "REQUESTED to COMPLETED", "REQUESTED to FAILED",
             "TAKEN to FAILED", "REQUESTED to CANCELED", "AWAITING_APPROVAL to DECLINED", "PENDING to REVERSED", "SPLIT",
             "CASH_DIVIDEND", "CANCELED to TAKEN", "CANCELED to COMPLETED");
-        assertSeen(Stream.of(RejectReason.values())
+        // Open payments refuse most splits of a funded asset. A golden script has the deposit from before one.
+        assertSeen(Stream.of(RejectReason.values()).filter((reason) -> RejectReason.DEPOSIT_BEFORE_SPLIT != reason)
             .filter((reason) -> reason.value() >= RejectReason.FUNDING_NOT_OFFERED.value() &&
             reason.value() <= RejectReason.INVALID_FEE_TIERS.value()).map(Enum::name).toArray(String[]::new));
     }
@@ -266,8 +267,12 @@ class FundingFlowTest
             }
             if (0 == flow.random.nextInt(300))
             {
-                flow.pass(HOUR_NS * flow.random.nextInt(0 == flow.random.nextInt(3) ? 600 : 30));
                 run.restart();
+            }
+            // First days are long, so that their limits are reached. Then they are many, so that trades age.
+            if (0 == flow.random.nextInt(step < STEPS * 3 / 4 ? 400 : 25))
+            {
+                flow.pass(HOUR_NS * flow.random.nextInt(50));
             }
             if (step < STEPS && 0 == step % (STEPS / 3 + 1))
             {

@@ -75,7 +75,7 @@ class FrozenMessagesTest
     {
         return encoders().stream().map((type) -> DynamicTest.dynamicTest(name(type), () ->
         {
-            final byte[] now = encode(type);
+            final byte[] now = encode(type, true);
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(now), 0);
             final int end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
             final byte[] later = new byte[now.length + LATER_BYTES];
@@ -127,7 +127,7 @@ class FrozenMessagesTest
         decoded.retainAll(fields);
         assertEquals(fields, decoded, "frozen bytes decode to other values");
 
-        final UnsafeBuffer now = new UnsafeBuffer(encode(type));
+        final UnsafeBuffer now = new UnsafeBuffer(encode(type, false));
         if (MARKET_DATA == new MessageHeaderDecoder().wrap(now, 0).schemaId())
         {
             // Its readers go by the lengths in each message, so it is sent in the newest version.
@@ -199,13 +199,18 @@ class FrozenMessagesTest
         return text + " " + bytes.length + " bytes, sum " + sum;
     }
 
-    private static byte[] encode(final Class<?> type) throws Exception
+    // The fields of later versions stay zero. That is no value of most enums, so these may get their null value.
+    private static byte[] encode(final Class<?> type, final boolean setsLaterEnums) throws Exception
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
         final MessageEncoderFlyweight encoder = (MessageEncoderFlyweight)type.getDeclaredConstructor().newInstance();
         type.getMethod("wrapAndApplyHeader", org.agrona.MutableDirectBuffer.class, int.class,
             MessageHeaderEncoder.class).invoke(encoder, buffer, 0, new MessageHeaderEncoder());
         int value = fill(encoder, VALUE_BASE + type.getSimpleName().length());
+        if (setsLaterEnums)
+        {
+            setLaterEnums(encoder);
+        }
         if (hasField(type, "head"))
         {
             value = fill(type.getMethod("head").invoke(encoder), value);
@@ -228,6 +233,10 @@ class FrozenMessagesTest
             {
                 group.getClass().getMethod("next").invoke(group);
                 value = fill(group, value + 17);
+                if (setsLaterEnums)
+                {
+                    setLaterEnums(group);
+                }
                 putClOrdIds(group);
             }
         }
@@ -309,6 +318,18 @@ class FrozenMessagesTest
             }
         }
         return value;
+    }
+
+    private static void setLaterEnums(final Object encoder) throws Exception
+    {
+        for (final Method setter : encoder.getClass().getMethods())
+        {
+            if (1 == setter.getParameterCount() && setter.getParameterTypes()[0].isEnum() &&
+                hasField(encoder.getClass(), setter.getName()) && !isOfVersionOne(encoder, setter.getName()))
+            {
+                setter.invoke(encoder, setter.getParameterTypes()[0].getField("NULL_VAL").get(null));
+            }
+        }
     }
 
     private static boolean isOfVersionOne(final Object encoder, final String field) throws Exception
