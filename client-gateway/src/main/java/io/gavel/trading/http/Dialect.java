@@ -4,6 +4,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,8 @@ public interface Dialect extends AutoCloseable
     /** Answers a request that failed; the error's headers are set already. By default it is as RFC 9457 says. */
     default void refuse(final Context context, final ApiException error)
     {
-        context.status(error.httpStatus()).contentType(ApiException.PROBLEM_TYPE).result(error.problem());
+        context.status(error.httpStatus()).contentType(ApiException.PROBLEM_TYPE)
+            .result(error.problem().getBytes(StandardCharsets.UTF_8));
     }
 
     /** The server has stopped. */

@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -179,6 +180,18 @@ public final class Errors
         };
     }
 
+    /** The same answer, but with advice for one reason that fits this request better than the usual. */
+    public static <T> CompletableFuture<T> advising(
+        final CompletableFuture<T> answer, final RejectReason reason, final String advice)
+    {
+        return answer.exceptionallyCompose(failure ->
+        {
+            final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            return CompletableFuture.failedFuture(cause instanceof CommandRejectedException e && e.reason() == reason ?
+                new ApiException(rejected(reason).httpStatus(), reason.name(), advice) : failure);
+        });
+    }
+
     private static String advice(final RejectReason reason)
     {
         return switch (reason)
@@ -189,6 +202,7 @@ public final class Errors
             case WITHDRAWAL_DAY_LIMIT, CUSTODIAN_DAY_LIMIT -> ". A new day begins at 00:00 UTC";
             case REFERENCE_REUSED -> ". The venue has this payment with another reference, account or amount";
             case WRONG_PAYMENT_STATUS -> ". Read the payment to see how it stands";
+            case DEPOSIT_BEFORE_SPLIT -> ". Its amount counts in the old shares, so ask the operator to take them back";
             case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait until the custodian has reconciled";
             default -> "";
         };

@@ -4,6 +4,8 @@ import io.gavel.client.Payment;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.service.Custody;
 import io.gavel.trading.service.TradingService;
@@ -69,7 +71,9 @@ record CustodianRoutes(TradingService service)
     private static Function<Call, CompletableFuture<?>> payment(
         final Function<Call, CompletableFuture<Payment>> handler)
     {
-        return call -> handler.apply(call).thenApply(FundingDocuments::payment);
+        return call -> Errors.advising(handler.apply(call), RejectReason.UNKNOWN_ACCOUNT,
+            "no such account: give the accountId that the customer got at the sign-up")
+            .thenApply(FundingDocuments::payment);
     }
 
     private static PaymentKind kind(final Call call)
@@ -116,7 +120,9 @@ record CustodianRoutes(TradingService service)
     private CompletableFuture<?> endReconciliation(final Call call)
     {
         final Reconciliation told = call.body(Reconciliation.class);
-        return custody().endReconciliation(call.participantId(), required("asset", told.asset),
-            required("epoch", told.epoch)).thenApply(ended -> Map.of());
+        return Errors.advising(custody().endReconciliation(call.participantId(), required("asset", told.asset),
+            required("epoch", told.epoch)), RejectReason.NOT_RECONCILED, "the venue is in another epoch: if " +
+            "GET /v1/custodian/assets shows an unreconciledEpoch, reconcile anew for that one")
+            .thenApply(ended -> Map.of());
     }
 }

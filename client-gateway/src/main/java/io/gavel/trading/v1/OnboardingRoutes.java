@@ -2,6 +2,8 @@ package io.gavel.trading.v1;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.KeyRights;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.FirstKey;
 import io.gavel.trading.keys.NewKey;
@@ -55,9 +57,14 @@ record OnboardingRoutes(TradingService service, Requests requests)
     private CompletableFuture<?> reportIdentityCheck(final Call call)
     {
         final IdentityCheck told = call.body(IdentityCheck.class);
-        return service.onboarding().reportIdentityCheck(call.participantId(), required("accountId", told.accountId),
+        final CompletableFuture<?> reported = service.onboarding().reportIdentityCheck(
+            call.participantId(), required("accountId", told.accountId),
             oneOf("status", told.status, AccountStatus.PENDING, AccountStatus.VERIFIED, AccountStatus.SUSPENDED),
-            required("reference", told.reference))
+            required("reference", told.reference));
+        final CompletableFuture<?> ofKnown = Errors.advising(
+            reported, RejectReason.UNKNOWN_ACCOUNT, "no trader who came by a sign-up has this account");
+        return Errors.advising(
+            ofKnown, RejectReason.INVALID_STATUS, "the account is suspended, and only staff can end that")
             .thenApply(done -> Documents.of("accountId", told.accountId, "status", told.status));
     }
 }

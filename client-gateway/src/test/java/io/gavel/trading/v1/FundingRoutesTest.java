@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import static io.gavel.trading.TradedVenue.done;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -203,6 +204,33 @@ class FundingRoutesTest
         service.refused(400, "INVALID_PARAMETER", signUp("alice@example.com"));
         service.refused(400, "INVALID_PARAMETER", signUp("bob").replace(TOKEN, "`repeatToken`:`short`"));
         service.refused(400, "INVALID_PARAMETER", signUp("bob").replace(TOKEN + ",", ""));
+    }
+
+    @Test
+    void shouldQuoteWrongTextInUtf8() throws Exception
+    {
+        final String detail = alice.send(withdrawal("caf\u00e9-\u20ac", 10)).text("detail");
+
+        assertTrue(detail.contains("caf\u00e9-\u20ac"), detail);
+    }
+
+    @Test
+    void shouldGiveOutsideSystemsAdviceThatFitsThem() throws Exception
+    {
+        service.done(check("SUSPENDED", "check-2"));
+
+        assertAll(
+            () -> assertDetail("only staff", service, check("VERIFIED", "check-3")),
+            () -> assertDetail("sign-up", service, check("VERIFIED", "check-3").replace(":" + accountId, ":999")),
+            () -> assertDetail("sign-up", bank, deposit("lost", 1, "CREDITED").replace(":" + accountId, ":999")),
+            () -> assertDetail("unreconciledEpoch", bank,
+            "POST /v1/custodian/reconciliations {`asset`:`USD`,`epoch`:7}"));
+    }
+
+    private static void assertDetail(final String part, final Api sender, final String request) throws Exception
+    {
+        final String detail = sender.send(request).text("detail");
+        assertTrue(detail.contains(part), detail);
     }
 
     @Test
