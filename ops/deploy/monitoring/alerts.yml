@@ -348,5 +348,5 @@ groups:
         expr: max by (venue, shard) (gavel_shard_assets_owed) > 0
         labels: {severity: warning}
         annotations:
-          summary: Accounts have debts on shard {{ $labels.shard }} since a restore.
+          summary: Accounts have debts on shard {{ $labels.shard }} since a restore or a reversed deposit.
           action: List them by gavel shard reconcile, and collect each by gavel shard settle.

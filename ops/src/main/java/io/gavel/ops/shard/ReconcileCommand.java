@@ -2,6 +2,7 @@ package io.gavel.ops.shard;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AssetTotal;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
 import io.gavel.ops.cli.CommandFailure;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -97,6 +99,7 @@ final class ReconcileCommand extends VenueCommand
         final ArrayNode rows = document.putArray("debts");
         final Table table = new Table(">SHARD", ">ACCOUNT", "ASSET", ">DEBT");
         final Map<Integer, Asset> assets = ShardCommand.assets(client);
+        final Map<Integer, Long> listedMinor = new HashMap<>();
         for (final ShardMap.Shard shard : client.shards().placement().map().shards())
         {
             for (final ShardDesk.Debt debt : shard.isJoining() ? List.<ShardDesk.Debt>of() :
@@ -107,11 +110,27 @@ final class ReconcileCommand extends VenueCommand
                 rows.addObject().put("shardId", debt.shardId()).put("accountId", debt.accountId())
                     .put("asset", asset.symbol()).put("amount", amount);
                 table.row(debt.shardId(), debt.accountId(), asset.symbol(), amount);
+                listedMinor.merge(debt.assetId(), debt.amountMinor(), Long::sum);
+            }
+        }
+        // The venue lists only the debts between shards. The rest are those of payments.
+        final ArrayNode sums = document.putArray("paymentDebts");
+        final StringBuilder others = new StringBuilder();
+        for (final AssetTotal total : ShardCalls.finish(client.shards().totals(), timeout.duration))
+        {
+            final long restMinor = total.debtMinor() - listedMinor.getOrDefault(total.assetId(), 0L);
+            if (restMinor > 0)
+            {
+                final Asset asset = assets.get(total.assetId());
+                final String amount = asset.toDecimal(restMinor).toPlainString();
+                sums.addObject().put("asset", asset.symbol()).put("amount", amount);
+                others.append("\naccounts owe " + amount + " " + asset.symbol() + " for payments, such as reversed " +
+                    "deposits: see the suspended ones of ./gavel account list, and ./gavel account settle");
             }
         }
         output.print(document,
             (restored.isEmpty() ? "no shard waits to be reconciled" : "reconciled " + ShardCalls.named(restored)) +
-            (rows.isEmpty() ? "\nno debts" :
-            "\n" + table + "\ncollect a debt by ./gavel shard settle ACCOUNT ASSET --why TEXT"));
+            (rows.isEmpty() && sums.isEmpty() ? "\nno debts" : rows.isEmpty() ? "" :
+            "\n" + table + "\ncollect a debt by ./gavel shard settle ACCOUNT ASSET --why TEXT") + others);
     }
 }

@@ -117,6 +117,17 @@ class FundingCommandsTest extends FundingFixture
     }
 
     @Test
+    void shouldNameTheDebtOfAReversedDepositAmongThoseOfTheShards() throws Exception
+    {
+        start(2);
+        done("account transfer @alice @house 700 USD --why spent");
+        done("funding deposit @alice 1000 USD --reference wire-1 --status reversed" + BANK);
+
+        says("shard reconcile", "accounts owe 700.00 USD for payments");
+        assertEquals("700.00", run("shard reconcile --json").json().at("/paymentDebts/0/amount").asText());
+    }
+
+    @Test
     void shouldSayThatFundingIsWhyACorporateActionIsRefused() throws Exception
     {
         start(2);
