@@ -37,9 +37,11 @@ public final class FundingDesk
     private final GavelClient client;
     private final ClientCore core;
     private final String why;
+    private final String trader;
 
-    FundingDesk(final GavelClient client, final ClientCore core, final String why)
+    FundingDesk(final GavelClient client, final ClientCore core, final String why, final String trader)
     {
+        this.trader = trader;
         this.client = client;
         this.core = core;
         this.why = why;
@@ -48,7 +50,18 @@ public final class FundingDesk
     /** The same calls with a reason, which the venue keeps in its events: one line of 1 to 64 bytes. */
     public FundingDesk because(final String newWhy)
     {
-        return new FundingDesk(client, core, Why.check(newWhy));
+        return new FundingDesk(client, core, Why.check(newWhy), trader);
+    }
+
+    /**
+     * The same calls, where {@link #reportDeposit} and {@link #restate} are rejected with {@code ACCOUNT_NOT_OWNED}
+     * unless the account is this trader's. After a restore, the id of a lost account may be another customer's.
+     *
+     * @param name null for anybody.
+     */
+    public FundingDesk ofTrader(final String name)
+    {
+        return new FundingDesk(client, core, why, name == null ? "" : AdminChecks.name("trader", name));
     }
 
     /** An operator gives an asset a custodian and terms, or changes them. */
@@ -164,7 +177,7 @@ public final class FundingDesk
 
         return client.submit(message(new ReportDepositEncoder()).accountId(accountId)
             .amountMinor(AdminChecks.amountMinor(amount, of)).assetId(of.assetId()).status(status)
-            .reference(reference(reference, 1)).why(why), null);
+            .reference(reference(reference, 1)).trader(trader).why(why), null);
     }
 
     /**
@@ -212,7 +225,8 @@ public final class FundingDesk
             .accountId(withdrawal.accountId()).amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset))
             .feeMinor(limitMinor(withdrawal.fee(), asset, "fee")).assetId(asset.assetId())
             .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
-            .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0)).why(why), null);
+            .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0))
+            .trader(trader).why(why), null);
     }
 
     /**

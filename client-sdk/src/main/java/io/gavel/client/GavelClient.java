@@ -685,7 +685,7 @@ public final class GavelClient implements AutoCloseable
     /** Deposits and withdrawals, for traders, custodians and staff. */
     public FundingDesk funding()
     {
-        return new FundingDesk(this, core, GavelOperator.UNSPECIFIED);
+        return new FundingDesk(this, core, GavelOperator.UNSPECIFIED, "");
     }
 
     /** New customers, for the operator's sign-up service. */

@@ -502,7 +502,8 @@
         <field name="clientId" id="9" type="ClientId"/>
         <field name="status" id="10" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED"/>
         <field name="reference" id="11" type="Reference"/>
-        <field name="why" id="12" type="Why"/>
+        <field name="trader" id="12" type="Name" description="whose account it must be, as a restore gives the ids of lost accounts out again; empty for anybody&apos;s"/>
+        <field name="why" id="13" type="Why"/>
     </sbe:message>
 
     <sbe:message name="ReportDeposit" id="64" sinceVersion="11" description="Safe to repeat for good, and in any order, as a deposit never goes back to an earlier status; resultId the paymentId">
@@ -512,7 +513,8 @@
         <field name="assetId" id="4" type="int32"/>
         <field name="status" id="5" type="PaymentStatus" description="PENDING, CREDITED or REVERSED"/>
         <field name="reference" id="6" type="Reference" description="names the deposit among those of its asset"/>
-        <field name="why" id="7" type="Why"/>
+        <field name="trader" id="7" type="Name" description="whose account it must be, as a restore gives the ids of lost accounts out again; empty for anybody&apos;s"/>
+        <field name="why" id="8" type="Why"/>
     </sbe:message>
 
     <sbe:message name="EndReconciliation" id="65" sinceVersion="11" description="The custodian has restated all withdrawals of an asset, so they may go on">

@@ -20,7 +20,7 @@ public final class Custody
 
     /** A withdrawal as the custodian's own list has it. The tag and the reference may be null. */
     public record Restatement(Long accountId, String asset, BigDecimal amount, BigDecimal fee, String address,
-        String tag, String clientId, PaymentStatus status, String reference)
+        String tag, String clientId, PaymentStatus status, String reference, String trader)
     {
     }
 
@@ -50,11 +50,12 @@ public final class Custody
         return funding.ask(custodianId, symbol, desk -> Funding.gather(cursor, at -> desk.open(kind, symbol, at)));
     }
 
+    /** The name of the trader whose account it must be may be null. */
     public CompletableFuture<Payment> reportDeposit(final int custodianId, final String reference, final long accountId,
-        final String symbol, final BigDecimal amount, final PaymentStatus status)
+        final String trader, final String symbol, final BigDecimal amount, final PaymentStatus status)
     {
         return funding.change(custodianId, null, symbol,
-            (desk, asset) -> desk.reportDeposit(reference, accountId, symbol, amount, status));
+            (desk, asset) -> desk.ofTrader(trader).reportDeposit(reference, accountId, symbol, amount, status));
     }
 
     public CompletableFuture<Payment> take(final int custodianId, final long paymentId)
@@ -75,7 +76,7 @@ public final class Custody
 
     public CompletableFuture<Payment> restate(final int custodianId, final long paymentId, final Restatement own)
     {
-        return funding.change(custodianId, null, own.asset, (desk, asset) -> desk.restate(
+        return funding.change(custodianId, null, own.asset, (desk, asset) -> desk.ofTrader(own.trader).restate(
             new Payment(paymentId, 0, 0, 0, PaymentKind.WITHDRAWAL, own.status, 0, own.accountId, asset, own.amount,
             own.fee, custodianId, own.reference, own.clientId, own.address, own.tag), own.status, own.reference));
     }

@@ -29,7 +29,8 @@ record CustodianRoutes(TradingService service)
     private static final String WITHDRAWAL = ROOT + "/withdrawals/{paymentId}";
     private static final String FILTERS = "kind asset cursor";
 
-    record DepositReport(String reference, Long accountId, String asset, BigDecimal amount, PaymentStatus status)
+    record DepositReport(
+        String reference, Long accountId, String trader, String asset, BigDecimal amount, PaymentStatus status)
     {
     }
 
@@ -91,7 +92,8 @@ record CustodianRoutes(TradingService service)
     {
         final DepositReport told = call.body(DepositReport.class);
         return custody().reportDeposit(call.participantId(), required("reference", told.reference),
-            required("accountId", told.accountId), required("asset", told.asset), required("amount", told.amount),
+            required("accountId", told.accountId), told.trader, required("asset", told.asset),
+            required("amount", told.amount),
             oneOf("status", told.status, PaymentStatus.PENDING, PaymentStatus.CREDITED, PaymentStatus.REVERSED));
     }
 

@@ -128,6 +128,18 @@ class FundingRoutesTest
     }
 
     @Test
+    void shouldCreditAnAccountOnlyWhereItIsOfTheNamedTrader() throws Exception
+    {
+        final String deposit = deposit("named", 7, "CREDITED");
+        final Answer refused = bank.send(deposit.replace("}", ",`trader`:`c-lost`}"));
+
+        assertEquals(404, refused.status(), refused.body().toString());
+        assertTrue(refused.body().toString().contains("UNKNOWN_ACCOUNT"), refused.body().toString());
+        bank.done(deposit.replace("}", ",`trader`:`" + signedUp.text("name") + "`}"));
+        assertEquals(7, account().at("/balances/0/balance").asDouble());
+    }
+
+    @Test
     void shouldTakeACustomerFromADepositToAWithdrawal() throws Exception
     {
         assertEquals("PENDING", bank.done(deposit("wire", 500, "PENDING")).text("status"));

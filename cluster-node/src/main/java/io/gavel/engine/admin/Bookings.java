@@ -84,6 +84,19 @@ final class Bookings
             custody.custodianOf(assetId) != admin.participantId ? RejectReason.NOT_PERMITTED : checkAsset(assetId);
     }
 
+    /** Why an account is not the one that a custodian means; else NONE. The trader's name may be empty. */
+    RejectReason checkAccount(final long accountId, final String trader)
+    {
+        if (!venue.accounts().exists(accountId))
+        {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        final String owner =
+            venue.participants().get(venue.accounts().participantId((int)accountId)).credential().name();
+
+        return trader.isEmpty() || trader.equals(owner) ? NONE : RejectReason.ACCOUNT_NOT_OWNED;
+    }
+
     boolean isOfCustodian()
     {
         return Role.CUSTODIAN == venue.participants().get(admin.participantId).role();

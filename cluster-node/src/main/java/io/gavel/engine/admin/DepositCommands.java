@@ -69,9 +69,10 @@ final class DepositCommands
     private RejectReason checkForm(final ReportDepositDecoder command, final PaymentStatus status)
     {
         final RejectReason asset = bookings.checkCustodian(command.assetId());
+        final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
 
         return NONE != asset ? asset :
-            !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
+            NONE != account ? account :
             !Bookings.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
             PENDING != status && CREDITED != status && REVERSED != status ? RejectReason.INVALID_STATUS :
             Bookings.isText(command, ReportDepositDecoder.referenceEncodingOffset(),

@@ -363,10 +363,11 @@ final class WithdrawalCommands
     private RejectReason checkForm(final RestateWithdrawalDecoder command, final PaymentStatus status)
     {
         final RejectReason asset = bookings.checkCustodian(command.assetId());
+        final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
 
         return NONE != asset ? asset :
             !bookings.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
-            !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
+            NONE != account ? account :
             !Bookings.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
                 command.feeMinor() > FundingTerms.FEE_MAX_MINOR ? RejectReason.INVALID_AMOUNT :
             !Bookings.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
