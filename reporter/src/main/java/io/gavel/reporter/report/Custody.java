@@ -125,7 +125,8 @@ public final class Custody implements Report
         {
             rows.note("Assets with payments that were not compared: " + String.join(", ", otherAssets) + ".");
         }
-        rows.note("compared: " + (matches.size() + unknown.size()) + " payments, " + differences + " differences");
+        rows.note("compared: " + (matches.size() + unknown.size()) + " payments, " + differences +
+            (1 == differences ? " difference" : " differences"));
     }
 
     private void readVenue(final CustodyFile file)

@@ -136,7 +136,7 @@ final class CustodyFile
             .or(() -> selection.catalog().asset(symbol.toUpperCase(Locale.ROOT))).orElse(null);
         if (null == asset)
         {
-            throw row.wrong("asset", "the symbol of one");
+            throw row.wrong("asset", "an asset that the venue had by the end of these days");
         }
         return asset;
     }
