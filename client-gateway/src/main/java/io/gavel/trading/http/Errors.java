@@ -169,8 +169,7 @@ public final class Errors
                 unavailable(reason.name(), "it came after its deadline, and was not done: send it with a new one");
             case CLIENT_SEQ_TOO_OLD -> ofVenue(new TimeoutException());
             case UNKNOWN_ACCOUNT, ACCOUNT_NOT_OWNED ->
-                new ApiException(404, "UNKNOWN_ACCOUNT",
-                "no such account: a trader gets the ids from GET /v1/accounts, and a sign-up's answer has its own");
+                new ApiException(404, "UNKNOWN_ACCOUNT", "no such account: GET /v1/accounts lists yours");
             case NOT_PERMITTED -> new ApiException(403, reason.name(), message);
             case RATE_EXCEEDED -> new ApiException(429, reason.name(), message + ": send it again later")
                 .withHeader("Retry-After", 1);
