@@ -45,6 +45,7 @@ class FrozenFilesTest
         "cluster-node/" + FROZEN + "/a01094dd",
         "cluster-node/" + FROZEN + "/c9960e7b",
         "cluster-node/" + FROZEN + "/bef1be7e",
+        "cluster-node/" + FROZEN + "/f38f4288",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "market-data-gateway/" + FROZEN + "/853b9c3b",
         "market-data-gateway/" + FROZEN + "/96832047",
