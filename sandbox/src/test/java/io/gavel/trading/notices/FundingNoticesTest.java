@@ -143,7 +143,7 @@ class FundingNoticesTest
         assertEquals(large, nextCall().body.at("/data/payment/paymentId").asLong());
 
         ok(banksKey, "DELETE", WEBHOOK, "");
-        assertEquals(Map.of(), gateways.get(0).notifier().orElseThrow().outbox().cursors(""));
+        assertEquals(Map.of(), gateways.get(0).notifier().orElseThrow().outbox().cursors("custodian:"));
         assertEquals(List.of(), List.copyOf(calls));
     }
 
