@@ -141,8 +141,8 @@ class ToldOnceTest
         assertEquals(200, send(gateway, "GET", "/v1/executions", "").status());
         assertEquals(List.of(), told());
         // Another gateway has told the first fill.
-        sql("notifier.db", "BEGIN IMMEDIATE", "DROP TRIGGER away", "UPDATE notifier_cursors SET place = " + toldSeq,
-            "COMMIT");
+        sql("notifier.db", "BEGIN IMMEDIATE", "DROP TRIGGER away",
+            "UPDATE notifier_cursors SET place = " + toldSeq + " WHERE source LIKE 'trader:%'", "COMMIT");
         final List<Integer> fills = new ArrayList<>(Collections.nCopies(700, 1));
         awaitTold(fills);
 
@@ -216,7 +216,8 @@ class ToldOnceTest
         // The restore is to lose a trader, whose id is then the buyer's.
         final String lost = TraderNotices.person(buyer.participantId(), "lost");
         sql("notifier.db", "INSERT INTO notifier_people SELECT '" + lost + "', contacts FROM notifier_people",
-            "INSERT INTO notifier_cursors SELECT '" + lost + "', place FROM notifier_cursors");
+            "INSERT INTO notifier_cursors SELECT '" + lost + "', place FROM notifier_cursors " +
+            "WHERE source LIKE 'trader:%'");
 
         cluster.stopAll();
         IoUtil.delete(cluster.dataDir(0).toFile(), false);
