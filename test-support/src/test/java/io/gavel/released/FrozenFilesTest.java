@@ -33,6 +33,7 @@ class FrozenFilesTest
         "broker/" + FROZEN + "/format-4",
         "client-gateway/" + FROZEN + "/113992e2",
         "client-gateway/" + FROZEN + "/12bf51e5",
+        "client-gateway/" + FROZEN + "/2c664aef",
         "client-gateway/" + FROZEN + "/96832047",
         "client-sdk/" + FROZEN + "/113992e2",
         "client-sdk/" + FROZEN + "/96832047",
