@@ -7,6 +7,7 @@ import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import io.gavel.reporter.ledger.Ledger;
+import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FrozenLedgerTest
 {
     private static final String RELEASE = "96832047";
+    private static final Query SHARDS_DAY = Query.of("from", "2026-12-31", "to", "2026-12-31");
     private static final List<Kind> KINDS = List.of(Kind.STATEMENT, Kind.TRADES, Kind.HOLDERS, Kind.FEES,
         Kind.SETTLEMENT, Kind.TAX, Kind.ORDERS, Kind.SURVEILLANCE, Kind.JOURNAL);
 
@@ -54,26 +57,78 @@ class FrozenLedgerTest
         }
     }
 
+    @Test
+    void shouldJoinTheLedgersOfTwoShards() throws IOException
+    {
+        assertReports(unpackShards(), SHARDS_DAY);
+    }
+
+    @Test
+    void shouldKeepTheFundsThatWentBetweenShards() throws IOException
+    {
+        unpackShards();
+        assertReport("alone0", Reports.at(place("reporter")).alone(), Kind.STATEMENT, SHARDS_DAY);
+        assertReport("alone1", Reports.at(place("reporter1")).alone(), Kind.STATEMENT, SHARDS_DAY);
+    }
+
+    @Test
+    void shouldKeepThePaymentsForAComparisonWithTheCustodian() throws IOException
+    {
+        final StringWriter text = new StringWriter();
+        unpackShards().compare(
+            new Custody(directory.resolve("bank.csv")), SHARDS_DAY, heading -> Format.CSV.sheet(heading, text)).end();
+        assertLines("reports/custody.txt", text);
+    }
+
+    private Reports unpackShards() throws IOException
+    {
+        FrozenArchive.unpack("2c664aef/reporter.tar.gz", directory);
+        for (final String folder : List.of("reporter", "reporter1"))
+        {
+            Ledger.prepare(new SqliteDatabase(directory.resolve(folder).resolve(Ledger.FILE_NAME)));
+        }
+        return Reports.at(place("reporter")).withShards(Map.of(1, place("reporter1")));
+    }
+
+    private String place(final String folder)
+    {
+        return directory.resolve(folder).toString();
+    }
+
     private void assertReportsAsTheRelease(final String release, final String date, final Database database)
         throws IOException
     {
         FrozenArchive.unpack(release + "/reporter.tar.gz", directory);
-        final Query day = Query.of("from", date, "to", date);
         Ledger.prepare(database);
+        assertReports(new Reports(database, null), Query.of("from", date, "to", date));
+    }
+
+    private void assertReports(final Reports reports, final Query day) throws IOException
+    {
         for (final Kind kind : KINDS)
         {
-            final StringWriter text = new StringWriter();
-            new Reports(database, null).write(kind, day, Kind.JOURNAL == kind ? Format.TABLE : Format.CSV, text);
+            assertReport("reports", reports, kind, day);
+        }
+    }
 
-            final List<String> released = Files.readAllLines(directory.resolve("reports/" + kind.label() + ".txt"));
-            final List<String> lines = text.toString().lines().toList();
-            assertEquals(released.size(), lines.size(), kind::label);
-            for (int i = 0; i < lines.size(); i++)
-            {
-                // A later build may add columns at the end.
-                assertTrue((lines.get(i) + ",").startsWith(released.get(i) + ","),
-                    kind.label() + ": expected " + released.get(i) + ", actual " + lines.get(i));
-            }
+    private void assertReport(final String folder, final Reports reports, final Kind kind, final Query day)
+        throws IOException
+    {
+        final StringWriter text = new StringWriter();
+        reports.write(kind, day, Kind.JOURNAL == kind ? Format.TABLE : Format.CSV, text);
+        assertLines(folder + "/" + kind.label() + ".txt", text);
+    }
+
+    private void assertLines(final String file, final StringWriter text) throws IOException
+    {
+        final List<String> released = Files.readAllLines(directory.resolve(file));
+        final List<String> lines = text.toString().lines().toList();
+        assertEquals(released.size(), lines.size(), file);
+        for (int i = 0; i < lines.size(); i++)
+        {
+            // A later build may add columns at the end.
+            assertTrue((lines.get(i) + ",").startsWith(released.get(i) + ","),
+                file + ": expected " + released.get(i) + ", actual " + lines.get(i));
         }
     }
 }

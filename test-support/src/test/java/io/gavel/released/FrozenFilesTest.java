@@ -54,6 +54,7 @@ class FrozenFilesTest
         "ops/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/96832047",
         "ops/" + FROZEN + "/b0dbf227",
+        "reporter/" + FROZEN + "/2c664aef",
         "reporter/" + FROZEN + "/96832047",
         "reporter/" + FROZEN + "/ed5787c2",
         "schema/" + FROZEN);
