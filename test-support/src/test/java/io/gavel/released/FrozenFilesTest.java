@@ -51,6 +51,7 @@ class FrozenFilesTest
         "market-data-gateway/" + FROZEN + "/853b9c3b",
         "market-data-gateway/" + FROZEN + "/96832047",
         "market-data-gateway/" + FROZEN + "/alerts-format-1",
+        "notifier/" + FROZEN + "/2c664aef",
         "ops/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/96832047",
         "ops/" + FROZEN + "/b0dbf227",
