@@ -61,6 +61,13 @@ final class Portfolio
 
     static CompletableFuture<ObjectNode> account(final Caller caller)
     {
+        return accountAlone(caller).thenCombine(caller.trading().isKilled(caller.participantId()),
+            (json, isKilled) -> isKilled ? json.put("trading_blocked", true) : json);
+    }
+
+    /** Without the kill switches of the participant and of the market. */
+    private static CompletableFuture<ObjectNode> accountAlone(final Caller caller)
+    {
         final String currency = Assets.currency(caller.listings());
         return read(caller, (account, holdings) ->
         {

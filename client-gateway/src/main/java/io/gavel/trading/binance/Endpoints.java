@@ -68,7 +68,7 @@ final class Endpoints
         answers = new TradingAnswers(symbols);
         weights = new Weights(requests.requestsPerSecond());
         final OrderQueries queries = new OrderQueries(service.lookups(), listings, symbols);
-        final Wallet wallet = new Wallet(service.lookups(), listings, service.funding(), symbols);
+        final Wallet wallet = new Wallet(service, symbols);
         final Payments payments = new Payments(service.funding(), service.lookups());
         final Orders orders = new Orders(trading, service.lookups(), symbols, queries, wallet);
 

@@ -11,6 +11,8 @@ import io.gavel.trading.keys.Key;
 import io.gavel.trading.service.Funding;
 import io.gavel.trading.service.Listings;
 import io.gavel.trading.service.Lookups;
+import io.gavel.trading.service.Trading;
+import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
@@ -37,16 +39,18 @@ final class Wallet
     private static final Object NO_DISCOUNT =
         object("enabledForAccount", false, "enabledForSymbol", false, "discountAsset", "", "discount", rate(0));
 
+    private final Trading trading;
     private final Lookups lookups;
     private final Listings listings;
     private final Funding funding;
     private final Symbols symbols;
 
-    Wallet(final Lookups lookups, final Listings listings, final Funding funding, final Symbols symbols)
+    Wallet(final TradingService service, final Symbols symbols)
     {
-        this.lookups = lookups;
-        this.listings = listings;
-        this.funding = funding;
+        trading = service.trading();
+        lookups = service.lookups();
+        listings = service.listings();
+        funding = service.funding();
         this.symbols = symbols;
     }
 
@@ -63,20 +67,17 @@ final class Wallet
                     "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
             });
         final CompletableFuture<Account> main = lookups.account(key.participantId(), 0);
-        return funded(key).thenCompose(funded -> main.thenCombine(fees, (account, json) -> with(json,
-            "canTrade", isActive(account),
-            "canWithdraw", isActive(account) && key.mayWithdraw() && funded.values().stream().anyMatch(Wallet::paysOut),
+        final CompletableFuture<Boolean> active = main.thenCombine(trading.isKilled(key.participantId()),
+            (account, isKilled) -> AccountStatus.VERIFIED == account.status() && !account.isKilled() && !isKilled);
+        return funded(key).thenCompose(funded -> active.thenCompose(isActive ->
+            main.thenCombine(fees, (account, json) -> with(json, "canTrade", isActive,
+            "canWithdraw", isActive && key.mayWithdraw() && funded.values().stream().anyMatch(Wallet::paysOut),
             "canDeposit", AccountStatus.CLOSED != account.status() && !funded.isEmpty(),
             "updateTime", listings.clock().millis(), "accountType", "SPOT",
             "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
                 .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
                 .toList(),
-            "permissions", List.of("SPOT"), "uid", account.accountId())));
-    }
-
-    private static boolean isActive(final Account account)
-    {
-        return AccountStatus.VERIFIED == account.status() && !account.isKilled();
+            "permissions", List.of("SPOT"), "uid", account.accountId()))));
     }
 
     CompletableFuture<?> commission(final Key key, final Parameters request)

@@ -280,6 +280,13 @@ public final class Trading
             .thenApply(answer -> answer.rejectReason() == RejectReason.ALREADY_SO ? answer : accepted(answer));
     }
 
+    /** Whether a kill switch binds the participant or the whole market. The market's state is up to a second old. */
+    public CompletableFuture<Boolean> isKilled(final int participantId)
+    {
+        return lookups.identity(participantId)
+            .thenCombine(listings.tradingStates(), (self, states) -> self.isKilled() || states.isMarketKilled());
+    }
+
     /**
      * Has the venue cancel the participant's orders unless this is called again in time.
      *
