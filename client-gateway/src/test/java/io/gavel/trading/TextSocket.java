@@ -9,10 +9,12 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 /** A WebSocket that sends one message, in which ` stands for a quotation mark, and keeps what it gets. */
@@ -21,6 +23,7 @@ public final class TextSocket implements WebSocket.Listener, AutoCloseable
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final StringBuilder parts = new StringBuilder();
     private final WebSocket socket;
 
@@ -45,6 +48,27 @@ public final class TextSocket implements WebSocket.Listener, AutoCloseable
         final String message = messages.poll(30, TimeUnit.SECONDS);
         assertNotNull(message, "no message came");
         return SigningClient.JSON.readTree(message);
+    }
+
+    /** The next message, which must be of this type. */
+    public JsonNode next(final String type) throws IOException, InterruptedException
+    {
+        final JsonNode message = next();
+        assertEquals(type, message.path("type").asText(), message::toString);
+        return message;
+    }
+
+    /** Gives the code with which the server has closed it. */
+    public CompletableFuture<Integer> closed()
+    {
+        return closed;
+    }
+
+    @Override
+    public CompletionStage<?> onClose(final WebSocket from, final int code, final String reason)
+    {
+        closed.complete(code);
+        return null;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.gavel.trading.ClientGateway;
 import io.gavel.trading.RouteTable;
 import io.gavel.trading.SigningClient;
 import io.gavel.trading.SigningClient.Answer;
+import io.gavel.trading.TextSocket;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
 import io.gavel.trading.service.OrderChange;
@@ -22,11 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -40,10 +37,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -331,7 +324,7 @@ class TradingRoutesTest
     void shouldTransferOnce() throws Exception
     {
         final long second = TradedVenue.done(venue.operator().addAccount(trader.participantId()));
-        final Follower stream = new Follower(",`balances`:false");
+        final TextSocket stream = follow(",`balances`:false");
         stream.next("logon");
 
         assertEquals("999999.7500", done(transfer(trader.accountId(), second)).text("fromBalance"));
@@ -454,83 +447,46 @@ class TradingRoutesTest
     @Test
     void shouldStreamOrdersAndBalancesAndResumeWithoutAGap() throws Exception
     {
-        final Follower first = new Follower("");
+        final TextSocket first = follow("");
         first.next("logon");
         assertEquals("0.0000", first.next("account").findValue("held").asText());
         final Answer placed = done(buy("a", 10, "2.00"));
         final JsonNode told = first.next("execution");
         assertEquals(placed.body(), told.get("order"));
         assertEquals("20.0400", first.next("account").findValue("held").asText());
-        first.socket.abort();
+        first.close();
 
         sell(4, "2.00");
-        final Follower second = new Follower(",`balances`:false,`afterSeq`:" + told.get("seq"));
+        final TextSocket second = follow(",`balances`:false,`afterSeq`:" + told.get("seq"));
         second.next("logon");
         done("DELETE /v1/order?clOrdId=a");
         assertEquals("4", second.next("execution").at("/execution/lastQty").asText());
         assertEquals("CANCELED", second.next("execution").at("/order/ordStatus").asText());
 
-        assertEquals("INVALID_PARAMETER", new Follower(",`afterSeq`:99999999").next("error").get("code").asText());
+        assertEquals("INVALID_PARAMETER", follow(",`afterSeq`:99999999").next("error").get("code").asText());
         TradedVenue.done(trader.sdk().revokeApiKey(trader.keyId()));
-        assertEquals(1008, second.closed.get(20, TimeUnit.SECONDS));
-        assertEquals("UNKNOWN_KEY", new Follower("").next("error").get("code").asText());
+        assertEquals(1008, second.closed().get(20, TimeUnit.SECONDS));
+        assertEquals("UNKNOWN_KEY", follow("").next("error").get("code").asText());
     }
 
     @Test
     void shouldCancelOnDisconnectAndNotBefore() throws Exception
     {
         done(buy("a", 1, "1.00"));
-        final Follower stream = new Follower(",`cancelOnDisconnectMs`:5000");
+        final TextSocket stream = follow(",`cancelOnDisconnectMs`:5000");
         stream.next("logon");
         Awaitility.await().during(Duration.ofSeconds(6)).atMost(Duration.ofSeconds(20))
             .until(() -> done("GET /v1/order?clOrdId=a").text("ordStatus"), "NEW"::equals);
 
-        stream.socket.abort();
+        stream.close();
 
         Awaitility.await().atMost(LONG)
             .until(() -> done("GET /v1/order?clOrdId=a").text("cancelReason"), "DEAD_MAN"::equals);
     }
 
     /** Alice on the private stream. */
-    private final class Follower implements WebSocket.Listener
+    private TextSocket follow(final String options)
     {
-        private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
-        private final CompletableFuture<Integer> closed = new CompletableFuture<>();
-        private final StringBuilder parts = new StringBuilder();
-        private final WebSocket socket = HttpClient.newHttpClient().newWebSocketBuilder()
-            .buildAsync(URI.create(venue.url().replace("http", "ws") + "/v1/private"), this).join();
-
-        Follower(final String options)
-        {
-            final long timeUs = SigningClient.nowUs();
-            socket.sendText(("{`op`:`logon`,`key`:`" + trader.keyId() + "`,`time`:`" + timeUs + "`,`signature`:`" +
-                alice.sign("GET", "/v1/private", timeUs, "") + "`" + options + "}").replace('`', '"'), true);
-        }
-
-        JsonNode next(final String type) throws IOException, InterruptedException
-        {
-            final JsonNode message = SigningClient.JSON.readTree(String.valueOf(messages.poll(30, TimeUnit.SECONDS)));
-            assertEquals(type, message.path("type").asText(), message::toString);
-            return message;
-        }
-
-        @Override
-        public CompletionStage<?> onText(final WebSocket from, final CharSequence text, final boolean isLast)
-        {
-            parts.append(text);
-            if (isLast)
-            {
-                messages.add(parts.toString());
-                parts.setLength(0);
-            }
-            return WebSocket.Listener.super.onText(from, text, isLast);
-        }
-
-        @Override
-        public CompletionStage<?> onClose(final WebSocket from, final int code, final String reason)
-        {
-            closed.complete(code);
-            return null;
-        }
+        return TextSocket.privateStream(venue.url(), trader.keyId(), trader.secret(), options);
     }
 }
