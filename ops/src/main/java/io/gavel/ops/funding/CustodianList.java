@@ -36,8 +36,12 @@ final class CustodianList
     private static final List<PaymentStatus> OF_DEPOSITS = List.of(PENDING, CREDITED, REVERSED);
     private static final int ROWS_MAX = 1_000_000;
 
-    /** A deposit has no id, as the venue knows it by its reference. */
-    record Row(long line, Payment payment)
+    /**
+     * A deposit has no id, as the venue knows it by its reference.
+     *
+     * @param trader whose account it must be; null where the row names nobody.
+     */
+    record Row(long line, Payment payment, String trader)
     {
     }
 
@@ -51,7 +55,7 @@ final class CustodianList
         final List<Row> rows = new ArrayList<>();
         final Map<String, Long> lines = new HashMap<>();
         try (CsvFile csv = CsvFile.open(file, List.of("status", "account", "amount"),
-            List.of("reference", "paymentId", "fee", "clientId", "address", "tag", "asset")))
+            List.of("reference", "paymentId", "fee", "clientId", "address", "tag", "asset", "trader")))
         {
             for (CsvRow row = csv.next(); row != null; row = csv.next())
             {
@@ -64,7 +68,7 @@ final class CustodianList
                     throw row.problem(first != null ? name + " is in line " + first + " too: keep its newest status" :
                         "more than " + ROWS_MAX + " payments: give them in parts, the deposits first");
                 }
-                rows.add(new Row(row.line(), payment));
+                rows.add(new Row(row.line(), payment, trader(row)));
             }
         }
         rows.sort(Comparator.comparingInt(row -> ORDER.indexOf(row.payment.status())));
@@ -100,6 +104,15 @@ final class CustodianList
             text(row, "reference", status == COMPLETED ? 1 : 0, referenceLength()),
             text(row, "clientId", 1, clientIdLength()),
             text(row, "address", 1, addressLength()), text(row, "tag", 0, tagLength()));
+    }
+
+    private static String trader(final CsvRow row) throws TextException
+    {
+        if (!cell(row, "trader").matches("[a-zA-Z0-9._-]{0,32}"))
+        {
+            throw row.wrong("trader", "a participant's name");
+        }
+        return cell(row, "trader").isEmpty() ? null : cell(row, "trader");
     }
 
     private static String cell(final CsvRow row, final String column)

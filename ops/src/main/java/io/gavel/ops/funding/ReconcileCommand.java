@@ -21,6 +21,7 @@ import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,7 +75,7 @@ final class ReconcileCommand extends OperatorCommand
         final List<CustodianList.Row> rows = read(funded);
         for (final CustodianList.Row row : rows)
         {
-            book(desk, row);
+            book(desk.ofTrader(row.trader()), row);
         }
         final PaymentPage unpaid = PaymentList.read(cursor -> desk.open(PaymentKind.WITHDRAWAL, symbol, cursor), 0,
             payment -> payment.status() != PaymentStatus.TAKEN, SHOWN_MAX);
@@ -114,7 +115,10 @@ final class ReconcileCommand extends OperatorCommand
             desk.restate(it, it.status(), it.reference()));
         if (report.isRejected())
         {
-            throw new CommandFailure(file + " line " + row.line() + ": " + Rejections.sentence(report.rejectReason()) +
+            final String cause = report.rejectReason() == RejectReason.ACCOUNT_NOT_OWNED ?
+                "account " + it.accountId() + " does not belong to " + row.trader() + ": see ./gavel account list" :
+                Rejections.sentence(report.rejectReason());
+            throw new CommandFailure(file + " line " + row.line() + ": " + cause +
                 ". Withdrawals still wait: mend that, and give the file again");
         }
     }

@@ -100,6 +100,18 @@ class PretendBankTest
     }
 
     @Test
+    void shouldNotCreditAnAccountThatIsAnotherTraders() throws IOException
+    {
+        Files.writeString(folder.resolve("deposits.txt"),
+            "a %1$d USD 5 CREDITED bob\nb %1$d USD 7 CREDITED alice\n".formatted(alice.accountId()));
+
+        live(steps::add);
+
+        assertTrue(steps.get(0).endsWith("bob: ACCOUNT_NOT_OWNED"), steps::toString);
+        assertEquals(7, alice.balance("USD").intValueExact());
+    }
+
+    @Test
     void shouldHaveAtMost150Lines() throws IOException
     {
         assertTrue(

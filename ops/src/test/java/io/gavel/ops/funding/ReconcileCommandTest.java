@@ -48,6 +48,12 @@ class ReconcileCommandTest extends FundingFixture
             final Path wrong = Files.writeString(folder.resolve("wrong.csv"),
                 "status,account,amount,reference\nCREDITED,2,50,wire-2\nCREDITED,2,1,wire-1\n");
             refused("funding reconcile USD " + wrong + " --end --why restore", "line 3: REFERENCE_REUSED");
+            Files.writeString(wrong, "status,account,amount,reference,trader\n" +
+                "CREDITED,2,50,wire-2,alice\nCREDITED,2,70,wire-3,bob\n");
+            refused("funding reconcile USD " + wrong + " --why restore", "line 3: account 2 does not belong to bob");
+            Files.writeString(wrong, "status,account,amount,paymentId,fee,clientId,address,trader\n" +
+                "TAKEN,2,200," + lost + ",1,lost,token-1,bob\n");
+            refused("funding reconcile USD " + wrong + " --why restore", "line 2: account 2 does not belong to bob");
 
             final Run first = run(reconcile + " --json");
             assertEquals(unpaid, first.json().at("/unpaid/0/paymentId").asText());

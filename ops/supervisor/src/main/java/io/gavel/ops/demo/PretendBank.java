@@ -88,11 +88,12 @@ public final class PretendBank
 
     private CompletableFuture<AdminReport> report(final String[] row)
     {
-        if (row.length != 5 || !row[4].matches("PENDING|CREDITED|REVERSED"))
+        if (row.length < 5 || row.length > 6 || !row[4].matches("PENDING|CREDITED|REVERSED"))
         {
-            throw new IllegalArgumentException("expected reference account asset amount PENDING|CREDITED|REVERSED");
+            throw new IllegalArgumentException(
+                "expected reference account asset amount PENDING|CREDITED|REVERSED, and perhaps the trader's name");
         }
-        return client.funding().reportDeposit(
+        return client.funding().ofTrader(row.length == 6 ? row[5] : null).reportDeposit(
             row[0], Long.parseLong(row[1]), row[2], new BigDecimal(row[3]), PaymentStatus.valueOf(row[4]));
     }
 
