@@ -127,6 +127,7 @@ public final class Examples
         account withdraw 5 1000.00 USD --why "wire 88-2"
         account transfer 5 6 50.00 USD --why "as bob asked"
         account status 5 SUSPENDED --why "identity in doubt"
+        account debts
         account settle 5 USD --why "reversed deposit"
         funding set USD --custodian bank --minimum 10 --fee 1 --approval-above 10000 --why "new bank"
         funding set USD --custodian none --why "the bank is down"

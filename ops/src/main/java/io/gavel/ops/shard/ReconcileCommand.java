@@ -125,7 +125,7 @@ final class ReconcileCommand extends VenueCommand
                 final String amount = asset.toDecimal(restMinor).toPlainString();
                 sums.addObject().put("asset", asset.symbol()).put("amount", amount);
                 others.append("\naccounts owe " + amount + " " + asset.symbol() + " for payments, such as reversed " +
-                    "deposits: find those by ./gavel funding list --all, and collect by ./gavel account settle");
+                    "deposits: list those by ./gavel account debts");
             }
         }
         output.print(document,

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
         AccountAdjustCommand.Deposit.class,
         AccountAdjustCommand.Withdraw.class,
         AccountTransferCommand.class,
+        DebtsCommand.class,
         SettleCommand.class,
     })
 public final class AccountCommand extends CommandGroup

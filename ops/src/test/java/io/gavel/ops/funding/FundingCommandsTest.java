@@ -105,12 +105,15 @@ class FundingCommandsTest extends FundingFixture
         says("funding deposit @alice 1000 USD --reference wire-1 --status reversed" + BANK, "is REVERSED");
         says("account show @alice", "SUSPENDED");
         says("account show @alice", "it owes 700.00 USD");
+        says("account debts", "alice SUSPENDED USD 700.00 0.00");
+        assertEquals(1, run("account debts --json").json().path("debts").size());
         refused("account settle @alice USD --why test", "still owes 700.00 USD");
 
         done("account deposit @alice 500 USD");
         refused("account settle @alice USD --why test", "still owes 200.00 USD");
         done("account deposit @alice 250 USD");
         says("account settle @alice USD --why test", "has paid its debt");
+        assertEquals("no debts", done("account debts"));
 
         assertEquals("50.00 0.00", run("account show @alice --json").json().at("/balances/0/balance").asText() + " " +
             run("account show @alice --json").json().at("/balances/0/debt").asText());
@@ -186,7 +189,7 @@ class FundingCommandsTest extends FundingFixture
         for (final String line : new String[]{ "funding terms", "funding list", "funding take 1 --why test",
             "participant add bank --role CUSTODIAN --new-password-file " + folder.resolve("bank.password"),
             "fees set --maker-rebate 1 --taker 1 --auction 1 --why test", "account settle 1 USD --why test",
-            "key new --withdraw --ed25519 " + publicKey() })
+            "account debts", "key new --withdraw --ed25519 " + publicKey() })
         {
             refused(line, "needs behaviour 10: run ./gavel activate 10");
         }
