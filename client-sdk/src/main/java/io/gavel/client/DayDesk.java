@@ -125,7 +125,8 @@ public final class DayDesk
 
     private CompletableFuture<AdminReport> halt(final int instrumentId)
     {
-        return operator.submit(message(new HaltEncoder()).instrumentId(instrumentId).why(operator.why()));
+        return operator.submit(message(new HaltEncoder()).instrumentId(instrumentId).why(operator.why())
+            .stopKey(instrumentId == THE_MARKET ? operator.route().newStopKey() : 0));
     }
 
     /**

@@ -464,9 +464,11 @@ public final class GavelClient implements AutoCloseable
         AdminChecks.check(accountId >= 0, "accountId " + accountId + ": expected an account, or 0 for all");
         final Scope scope = accountId == 0 ? Scope.PARTICIPANT : Scope.ACCOUNT;
         final long ownerId = accountId == 0 ? participantId() : accountId;
+        final long key = route.newStopKey();
         return submit(isEngaged ?
-            message(new KillEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED) :
-            message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED), null);
+            message(new KillEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED).stopKey(key) :
+            message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED).stopKey(key),
+            null);
     }
 
     /**

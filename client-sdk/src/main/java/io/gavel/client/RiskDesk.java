@@ -59,14 +59,16 @@ public final class RiskDesk
     public CompletableFuture<AdminReport> kill(final Scope scope, final long ownerId)
     {
         AdminChecks.owner(scope, ownerId);
-        return operator.submit(message(new KillEncoder()).ownerId(ownerId).scope(scope).why(operator.why()));
+        return operator.submit(message(new KillEncoder()).ownerId(ownerId).scope(scope).why(operator.why())
+            .stopKey(operator.route().newStopKey()));
     }
 
     /** Releases a kill switch, as {@link #kill} engages it; what it cancelled stays cancelled. */
     public CompletableFuture<AdminReport> release(final Scope scope, final long ownerId)
     {
         AdminChecks.owner(scope, ownerId);
-        return operator.submit(message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(operator.why()));
+        return operator.submit(message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(operator.why())
+            .stopKey(operator.route().newStopKey()));
     }
 
     /**

@@ -1,7 +1,11 @@
 package io.gavel.client;
 
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /**
  * Where the calls of a client go: to one cluster, or by a router to all shards or to one of them.
@@ -46,6 +50,15 @@ record Route(ClientCore core, ShardRouter router, int shardId)
     {
         return isSharded() ? router.submit(message, instrument, onBehalfOf, shardId, future) :
             core.submit(message, instrument, future);
+    }
+
+    /** For a halt or a kill switch that goes to all shards, each of which gets its copy too. Else 0. */
+    long newStopKey()
+    {
+        final boolean isKnown = isSpread() && Stream.concat(Stream.of(core), router.cores.others().stream())
+            .allMatch((each) -> SchemaVersion.numberOf(each.session().behaviourVersion()) >= SchemaVersion.STOP_KEYS);
+
+        return isKnown ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : 0;
     }
 
     /** What an open order trades; null where this client has not seen it. */

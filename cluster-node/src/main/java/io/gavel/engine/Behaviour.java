@@ -33,6 +33,9 @@ public final class Behaviour
     /** Brings funding, onboarding, rebates and fee tiers. */
     public static final int TENTH = 10;
 
+    /** Keeps late copies from repeating or undoing halts and kill switches, and ends busts with a move for good. */
+    public static final int ELEVENTH = 11;
+
     // Newest version that this build can execute.
     private final int versionMax;
     private final List<Runnable> schemaTasks = new ArrayList<>();

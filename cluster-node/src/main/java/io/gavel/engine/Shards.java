@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.participant.Connection;
@@ -22,11 +23,16 @@ import java.util.List;
 /** The map of shards, and this shard's place in it. */
 public final class Shards
 {
+    private static final int STOP_KEYS_MAX = 1_024;
     private static final long BLIND_FOR_NS = 7 * 86_400_000_000_000L;
     private static final int REPORT_TIME_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
 
     public final CopyLog copies = new CopyLog();
+    /** Of the newest halts and kill switches that this shard has taken from clients, beside their copies. */
+    public final RequestKeys stopKeys = new RequestKeys(STOP_KEYS_MAX, 0);
+    /** The key of the newest such halt of the market, until its copy has come or a client resumes; else 0. */
+    public long directHaltKey;
     public int ownId;
     /** The count of changes with which the move began that is under way; 0 where there is none. */
     public long moveId;

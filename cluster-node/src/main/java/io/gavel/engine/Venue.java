@@ -101,10 +101,11 @@ public record Venue(
         return accountExposures.owner(orders.accountExposure(slot));
     }
 
-    /** The request keys of a trader, or those {@link RequestKeys#OF_OPERATORS}. */
+    /** The request keys of a trader, or those {@link RequestKeys#OF_OPERATORS} or {@link RequestKeys#OF_STOPS}. */
     public RequestKeys requestKeys(final int participantId)
     {
-        return RequestKeys.OF_OPERATORS == participantId ? requestKeys : participants.get(participantId).requestKeys();
+        return RequestKeys.OF_OPERATORS == participantId ? requestKeys :
+            RequestKeys.OF_STOPS == participantId ? shards().stopKeys : participants.get(participantId).requestKeys();
     }
 
     /** The number of the day, which the day's limits count by: from 1. */

@@ -44,6 +44,9 @@ public final class SchemaVersion
     /** The version that brings funding, onboarding, rebates and fee tiers. */
     public static final int FUNDING = 11;
 
+    /** The version by which a shard knows the copy of a halt or a kill switch that it has executed already. */
+    public static final int STOP_KEYS = 12;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

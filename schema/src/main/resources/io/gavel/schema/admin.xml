@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="11"
+                   version="12"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">
@@ -184,6 +184,7 @@
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="instrumentId" id="2" type="int32" description="0 for the market"/>
         <field name="why" id="3" type="Why"/>
+        <field name="stopKey" id="4" type="int64" sinceVersion="12" description="above 0 where the sender gives this command to every shard, each time with the same key; else 0"/>
     </sbe:message>
 
     <sbe:message name="ResumeTrading" id="13" description="Ends a halt">
@@ -209,6 +210,7 @@
         <field name="ownerId" id="2" type="int64" description="account or participant; 0 for the market"/>
         <field name="scope" id="3" type="Scope"/>
         <field name="why" id="4" type="Why"/>
+        <field name="stopKey" id="5" type="int64" sinceVersion="12" description="above 0 where the sender gives this command to every shard, each time with the same key; else 0"/>
     </sbe:message>
 
     <sbe:message name="Release" id="16" description="Releases a kill switch; what it cancelled stays cancelled">
@@ -216,6 +218,7 @@
         <field name="ownerId" id="2" type="int64" description="account or participant; 0 for the market"/>
         <field name="scope" id="3" type="Scope"/>
         <field name="why" id="4" type="Why"/>
+        <field name="stopKey" id="5" type="int64" sinceVersion="12" description="above 0 where the sender gives this command to every shard, each time with the same key; else 0"/>
     </sbe:message>
 
     <sbe:message name="SetAccountStatus" id="17" description="Suspending or closing an account cancels its orders; closing is for good">
@@ -412,6 +415,7 @@
         <field name="scope" id="3" type="Scope"/>
         <field name="engagedBy" id="4" type="uint8" description="1 an operator or a risk officer, 2 the trader, 3 both"/>
         <field name="why" id="5" type="Why"/>
+        <field name="stopKey" id="6" type="int64" sinceVersion="12" description="of the Kill or Release that it comes from"/>
     </sbe:message>
 
     <sbe:message name="EndMove" id="54" sinceVersion="10" description="Only as a copy: the asset has arrived, or the new shard is filled">

@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="11"
+                   version="12"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
@@ -307,7 +307,7 @@
     </sbe:message>
 
     <sbe:message name="SnapshotRequestKeys" id="27" description="Movements of money and shares that were asked for, by ascending participant, oldest first">
-        <field name="participantId" id="5" type="int32" description="a trader; -1 for the keys that operators share"/>
+        <field name="participantId" id="5" type="int32" description="a trader; -1 for the keys that operators share; from version 12, -2 for the stopKeys that a shard has executed"/>
         <group name="keys" id="1" dimensionType="groupSizeEncoding">
             <field name="key" id="2" type="int64"/>
             <field name="digest" id="3" type="int64"/>
@@ -435,6 +435,7 @@
         <field name="moveSourceId" id="6" type="int32"/>
         <field name="restored" id="7" type="uint8"/>
         <field name="copyDigest" id="11" type="int64" description="of all changes before the first SnapshotCopy"/>
+        <field name="directHaltKey" id="12" type="int64" sinceVersion="12" description="stopKey of a halt of the market whose copy has not come; else 0"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>

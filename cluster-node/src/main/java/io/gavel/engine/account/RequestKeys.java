@@ -16,6 +16,8 @@ public final class RequestKeys
     public static final int TRADER_KEYS_MAX = 1_024;
     /** In place of a trader's id. */
     public static final int OF_OPERATORS = -1;
+    /** In place of a trader's id: the keys of the halts and kill switches that a shard has taken from clients. */
+    public static final int OF_STOPS = -2;
 
     private static final long OPERATORS_SALT = 0x14057B7EF767814FL;
     private static final int FIELDS = 3;

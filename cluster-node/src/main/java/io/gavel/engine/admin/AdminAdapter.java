@@ -237,9 +237,9 @@ public final class AdminAdapter
             else if (capacity.hasRoomFor(message.templateId()))
             {
                 execute();
-                if (NONE == answer.reason && !isRepeat)
+                if (!isRepeat)
                 {
-                    shards.onDone(message);
+                    shards.onAnswered(message, answer.reason);
                 }
             }
             else

@@ -1,6 +1,7 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.Behaviour;
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
@@ -272,8 +273,11 @@ final class LedgerCommands
         final boolean isOtherSymbol =
             null != instruments.get(namedId) &&
             instruments.newestId(namedId) != instruments.newestId(trade.instrumentId());
+        // This shard does not know whether the asset was split while it was away.
+        final boolean isBeforeMove = venue.behaviour().version() >= Behaviour.ELEVENTH &&
+            instruments.hasBeenElsewhereSince(trade.instrumentId());
 
-        return isOtherSymbol ? UNKNOWN_TRADE :
+        return isOtherSymbol || isBeforeMove ? UNKNOWN_TRADE :
             trade.busted() ? TRADE_BUSTED :
             epochs.seq(matchId) <= tradesBeforeSplit ? RejectReason.TRADE_BEFORE_SPLIT :
             venue.corporateAction().freezes(instrument) ? RejectReason.ACTION_UNDER_WAY :

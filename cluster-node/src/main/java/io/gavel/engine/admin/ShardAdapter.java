@@ -123,6 +123,8 @@ public final class ShardAdapter
         if (shards.isSharded())
         {
             shards.restored(true);
+            // The resume that ended this halt may be lost, and then its copy has to do that.
+            shards.directHaltKey = 0;
             if (0 == shards.ownId)
             {
                 merges.onOwnRestore();

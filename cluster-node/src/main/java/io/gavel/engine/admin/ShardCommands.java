@@ -89,6 +89,7 @@ public final class ShardCommands
     private final Shards shards;
     private final ListingCommands listings;
     private final FundsMoves moves;
+    private final DirectStops stops;
     private final InboundMessage copy = new InboundMessage();
     private RejectReason refusal;
 
@@ -99,6 +100,7 @@ public final class ShardCommands
         venue = admin.venue;
         shards = venue.shards();
         moves = new FundsMoves(venue, admin.events);
+        stops = new DirectStops(venue);
     }
 
     /** Where a command takes effect on a venue with shards. */
@@ -171,15 +173,19 @@ public final class ShardCommands
     }
 
     /** Keeps what a client's command has changed for the other shards, if they are to get it. */
-    void onDone(final InboundMessage command)
+    void onAnswered(final InboundMessage command, final RejectReason reason)
     {
+        if (NONE == reason || ALREADY_SO == reason)
+        {
+            stops.onDirect(command);
+        }
         final boolean logsItself = switch (command.templateId())
         {
             case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID, AddShardDecoder.TEMPLATE_ID,
                 MoveAssetDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
-        if (!logsItself && shards.isSharded() && reach(command).crossesShards() && shards.mayLogCopy())
+        if (NONE == reason && !logsItself && shards.isSharded() && reach(command).crossesShards() && shards.mayLogCopy())
         {
             shards.copies.add(command.bytes());
         }
@@ -237,7 +243,7 @@ public final class ShardCommands
         refusal = NONE;
         final boolean isWhole = CopiedCommands.forEach(page, (cursorAfter, buffer, offset, length) ->
         {
-            refusal = 0 == length ? NONE : execute(buffer, offset, length, sessionId);
+            refusal = 0 == length ? NONE : execute(page, buffer, offset, length, sessionId);
             if (NONE == refusal)
             {
                 onTaken.accept(cursorAfter, Arrays.copyOfRange(page, offset, offset + length));
@@ -249,7 +255,8 @@ public final class ShardCommands
         return isWhole || NONE != refusal ? refusal : RejectReason.MALFORMED_COMMAND;
     }
 
-    private RejectReason execute(final DirectBuffer buffer, final int offset, final int length, final long sessionId)
+    private RejectReason execute(
+        final byte[] page, final DirectBuffer buffer, final int offset, final int length, final long sessionId)
     {
         copy.wrap(buffer, offset, length, venue.behaviour().schema());
         if (NONE != copy.reason() || InboundMessage.Kind.ADMIN != copy.kind() || !mayBeCopy())
@@ -257,7 +264,7 @@ public final class ShardCommands
             return NONE != copy.reason() ? copy.reason() : RejectReason.MALFORMED_COMMAND;
         }
         admin.events.flushIfHalfFull();
-        final RejectReason reason = admin.onCopy(copy, sessionId);
+        final RejectReason reason = stops.onCopy(copy, page, offset) ? admin.onCopy(copy, sessionId) : NONE;
 
         return ALREADY_SO == reason || RejectReason.NOT_HALTED == reason ? NONE : reason;
     }

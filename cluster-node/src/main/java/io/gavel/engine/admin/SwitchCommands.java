@@ -41,13 +41,13 @@ final class SwitchCommands
     /** Emits AdminReport, KillSwitchSet, and the reports and OrderDeleted of the orders that it cancels. */
     void onKill(final KillDecoder command)
     {
-        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), true);
+        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), true, command.stopKey());
     }
 
     /** Emits AdminReport and KillSwitchSet. */
     void onRelease(final ReleaseDecoder command)
     {
-        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), false);
+        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), false, command.stopKey());
     }
 
     void onCopy(final SetSwitchDecoder command)
@@ -60,7 +60,7 @@ final class SwitchCommands
         }
     }
 
-    private void decide(final Scope scope, final long ownerId, final boolean isEngaged)
+    private void decide(final Scope scope, final long ownerId, final boolean isEngaged, final long stopKey)
     {
         final int id = Scope.MARKET == scope ? 0 : (int)ownerId;
         final int all = switches.engagedBy(scope, id);
@@ -84,9 +84,8 @@ final class SwitchCommands
             set(scope, id, after);
             if (shards.isSharded() && !isDirect)
             {
-                shards.copies.add(
-                    Commands.bytes(
-                    Commands.begin(new SetSwitchEncoder()).scope(scope).ownerId(id).engagedBy((short)after)));
+                shards.copies.add(Commands.bytes(Commands.begin(new SetSwitchEncoder())
+                    .scope(scope).ownerId(id).engagedBy((short)after).stopKey(Math.max(0, stopKey))));
             }
         }
     }

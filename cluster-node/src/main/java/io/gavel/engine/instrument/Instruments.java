@@ -127,6 +127,17 @@ public final class Instruments
         return id;
     }
 
+    /** Whether an instrument's symbol has traded on another shard since, and is no longer there. */
+    public boolean hasBeenElsewhereSince(final int instrumentId)
+    {
+        int id = instrumentId;
+        while (0 != id && !get(id).trading().wasElsewhere)
+        {
+            id = get(id).trading().successorId;
+        }
+        return 0 != id;
+    }
+
     /** Why a command can't be for an instrument, which may be null: NONE where it is listed. */
     public RejectReason checkListed(final Instrument instrument)
     {

@@ -44,7 +44,7 @@ final class ShardRecords
             writer.begin(new SnapshotShardsEncoder()).copyCursor(shards.copies.firstCursor())
             .copyDigest(shards.copies.digest(shards.copies.firstCursor()))
             .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId)
-            .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId)
+            .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId).directHaltKey(shards.directHaltKey)
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
         shards.merged.restores().forEach((each) -> restores.next().afterSeq(each.afterSeq()).epoch(each.epoch()));
@@ -80,6 +80,7 @@ final class ShardRecords
         shards.ownId = from.shardId();
         shards.copies.begin(from.copyCursor(), from.copyDigest());
         shards.moveId = from.moveId();
+        shards.directHaltKey = Math.max(0, from.directHaltKey());
         shards.termsCursor = from.termsCursor();
         shards.movingAssetId = from.movingAssetId();
         shards.moveSourceId = from.moveSourceId();

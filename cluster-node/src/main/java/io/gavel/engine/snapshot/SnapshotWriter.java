@@ -151,7 +151,7 @@ public final class SnapshotWriter extends RecordWriter
         writeKilled(Scope.PARTICIPANT, 0, venue.participants().count());
         writeFees();
         sections.accept(() -> tables.writeTraded());
-        for (int id = RequestKeys.OF_OPERATORS; id < venue.participants().count(); id++)
+        for (int id = RequestKeys.OF_STOPS; id < venue.participants().count(); id++)
         {
             writeRequestKeys(id);
         }
