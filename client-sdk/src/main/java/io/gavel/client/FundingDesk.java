@@ -163,7 +163,8 @@ public final class FundingDesk
 
     /**
      * The custodian reports a deposit. It is safe to repeat for good, and in any order, because a deposit never goes
-     * back to an earlier status. On a venue with shards, a reversal needs a client of all shards.
+     * back to an earlier status. On a venue with shards, a reversal needs a client of all shards. It is rejected with
+     * {@code SHARD_NOT_READY} while money that it may need is out of reach: send it again later.
      *
      * @param reference names it among the asset's deposits: 1 to 96 printable ASCII characters without spaces.
      * @param status    PENDING, CREDITED or REVERSED.

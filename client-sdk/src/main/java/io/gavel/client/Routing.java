@@ -199,6 +199,13 @@ final class Routing
         clOrdId = clientId;
     }
 
+    /** Whether the venue makes a debt of what the account lacks. That must not follow from a shard's silence. */
+    boolean mayLend()
+    {
+        return header.schemaId() == ReportDepositDecoder.SCHEMA_ID &&
+            (templateId() == ReportDepositDecoder.TEMPLATE_ID || templateId() == RestateWithdrawalDecoder.TEMPLATE_ID);
+    }
+
     boolean setsTimer()
     {
         return header.schemaId() == SetDeadMansTimerDecoder.SCHEMA_ID &&

@@ -143,11 +143,28 @@ final class ShardReads
             }));
     }
 
-    /** One that is under way on any shard; else the newest of shard 0, or of another if it has had none. */
+    /** One that is under way on any shard; else the one that began last. */
     CompletableFuture<Optional<CorporateAction>> corporateAction()
     {
-        return askAll(Message.ONESELF, Queries::corporateAction)
+        return cores.fresh()
+            .thenCompose((placement) -> Futures.all(cores.filled().mapToObj(this::newestAction).toList()))
             .thenApply((parts) -> parts.stream().flatMap(Optional::stream)
-            .min(Comparator.comparing((each) -> !each.isUnderWay())));
+            .max(Comparator.comparing((Begun each) -> each.action.isUnderWay()).thenComparing(Begun::timeNs))
+            .map(Begun::action));
+    }
+
+    private record Begun(CorporateAction action, long timeNs)
+    {
+    }
+
+    // The log lacks the actions from before behaviour 8, which are older than any shard.
+    private CompletableFuture<Optional<Begun>> newestAction(final int shardId)
+    {
+        final CompletableFuture<Optional<CorporateAction>> asked = cores.ask(shardId, Queries.corporateAction());
+
+        return (shardId == 0 ? asked : unlessRefused(asked).thenApply((answer) -> answer.flatMap((each) -> each)))
+            .thenCompose((newest) -> newest.isEmpty() ? completedFuture(Optional.empty()) :
+            cores.ask(shardId, Queries.corporateActions(newest.get().actionId() - 1)).thenApply(
+            (notices) -> Optional.of(new Begun(newest.get(), notices.isEmpty() ? 0 : notices.get(0).timeNs()))));
     }
 }

@@ -240,7 +240,7 @@ final class Trip<T extends Report> implements Lanes.Step
             {
                 if (!mayGo)
                 {
-                    return completedFuture(notEmpty());
+                    return completedFuture(refusal(RejectReason.ACCOUNT_NOT_EMPTY));
                 }
                 final CompletableFuture<T> first = send(shardId, false);
                 sent.complete(null);
@@ -258,9 +258,9 @@ final class Trip<T extends Report> implements Lanes.Step
     }
 
     @SuppressWarnings("unchecked")
-    private T notEmpty()
+    private T refusal(final RejectReason reason)
     {
-        return (T)new AdminReport(0, 0, 0, 0, 0, routing.templateId(), RejectReason.ACCOUNT_NOT_EMPTY, "");
+        return (T)new AdminReport(0, 0, 0, 0, 0, routing.templateId(), reason, "");
     }
 
     private CompletableFuture<T> send(final int shardId, final boolean isFunded)
@@ -303,7 +303,8 @@ final class Trip<T extends Report> implements Lanes.Step
         final long wantedMinor = worthMinor == Funding.ALL ? worthMinor : worthMinor + worthMinor / FEE_MARGIN;
 
         return (need == null ? completedFuture(false) : search.gather(need, wantedMinor, worthMinor))
-            .thenCompose((goesOn) -> send(shardId, !goesOn || round == FUNDINGS_MAX))
+            .thenCompose((goesOn) -> routing.mayLend() && (goesOn ? round == FUNDINGS_MAX : search.isCutShort()) ?
+            completedFuture(refusal(RejectReason.SHARD_NOT_READY)) : send(shardId, !goesOn || round == FUNDINGS_MAX))
             .thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
             fund(shardId, next, round + 1, search) : completedFuture(next));
     }

@@ -2,8 +2,9 @@ package io.gavel.sandbox;
 
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
-import io.gavel.client.GavelOperator;
 import io.gavel.client.LedgerDesk;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
@@ -13,15 +14,13 @@ import io.gavel.client.RiskLimit;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
-import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -29,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import static io.gavel.sandbox.ShardedVenue.await;
@@ -38,81 +36,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The SDK on three shards: AAA trades on shard 0, BBB on shard 1 and CCC on shard 2. */
-class ShardsTest
+/** The SDK on three shards. */
+class ShardsTest extends TwoTradersOnShards
 {
-    private final ShardedVenue venue = new ShardedVenue();
-    private final GavelOperator operator = venue.operator.operator();
-    private final List<ExecutionReport> reports = new CopyOnWriteArrayList<>();
-    private GavelClient buyer;
-    private GavelClient seller;
-    private long buyerAccount;
-    private long sellerAccount;
-
-    @BeforeEach
-    void start()
-    {
-        done(operator.addAsset("USD", 2));
-        buyerAccount = addTrader("buyer");
-        done(operator.deposit(buyerAccount, "USD", new BigDecimal(1_000)));
-        list("AAA", 0);
-        venue.addShard();
-        venue.addShard();
-        list("BBB", 1);
-        list("CCC", 2);
-        sellerAccount = addTrader("seller");
-        List.of("AAA", "BBB", "CCC")
-            .forEach((asset) -> done(operator.deposit(sellerAccount, asset, new BigDecimal(500))));
-        buyer = GavelClient.connect(venue.context("buyer").allShards().executionListener(reports::add));
-        seller = GavelClient.connect(venue.context("seller").allShards());
-    }
-
-    @AfterEach
-    void end()
-    {
-        try
-        {
-            await(venue.operator.shards().settled());
-            assertEquals(1, IntStream.range(0, 3).mapToObj((id) -> await(venue.operator.shards().copiedHash(id)))
-                .distinct().count());
-        }
-        finally
-        {
-            CloseHelper.closeAll(buyer, seller, venue);
-        }
-    }
-
-    private long addTrader(final String name)
-    {
-        return done(operator.addAccount(
-            (int)done(operator.addParticipant(name, Sandbox.PASSWORD.toCharArray(), Role.TRADER))));
-    }
-
-    private void list(final String symbol, final int shardId)
-    {
-        done(operator.addAsset(symbol, 0));
-        if (shardId > 0)
-        {
-            venue.move(symbol, shardId);
-        }
-        done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
-    }
-
-    private ExecutionReport buy(final String symbol, final long quantity)
-    {
-        return await(buyer.placeOrder(NewOrder.limit(symbol, Side.BUY, quantity, "10").account(buyerAccount)));
-    }
-
-    private ExecutionReport sell(final String symbol, final long quantity)
-    {
-        return await(seller.placeOrder(NewOrder.limit(symbol, Side.SELL, quantity, "10").account(sellerAccount)));
-    }
-
-    private int balance(final long accountId, final String asset)
-    {
-        return await(venue.operator.account(accountId)).balance(asset).balance().intValueExact();
-    }
-
     @Test
     void shouldPayAnOrderOnAnyShardWithAllTheCashAndNoMore()
     {
@@ -284,5 +210,56 @@ class ShardsTest
         assertEquals(List.of("AAA", "DDD"), buyer.instruments().stream().map(Listing::symbol).toList());
         assertEquals(ExecType.NEW, buy("DDD", 1).execType());
         assertEquals(RejectReason.INSTRUMENT_DELISTED, buy("CCC", 1).rejectReason());
+    }
+
+    @Test
+    void shouldNotBustATradeOfAnAssetThatHasBeenOnAnotherShardSince()
+    {
+        sell("AAA", 10);
+        buy("AAA", 10);
+        venue.move("AAA", 1);
+        done(operator.corporateActions().split("AAA", 2, 1, CorporateActionDesk.Payment.NONE, 0));
+        venue.move("AAA", 0);
+
+        assertEquals(RejectReason.UNKNOWN_TRADE, await(operator.ledger().bustTrade(1, "AAA")).rejectReason());
+        assertEquals(20, balance(buyerAccount, "AAA"));
+
+        sell("AAA", 1);
+        buy("AAA", 1);
+        done(operator.ledger().bustTrade(2, "AAA"));
+    }
+
+    @Test
+    void shouldNameTheNewestCorporateActionOfAnyShard()
+    {
+        for (final String symbol : List.of("AAA", "CCC", "BBB", "AAA"))
+        {
+            venue.shards.forEach((shard) -> shard.clock().advance(Duration.ofSeconds(1)));
+            done(operator.corporateActions().split(symbol, 2, 1, CorporateActionDesk.Payment.NONE, 0));
+
+            assertEquals(symbol, await(venue.operator.assets())
+                .get(await(operator.corporateActions().newest()).orElseThrow().assetId() - 1).symbol());
+        }
+    }
+
+    @Test
+    void shouldMakeNoDebtOfMoneyThatIsOutOfReach()
+    {
+        final FundingDesk bank = venue.operator.funding();
+        final BigDecimal amount = new BigDecimal(500);
+        done(bank.setTerms(new FundingTerms("USD",
+            (int)done(operator.addParticipant("bank", Sandbox.PASSWORD.toCharArray(), Role.CUSTODIAN)),
+            BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
+        done(bank.reportDeposit("wire-1", sellerAccount, "USD", amount, PaymentStatus.CREDITED));
+        await(venue.operator.shards().moveFunds(sellerAccount, "USD", amount, 0, 1));
+        venue.stopCourier();
+
+        assertEquals(RejectReason.SHARD_NOT_READY,
+            await(bank.reportDeposit("wire-1", sellerAccount, "USD", amount, PaymentStatus.REVERSED)).rejectReason());
+
+        venue.startCourier();
+        done(bank.reportDeposit("wire-1", sellerAccount, "USD", amount, PaymentStatus.REVERSED));
+        assertEquals(AccountStatus.VERIFIED, await(venue.operator.account(sellerAccount)).status());
+        assertEquals(0, balance(sellerAccount, "USD"));
     }
 }

@@ -57,6 +57,7 @@ public final class Funding
         private final IntFunction<CompletableFuture<?>> executed;
         // By shard: its totals as they were last read. A shard that has none is left out.
         private volatile Map<Integer, List<FundsPage.Row>> seen = Map.of();
+        private volatile boolean hasLeftOut;
 
         /**
          * @param executed says when a shard has executed the sender's commands. They may free funds, and a question
@@ -87,6 +88,7 @@ public final class Funding
                         ShardQueries.send(need.accountId, need.assetId, need.shardId, wantedMinor, true))));
                 }
             }
+            hasLeftOut = questions.size() < links.count() - 1;
             final List<CompletableFuture<Boolean>> fetches = new ArrayList<>();
             questions.forEach((sourceId, question) -> fetches.add(question.thenCompose((sent) ->
                 sent.amountMinor() == 0 ? completedFuture(false) :
@@ -113,6 +115,12 @@ public final class Funding
             });
 
             return goesOn;
+        }
+
+        /** Whether the search has ended without hearing from every shard, or with funds still in transit. */
+        public boolean isCutShort()
+        {
+            return timeUp.isDone() || hasLeftOut;
         }
 
         // No shard had anything to send. But funds may be in transit, or may have come and gone since the last try.

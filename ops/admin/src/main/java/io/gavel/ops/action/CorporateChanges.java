@@ -83,7 +83,7 @@ public final class CorporateChanges
             final CompletableFuture<AdminReport> answer = command.apply(actor.operator().corporateActions());
             explainFunding(actor.client(), asset, VenueOptions.await(answer));
             final long actionId = actor.send(operator -> answer);
-            return awaitEnd(home(actor.client(), asset), actionId);
+            return awaitEnd(home(actor.client(), asset), asset, actionId);
         });
     }
 
@@ -122,11 +122,16 @@ public final class CorporateChanges
             .map(asset -> client.shards().placement().home(asset.assetId()).shardId()).orElse(0));
     }
 
-    private static Outcome awaitEnd(final GavelClient client, final long actionId) throws InterruptedException
+    // A request that is repeated after a move gets the former shard's id, which may be another action's here.
+    private static Outcome awaitEnd(final GavelClient client, final String symbol, final long actionId)
+        throws InterruptedException
     {
-        final CorporateAction newest = new Patience(END_TIMEOUT, POLL_MS)
-            .poll(() -> newest(client).orElseThrow(), action -> action.actionId() != actionId || !action.isUnderWay());
-        return newest.actionId() == actionId ? outcome(client, newest) : new Outcome(
+        final List<Asset> assets = VenueOptions.await(client.assets());
+        final Optional<CorporateAction> ours = new Patience(END_TIMEOUT, POLL_MS).poll(
+            () -> newest(client).filter(action -> action.actionId() == actionId &&
+            (symbol == null || assets.get(action.assetId() - 1).symbol().equals(symbol))),
+            found -> found.filter(CorporateAction::isUnderWay).isEmpty());
+        return ours.isPresent() ? outcome(client, ours.get()) : new Outcome(
             Output.object().put("actionId", actionId).put("underWay", false), "the action " + actionId + " has ended");
     }
 
