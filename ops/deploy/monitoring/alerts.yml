@@ -349,4 +349,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Accounts have debts on shard {{ $labels.shard }} since a restore or a reversed deposit.
-          action: List them by gavel shard reconcile, and collect each by gavel shard settle.
+          action: List them by gavel account debts, and collect each by gavel account settle.

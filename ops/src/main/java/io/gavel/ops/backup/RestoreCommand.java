@@ -98,7 +98,9 @@ public final class RestoreCommand extends GavelCommand
             .setAll(witnesses.document(result.eventSeq())),
             choice + text(result) + powerCut(from) + "\n" + witnesses.text(result.eventSeq()) +
             "\nstart the nodes on them, then compare by ./gavel hash" +
-            (result.shardId().orElse(0) > 0 ? " --shard " + result.shardId().orElseThrow() : "") + "\n" + (beginsEpoch ?
+            (result.shardId().orElse(0) > 0 ? " --shard " + result.shardId().orElseThrow() : "") +
+            (result.shardId().isEmpty() ? "" : ": it is equal until a courier brings funds or changes") +
+            "\n" + (beginsEpoch ?
             "the venue begins a new epoch: its gateways go back by themselves, and tell their users what was lost" :
             "the venue begins no epoch, which takes behaviour 4: lost ids will come again. Start its client gateways " +
             "on blank directories, and tell the participants") + (result.shardId().isEmpty() ? "" :
@@ -163,10 +165,10 @@ public final class RestoreCommand extends GavelCommand
             .filter(folder -> new VenueFolder(folder).exists());
     }
 
-    // A machine's folder may be in the operator's.
-    private static List<URI> gatewaysAround(final Path target) throws IOException
+    // A further shard's folder lies in its machine's as a node's directory does. That may be in the operator's.
+    static List<URI> gatewaysAround(final Path target) throws IOException
     {
-        final Path folder = folderAround(target).orElse(null);
+        final Path folder = folderAround(target).map(own -> folderAround(own).orElse(own)).orElse(null);
         if (folder == null)
         {
             return List.of();

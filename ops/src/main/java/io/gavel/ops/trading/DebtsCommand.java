@@ -6,6 +6,7 @@ import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
@@ -30,7 +31,11 @@ final class DebtsCommand extends QueryCommand
     @Override
     protected void run(final GavelClient client) throws InterruptedException
     {
-        Behaviours.require(client, SchemaVersion.FUNDING, "the list of debts");
+        if (!Behaviours.has(client, SchemaVersion.FUNDING))
+        {
+            throw new CommandFailure(Behaviours.needed(SchemaVersion.FUNDING, "this list") +
+                (client.isSharded() ? ", or list the debts by ./gavel shard reconcile" : ""));
+        }
         final ObjectNode document = Output.object();
         final ArrayNode rows = document.putArray("debts");
         final Table table = new Table(">ACCOUNT", "PARTICIPANT", "STATUS", "ASSET", ">DEBT", ">AVAILABLE");

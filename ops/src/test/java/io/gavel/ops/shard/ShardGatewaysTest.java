@@ -56,6 +56,18 @@ class ShardGatewaysTest
     }
 
     @Test
+    void shouldAskTheClientGatewayWhichJoinsTheTradesOfAMovedSymbol() throws IOException
+    {
+        final VenueFile known = VenueFile.read(file);
+        new VenueFile(known.members(), known.gateway(), shard("JOINED", 0).gateway(), Map.of(), null)
+            .withShards(known.shards()).write(file);
+
+        Run.of("trades", "AAPL", "--venue=" + file);
+
+        assertEquals(List.of("JOINED"), askedForTrades);
+    }
+
+    @Test
     void shouldShowTheMarketsOfAllShardsByTheirTrades()
     {
         final Run run = Run.of("top", "--for=1s", "--venue=" + file);

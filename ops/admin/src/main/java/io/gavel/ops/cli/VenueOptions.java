@@ -402,6 +402,14 @@ public final class VenueOptions
         return gateway(output);
     }
 
+    /** Where a symbol's history is whole. After a move, only the client gateway joins that of both shards. */
+    public URI history(final Output output, final String symbol) throws IOException, InterruptedException
+    {
+        final URI joining = gateway != null || venue(output).shards().isEmpty() ? null : venue(output).clientGateway();
+        return joining != null && "http".equals(joining.getScheme()) &&
+            NodeStatus.json(joining.resolve("/v1/time")).isPresent() ? joining : gateway(output, symbol);
+    }
+
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
     public GavelClient connectOperator(final Output output) throws IOException
     {

@@ -209,7 +209,7 @@ final class ShardFindings
         return led.stream().filter((each) -> each.path("assetsOwed").asLong() > 0).map((each) -> warning(
             "Accounts have debts since a restore or a reversed deposit.",
             "Shard " + each.path("id") + " has lent what accounts could not pay.",
-            "List the debts by ./gavel shard reconcile, and collect each by ./gavel shard settle."));
+            "List the debts by ./gavel account debts, and collect each by ./gavel account settle."));
     }
 
     private static Verdict warning(final String sentence, final String reason, final String nextStep)
