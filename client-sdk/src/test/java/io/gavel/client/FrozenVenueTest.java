@@ -81,7 +81,8 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047", "17d9014d", "bef1be7e", "f38f4288"})
+    @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047", "17d9014d", "bef1be7e", "f38f4288",
+        "cc4a01dd"})
     void shouldStartOnTheReleasedNodeAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);
