@@ -1,7 +1,6 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.Behaviour;
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;

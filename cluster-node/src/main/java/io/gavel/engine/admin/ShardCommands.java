@@ -185,7 +185,8 @@ public final class ShardCommands
                 MoveAssetDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
-        if (NONE == reason && !logsItself && shards.isSharded() && reach(command).crossesShards() && shards.mayLogCopy())
+        if (NONE == reason && !logsItself && shards.isSharded() && reach(command).crossesShards() &&
+            shards.mayLogCopy())
         {
             shards.copies.add(command.bytes());
         }
