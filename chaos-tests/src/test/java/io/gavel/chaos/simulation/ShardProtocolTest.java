@@ -82,6 +82,34 @@ class ShardProtocolTest extends TwoShards
     }
 
     @Test
+    void shouldReconcileWithTheShardThatFollowedOneThatWasTakenBack()
+    {
+        faults.killCourier(0);
+        load.done(add(newCluster()));
+        await(shards().status(2));
+        final List<Consumer<Exchange>> backup = first.backup();
+        load.done(shards().cancelAdd());
+        final SimulatedShard takenBack = scene.shards.remove(2);
+        final SimulatedShard third = newCluster();
+        load.done(add(third));
+        faults.startCourier(0);
+        settle();
+        faults.killCourier(0);
+        load.done(load.admin().addAccount(1));
+        deliver(2, changes(third));
+        // The restored shard 0 leads its clients to the cluster that was taken back.
+        scene.shards.set(2, takenBack);
+        restore(first, backup);
+        await(shards().status(2));
+        scene.shards.set(2, third);
+
+        assertRefused("reconcile again", shards().reconcile());
+        await(shards().reconcile());
+
+        assertEquals(changes(third), changes(first));
+    }
+
+    @Test
     void shouldSendNoFundsToAShardThatMayBeTakenBack()
     {
         await(trader().shards().moveFunds(1, "USD", new BigDecimal("0.5"), 0, 1));

@@ -4,6 +4,7 @@ import io.gavel.client.GavelException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.ShardStepType;
+import io.gavel.venue.ShardMap;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,12 +44,11 @@ public final class Reconciler
             // What is read after the fences can't be overtaken by a message of a lost epoch.
             return restored.isEmpty() ? completedFuture(List.of()) : eachPair(before, deliveries::fence)
                 .thenCompose((fenced) -> links.askAll(ShardQueries::status)).thenCompose(this::copy)
-                .thenCompose((copied) -> links.askAll(ShardQueries::status)).thenCompose((now) ->
+                .thenCompose((copied) -> links.ask(0, ShardQueries.placement()))
+                .thenAccept((placement) -> requireSameShards(hasAskedAll(before, placement.map())))
+                .thenCompose((same) -> links.askAll(ShardQueries::status)).thenCompose((now) ->
                 {
-                    if (now.size() != before.size() || now.get(0).sentSeqs().size() != now.size())
-                    {
-                        throw new GavelException("shard 0 has got back a shard that it had lost: reconcile again");
-                    }
+                    requireSameShards(now.size() == before.size() && now.get(0).sentSeqs().size() == now.size());
 
                     // Receipts first, so that they can pay for the sendings.
                     return eachPair(now, this::repeatReceipts)
@@ -58,6 +58,21 @@ public final class Reconciler
                 ShardQueries.step(ShardStepType.END_RESTORE, each.shardId(), each.epoch()))).toList()))
                 .thenApply((ended) -> restored.stream().map(ShardStatus::shardId).toList());
         });
+    }
+
+    // Shard 0 may have gone back to when another cluster was being added under a shard's id, and was then taken back.
+    private static boolean hasAskedAll(final List<ShardStatus> asked, final ShardMap map)
+    {
+        return map.shards().stream().allMatch((each) -> each.isJoining() ||
+            each.shardId() < asked.size() && asked.get(each.shardId()).venueId() == each.venueId());
+    }
+
+    private static void requireSameShards(final boolean areSame)
+    {
+        if (!areSame)
+        {
+            throw new GavelException("shard 0 has got back a shard that it had lost: reconcile again");
+        }
     }
 
     // A shard that is not filled yet has no funds, and may not know of the others. So may a restored one.
