@@ -1,16 +1,24 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
 import io.gavel.client.NewOrder;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
+import static io.gavel.schema.Role.CUSTODIAN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,5 +89,27 @@ class ShardFundingTest extends TwoShards
 
         answers.forEach((each) -> assertEquals(RejectReason.INSUFFICIENT_BALANCE, await(each).rejectReason()));
         assertTrue(scene.time.nowNs() - startNs < 6 * VirtualTime.SECOND);
+    }
+
+    @Test
+    void shouldMakeNoDebtWhileTheMoneyIsOnARestoredShard()
+    {
+        final FundingDesk bank = load.operator.api().funding();
+        final int bankId =
+            (int)await(load.admin().addParticipant("bank", "a-password".toCharArray(), CUSTODIAN)).resultId();
+        load.done(bank.setTerms(
+            new FundingTerms("USD", bankId, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
+        load.done(bank.reportDeposit("wire", 1, "USD", BigDecimal.TEN, PaymentStatus.CREDITED));
+        await(shards().moveFunds(1, "USD", ALL_CASH, 0, 1));
+        await(shards().moveFunds(1, "USD", BigDecimal.TEN, 0, 1));
+        settle();
+        restore(second, second.backup());
+        final Supplier<AdminReport> reversal =
+            () -> await(bank.reportDeposit("wire", 1, "USD", BigDecimal.TEN, PaymentStatus.REVERSED));
+
+        assertEquals(RejectReason.SHARD_NOT_READY, reversal.get().rejectReason());
+        await(shards().reconcile());
+        assertEquals(RejectReason.NONE, reversal.get().rejectReason());
+        assertEquals(AccountStatus.VERIFIED, await(trader().account(1)).status());
     }
 }

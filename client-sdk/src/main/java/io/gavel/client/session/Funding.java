@@ -5,6 +5,7 @@ import io.gavel.client.query.FundsPage;
 import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.transport.Message;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.FundsTotal;
 
 import java.time.Duration;
@@ -117,7 +118,7 @@ public final class Funding
             return goesOn;
         }
 
-        /** Whether the search has ended without hearing from every shard, or with funds still in transit. */
+        /** Whether the search has ended with a shard silent or unable to send for now, or with funds in transit. */
         public boolean isCutShort()
         {
             return timeUp.isDone() || hasLeftOut;
@@ -128,12 +129,11 @@ public final class Funding
             final Need need, final Map<Integer, CompletableFuture<FundsPage>> questions)
         {
             final Map<Integer, FundsPage> totals = new TreeMap<>();
-            // A shard that refuses has nothing to give. After any other failure that is not known.
+            // A shard that refuses gives nothing now. After any other failure that is not known.
             final List<CompletableFuture<Void>> answers = new ArrayList<>();
             questions.forEach(
                 (sourceId, question) -> answers.add(question.thenAccept((own) -> totals.put(sourceId, own))
-                .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof QueryRejectedException ?
-                completedFuture(null) : failedFuture(failure))));
+                .exceptionallyCompose(this::leaveOutIfRefused)));
 
             return Futures.all(answers).thenCompose((told) -> totals.isEmpty() ? completedFuture(false) :
                 credit(need, totals.keySet().iterator().next(), FundsTotal.ZERO, timeUp).thenCompose((own) ->
@@ -146,6 +146,20 @@ public final class Funding
                     return awaitTransit(need, totals, timeUp)
                         .thenApply((wasInTransit) -> wasInTransit || !before.equals(seen));
                 })).exceptionallyCompose((failure) -> links.after(RETRY).thenApply((over) -> true));
+        }
+
+        private CompletableFuture<Void> leaveOutIfRefused(final Throwable failure)
+        {
+            if (!(Futures.cause(failure) instanceof QueryRejectedException refusal))
+            {
+                return failedFuture(failure);
+            }
+            if (refusal.reason() == RejectReason.SHARD_NOT_READY || refusal.reason() == RejectReason.ACTION_UNDER_WAY)
+            {
+                hasLeftOut = true;
+            }
+
+            return completedFuture(null);
         }
     }
 
