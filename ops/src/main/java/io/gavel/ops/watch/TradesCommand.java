@@ -2,6 +2,7 @@ package io.gavel.ops.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.csv.CsvOutput;
 import picocli.CommandLine.Command;
@@ -42,7 +43,7 @@ public final class TradesCommand extends VenueCommand
         final String path = "/v1/marketdata/trades?limit=1000&symbol=" + BookCommand.encoded(symbol) +
             (null == from ? "" : "&startTime=" + from.getEpochSecond()) +
             (null == to ? "" : "&endTime=" + to.getEpochSecond());
-        JsonNode page = BookCommand.get(gateway, path);
+        JsonNode page = wholePage(gateway, path);
         final CsvOutput csv = new CsvOutput(output.out());
         if (!output.json())
         {
@@ -52,10 +53,21 @@ public final class TradesCommand extends VenueCommand
         while (!page.path("next").isNull())
         {
             Thread.sleep(PAUSE_MS);
-            page = BookCommand.get(gateway, path + "&cursor=" + page.path("next").asText());
+            page = wholePage(gateway, path + "&cursor=" + page.path("next").asText());
             print(page, csv);
         }
         return 0;
+    }
+
+    private JsonNode wholePage(final URI gateway, final String path) throws IOException, InterruptedException
+    {
+        final JsonNode page = BookCommand.get(gateway, path);
+        if (!page.path("missingShards").isEmpty())
+        {
+            throw new CommandFailure("the market data gateway of shard " + page.at("/missingShards/0") +
+                " does not answer, and has trades of " + symbol + ": start it, or name one gateway by --gateway");
+        }
+        return page;
     }
 
     private void print(final JsonNode page, final CsvOutput csv) throws IOException

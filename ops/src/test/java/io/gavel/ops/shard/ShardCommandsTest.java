@@ -157,6 +157,13 @@ class ShardCommandsTest
         says("account withdraw 2 450 USD", "account 2 has 50.00 USD");
         says("corporate-action dividend AAPL 1.00 --payer 2 --why test", "1 holder, 10.00 USD paid");
         says("corporate-action list", "1 of shard 1");
+
+        // On shard 1, the id of this action is that of AAPL's dividend.
+        final String split = "corporate-action split MSFT 2:1 --key 7 --why test";
+        done(split);
+        done("shard move MSFT 1 --now");
+        says(split, "the action 1 has ended");
+        done("shard move MSFT 0 --now");
     }
 
     @Test

@@ -29,6 +29,7 @@ class ShardGatewaysTest
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final List<String> askedForTrades = new CopyOnWriteArrayList<>();
+    private final List<Integer> missingShards = new CopyOnWriteArrayList<>();
     private Path file;
 
     @BeforeEach
@@ -49,22 +50,34 @@ class ShardGatewaysTest
     @Test
     void shouldAskTheGatewayThatListsTheSymbol()
     {
-        Run.of("trades", "AAPL", "--venue=" + file);
+        final Run run = Run.of("trades", "AAPL", "--venue=" + file);
         Run.of("trades", "MSFT", "--venue=" + file);
 
         assertEquals(List.of("AAPL", "MSFT"), askedForTrades);
+        assertTrue(run.err().contains("If AAPL has moved, its earlier trades are left out"), run::toString);
     }
 
     @Test
     void shouldAskTheClientGatewayWhichJoinsTheTradesOfAMovedSymbol() throws IOException
     {
-        final VenueFile known = VenueFile.read(file);
-        new VenueFile(known.members(), known.gateway(), shard("JOINED", 0).gateway(), Map.of(), null)
-            .withShards(known.shards()).write(file);
+        addClientGateway();
 
-        Run.of("trades", "AAPL", "--venue=" + file);
+        final Run run = Run.of("trades", "AAPL", "--venue=" + file);
 
         assertEquals(List.of("JOINED"), askedForTrades);
+        assertEquals(List.of(0, ""), List.of(run.status(), run.err()));
+    }
+
+    @Test
+    void shouldFailIfTheGatewayOfAFormerShardIsDown() throws IOException
+    {
+        addClientGateway();
+        missingShards.add(1);
+
+        final Run run = Run.of("trades", "AAPL", "--venue=" + file);
+
+        assertEquals(1, run.status());
+        assertTrue(run.err().contains("the market data gateway of shard 1 does not answer"), run::toString);
     }
 
     @Test
@@ -73,6 +86,13 @@ class ShardGatewaysTest
         final Run run = Run.of("top", "--for=1s", "--venue=" + file);
 
         assertTrue(run.out().matches("(?s).*shard 1\n.*\nAAPL .*\nMSFT .*"), run::toString);
+    }
+
+    private void addClientGateway() throws IOException
+    {
+        final VenueFile known = VenueFile.read(file);
+        new VenueFile(known.members(), known.gateway(), shard("JOINED", 0).gateway(), Map.of(), null)
+            .withShards(known.shards()).write(file);
     }
 
     // Its one node has the gateway's port as its status port, and gives no status.
@@ -89,7 +109,7 @@ class ShardGatewaysTest
             }
             exchange.sendResponseHeaders(200, 0);
             Output.JSON.writeValue(exchange.getResponseBody(), Map.of("instruments", rows, "quotes", rows,
-                "next", Output.JSON.nullNode(), "delisted", !path.endsWith(symbol)));
+                "next", Output.JSON.nullNode(), "delisted", !path.endsWith(symbol), "missingShards", missingShards));
             exchange.close();
         });
         server.start();

@@ -405,9 +405,19 @@ public final class VenueOptions
     /** Where a symbol's history is whole. After a move, only the client gateway joins that of both shards. */
     public URI history(final Output output, final String symbol) throws IOException, InterruptedException
     {
-        final URI joining = gateway != null || venue(output).shards().isEmpty() ? null : venue(output).clientGateway();
-        return joining != null && "http".equals(joining.getScheme()) &&
-            NodeStatus.json(joining.resolve("/v1/time")).isPresent() ? joining : gateway(output, symbol);
+        if (gateway != null || venue(output).shards().isEmpty())
+        {
+            return gateway(output);
+        }
+        final URI joining = venue(output).clientGateway();
+        if (joining != null && "http".equals(joining.getScheme()) &&
+            NodeStatus.json(joining.resolve("/v1/time")).isPresent())
+        {
+            return joining;
+        }
+        output.progress("warning: no client gateway answers by plain HTTP. If " + symbol + " has moved, its earlier " +
+            "trades are left out: ask the former shard's gateway for them by --gateway");
+        return gateway(output, symbol);
     }
 
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
