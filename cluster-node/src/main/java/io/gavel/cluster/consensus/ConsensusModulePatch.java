@@ -34,6 +34,9 @@ public final class ConsensusModulePatch
     private static final String RECORDING_LOG = "Lio/aeron/cluster/RecordingLog;";
     // The parameter flags of onAppendPosition(long, long, int, short).
     private static final int FLAGS = 6;
+    // The local variable of updateLeaderPosition(long) that has the leader's recorded position.
+    private static final int APPEND_POSITION = 3;
+    private static final String MEMBER = "io/aeron/cluster/ClusterMember";
 
     private static final String INGRESS = "io/aeron/cluster/IngressAdapter";
     private static final long INGRESS_CRC32 = 1_711_745_719L;
@@ -139,6 +142,7 @@ public final class ConsensusModulePatch
         return new PowerCutPatch("Agent." + name, switch (name)
         {
             case "quorumPositionBoundedByLeaderLog" -> new CountMatchedLogs(method);
+            case "updateLeaderPosition" -> new CountOwnLogAtOnce(method);
             case "onAppendPosition" -> new CountFollowersThatCatchUp(method);
             case "takeSnapshot" -> new SnapshotListing.HoldEntries(method);
             case "slowTickWork" -> new SnapshotListing.ListEntries(method);
@@ -199,6 +203,32 @@ public final class ConsensusModulePatch
             {
                 super.visitMethodInsn(opcode, owner, name, type, isInterface);
             }
+        }
+    }
+
+    /**
+     * Notes how far the leader's own log is recorded before the majority is counted. Aeron notes it afterwards and
+     * reports no work, so a leader that sleeps between its cycles would commit only when it next wakes.
+     */
+    private static final class CountOwnLogAtOnce extends MethodVisitor
+    {
+        CountOwnLogAtOnce(final MethodVisitor method)
+        {
+            super(Opcodes.ASM9, method);
+        }
+
+        @Override
+        public void visitMethodInsn(
+            final int opcode, final String owner, final String name, final String type, final boolean isInterface)
+        {
+            if ("quorumPositionBoundedByLeaderLog".equals(name))
+            {
+                visitField(this, "thisMember", "L" + MEMBER + ";");
+                visitVarInsn(Opcodes.LLOAD, APPEND_POSITION);
+                super.visitMethodInsn(Opcodes.INVOKEVIRTUAL, MEMBER, "logPosition", "(J)L" + MEMBER + ";", false);
+                visitInsn(Opcodes.POP);
+            }
+            super.visitMethodInsn(opcode, owner, name, type, isInterface);
         }
     }
 

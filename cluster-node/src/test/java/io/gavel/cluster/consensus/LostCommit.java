@@ -156,7 +156,7 @@ public final class LostCommit implements AutoCloseable
                 .aeronDirectoryName(aeronDir).clusterDir(clusterDir).clusteredService(serviceThatDoesNothing()))};
     }
 
-    private static ClusteredService serviceThatDoesNothing()
+    static ClusteredService serviceThatDoesNothing()
     {
         return (ClusteredService)Proxy.newProxyInstance(LostCommit.class.getClassLoader(),
             new Class<?>[]{ClusteredService.class},
