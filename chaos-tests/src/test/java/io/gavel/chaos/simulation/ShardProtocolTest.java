@@ -110,6 +110,35 @@ class ShardProtocolTest extends TwoShards
     }
 
     @Test
+    void shouldReconcileAlthoughTheOthersRefuseTheEpochOfAClusterThatWasTakenBack()
+    {
+        faults.killCourier(0);
+        load.done(add(newCluster()));
+        for (long cursor = CopiedCommands.FIRST_CURSOR; cursor < 0; )
+        {
+            cursor = deliver(2, cursor).value();
+        }
+        final List<Consumer<Exchange>> backup = first.backup();
+        load.done(shards().cancelAdd());
+        final SimulatedShard takenBack = scene.shards.remove(2);
+        final SimulatedShard third = newCluster();
+        load.done(add(third));
+        faults.startCourier(0);
+        settle();
+        faults.killCourier(0);
+        restore(third, third.backup());
+        await(shards().reconcile());
+        scene.shards.set(2, takenBack);
+        restore(first, backup);
+        await(shards().status(2));
+        scene.shards.set(2, third);
+
+        assertRefused("reconcile again", shards().reconcile());
+
+        assertEquals(List.of(0), await(shards().reconcile()));
+    }
+
+    @Test
     void shouldSendNoFundsToAShardThatMayBeTakenBack()
     {
         await(trader().shards().moveFunds(1, "USD", new BigDecimal("0.5"), 0, 1));

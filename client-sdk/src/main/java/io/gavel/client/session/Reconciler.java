@@ -1,6 +1,7 @@
 package io.gavel.client.session;
 
 import io.gavel.client.GavelException;
+import io.gavel.client.QueryRejectedException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.ShardStepType;
@@ -12,11 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /**
  * Makes restored shards agree with the others again, and lets them trade. It needs all shards, and no courier. It can
- * be
- * repeated after any failure.
+ * be repeated after any failure.
  */
 public final class Reconciler
 {
@@ -42,11 +43,10 @@ public final class Reconciler
             final List<ShardStatus> restored = before.stream().filter(ShardStatus::isRestored).toList();
 
             // What is read after the fences can't be overtaken by a message of a lost epoch.
-            return restored.isEmpty() ? completedFuture(List.of()) : eachPair(before, deliveries::fence)
-                .thenCompose((fenced) -> links.askAll(ShardQueries::status)).thenCompose(this::copy)
-                .thenCompose((copied) -> links.ask(0, ShardQueries.placement()))
-                .thenAccept((placement) -> requireSameShards(hasAskedAll(before, placement.map())))
-                .thenCompose((same) -> links.askAll(ShardQueries::status)).thenCompose((now) ->
+            return restored.isEmpty() ? completedFuture(List.of()) : links.ask(0, ShardQueries.placement())
+                .thenCompose((known) -> eachPair(before, (from, to) -> fence(known.map(), from, to)))
+                .thenCompose((fenced) -> links.askAll(ShardQueries::status)).thenCompose((all) -> copy(before, all))
+                .thenCompose((copied) -> links.askAll(ShardQueries::status)).thenCompose((now) ->
                 {
                     requireSameShards(now.size() == before.size() && now.get(0).sentSeqs().size() == now.size());
 
@@ -58,6 +58,17 @@ public final class Reconciler
                 ShardQueries.step(ShardStepType.END_RESTORE, each.shardId(), each.epoch()))).toList()))
                 .thenApply((ended) -> restored.stream().map(ShardStatus::shardId).toList());
         });
+    }
+
+    // The others refuse a cluster that was taken back, if its successor has a later epoch. The copies will show that.
+    private CompletableFuture<Long> fence(final ShardMap map, final int sourceId, final int targetId)
+    {
+        final boolean isJoining =
+            map.shards().stream().anyMatch((each) -> each.shardId() == sourceId && each.isJoining());
+
+        return deliveries.fence(sourceId, targetId).exceptionallyCompose((failure) ->
+            isJoining && Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(0L) :
+            failedFuture(failure));
     }
 
     // Shard 0 may have gone back to when another cluster was being added under a shard's id, and was then taken back.
@@ -99,14 +110,17 @@ public final class Reconciler
     }
 
     // Each shard has a beginning of the same changes. One that shard 0 had lost could give an account's id out again.
-    private CompletableFuture<?> copy(final List<ShardStatus> shards)
+    private CompletableFuture<?> copy(final List<ShardStatus> fenced, final List<ShardStatus> shards)
     {
         final List<ShardStatus> filled =
             shards.stream().filter((each) -> each.copyCursor() >= 0 && !each.sentSeqs().isEmpty()).toList();
         final ShardStatus most = Collections.max(filled, Comparator.comparingLong(ShardStatus::copyCursor));
         final ShardStatus first = shards.get(0);
 
-        return copy(first.isRestored() ? most : first, first, most.copyCursor()).thenCompose((done) -> Futures.all(
+        return copy(first.isRestored() ? most : first, first, most.copyCursor())
+            .thenCompose((copied) -> links.ask(0, ShardQueries.placement()))
+            .thenAccept((placement) -> requireSameShards(hasAskedAll(fenced, placement.map())))
+            .thenCompose((same) -> Futures.all(
             filled.stream().skip(1).map((each) -> copy(first, each, most.copyCursor())).toList()));
     }
 
