@@ -240,6 +240,11 @@ final class MatchingService implements NodeService
             {
                 checkEpoch(termBaseLogPosition, timestamp);
             }
+            else if (events.hasRecordedAheadBefore(timestamp))
+            {
+                throw NodeBuild.restores(appVersion) > exchange.venue().lineage().events().restores().size() ?
+                    powerCuts.goBack(termBaseLogPosition) : lostHistory();
+            }
             final int epochBefore = exchange.venue().lineage().epoch();
             exchange.onNewLeadershipTerm(
                 timestamp, NodeBuild.behaviourVersionMax(appVersion), NodeBuild.restores(appVersion));
@@ -256,6 +261,12 @@ final class MatchingService implements NodeService
         {
             throw stop(e);
         }
+    }
+
+    private LostHistoryException lostHistory()
+    {
+        return new LostHistoryException("it has published events after event " + events.eventSeq() +
+            " that the venue's log does not make, and no epoch has begun there");
     }
 
     private void checkEpoch(final long logPosition, final long timestampNs)
@@ -358,6 +369,11 @@ final class MatchingService implements NodeService
             commandTimes.onRoleChange(Cluster.Role.LEADER == newRole);
             if (Cluster.Role.LEADER == newRole)
             {
+                // A leader in doubt is about to begin an epoch.
+                if (powerCuts.isInDoubt() && events.hasRecordedAheadBefore(Long.MAX_VALUE))
+                {
+                    throw powerCuts.goBack(cluster.logPosition());
+                }
                 events.checkLeader();
             }
             if (isLeader != (Cluster.Role.LEADER == newRole))
@@ -428,7 +444,9 @@ final class MatchingService implements NodeService
         {
             return termination;
         }
-        final AgentTerminationException termination = new AgentTerminationException("service stopped", failure);
+        final boolean isOfAnotherLog = null != events && events.isOfAnotherLog();
+        final AgentTerminationException termination = new AgentTerminationException(
+            "service stopped", isOfAnotherLog ? new LostHistoryException(failure.getMessage()) : failure);
         errors.fail(termination);
         return termination;
     }

@@ -29,7 +29,7 @@ public final class NodeMain
     /** Exit status where the configuration is wrong, or names a directory of a format that this build does not read. */
     public static final int STATUS_CONFIGURATION = 2;
 
-    /** Exit status where the node's files are corrupt: starting it again does not help. */
+    /** Exit status where the node's files are corrupt or contradict the venue: starting it again does not help. */
     public static final int STATUS_CORRUPT = 3;
 
     private static final long CLOSE_SECONDS = 10;
@@ -89,7 +89,8 @@ public final class NodeMain
             }).start();
             try
             {
-                return runner.run() ? 0 : STATUS_FAILED;
+                final int status = runner.run() ? 0 : STATUS_FAILED;
+                return runner.hasLostHistory() ? STATUS_CORRUPT : status;
             }
             finally
             {
@@ -125,7 +126,8 @@ public final class NodeMain
                 {
                     out.println("node " + node.context().node().nodeId() + " did not close within " + CLOSE_SECONDS +
                         " s: ending its process");
-                    Runtime.getRuntime().halt(STATUS_FAILED);
+                    Runtime.getRuntime().halt(
+                        LostHistoryException.isCauseOf(node.failure()) ? STATUS_CORRUPT : STATUS_FAILED);
                 }
             }
             catch (final InterruptedException e)

@@ -48,6 +48,7 @@ final class NodeRunner implements NodeHost
     private MonitorServer idlePort;
     private boolean isOver;
     private boolean hasFailed;
+    private boolean hasLostHistory;
 
     /** Where the node was when this process last stopped it. */
     private record Stop(VenueCopy.Figures figures, long executedPosition, long term)
@@ -191,7 +192,14 @@ final class NodeRunner implements NodeHost
             node = null;
             NodeMain.closeInTime(running, out);
             hasFailed |= null != running.failure();
+            hasLostHistory |= LostHistoryException.isCauseOf(running.failure());
         }
+    }
+
+    /** Whether the node has ended because the venue lacks what it had executed. */
+    boolean hasLostHistory()
+    {
+        return hasLostHistory;
     }
 
     private void stopNode()

@@ -5,6 +5,7 @@ import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.consensus.DoubtedLogs;
 import io.gavel.cluster.consensus.PowerCutHooks;
+import io.gavel.cluster.consensus.StoredTermHooks;
 import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.DirectorySync;
 import io.gavel.cluster.storage.FaultException;
@@ -46,7 +47,7 @@ final class PowerCutRecovery implements AutoCloseable
             }
             if (mark.lostFrom().isPresent())
             {
-                errors.warn("gives up entries that the venue's new epoch does not have, and goes back to log " +
+                errors.warn("gives up entries that the venue's log does not have, and goes back to log " +
                     "position " + TailRepair.goBack(files, mark.lostFrom().getAsLong()).logPosition());
             }
         }
@@ -93,7 +94,8 @@ final class PowerCutRecovery implements AutoCloseable
             context.timeouts().powerCutWaitNs());
         final DoubtedLogs doubts = new DoubtedLogs(
             mark, context.node().nodeId(), context.members().nodes().size(), timeouts, System::nanoTime, errors::tell);
-        PowerCutHooks.install(module, doubts.logFloor(logFloor), sync, this::goBack);
+        PowerCutHooks.install(module, doubts.logFloor(logFloor), sync, this::endBeforeCut);
+        StoredTermHooks.install(module, doubts, files);
     }
 
     /** Before the node takes part in an election: puts the names of the files that Aeron has made on the disk. */
@@ -118,9 +120,30 @@ final class PowerCutRecovery implements AutoCloseable
      */
     RuntimeException goBack(final long logPosition)
     {
+        return goBack(logPosition, "the venue has begun an epoch without this node");
+    }
+
+    // The leader wants entries cut off that this node has executed.
+    private RuntimeException endBeforeCut(final long logPosition)
+    {
+        return switch (StoredTermHooks.laterEpoch())
+        {
+            case BEGUN -> goBack(logPosition);
+            case NONE -> end(new LostHistoryException("its leader lacks the entries from log position " +
+                logPosition + " on, which this node has executed, and no epoch has begun"));
+            case NOT_ASKED, UNKNOWN -> goBack(logPosition, "the venue does not say whether it has begun an epoch");
+        };
+    }
+
+    private RuntimeException goBack(final long logPosition, final String cause)
+    {
         mark.setLostFrom(logPosition);
-        final NodeException reason = new NodeException("the venue has begun an epoch without this node, and has " +
-            "given up its entries from log position " + logPosition + " on: start it again, and it catches up");
+        return end(new NodeException(cause + ", and has given up its entries from log position " + logPosition +
+            " on: start it again, and it catches up"));
+    }
+
+    private RuntimeException end(final NodeException reason)
+    {
         errors.fail(reason);
         return new AgentTerminationException(reason);
     }

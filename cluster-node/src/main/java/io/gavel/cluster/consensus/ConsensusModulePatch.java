@@ -19,7 +19,7 @@ import org.objectweb.asm.Opcodes;
  * Puts {@link MatchedLog}, {@link HeldVote}, {@link DoubtedLogs}, {@link SnapshotListing} and a guard of the ingress
  * into Aeron's consensus module, by changing three classes before they are loaded. The module has no setting or port
  * for how it counts a majority, keeps a vote, chooses a candidate, lists a snapshot, and knows who sent a frame.
- * {@link AnnouncedMembers} goes in the same way.
+ * {@link AnnouncedMembers} and {@link StoredTermHooks} go in the same way.
  *
  * <p>The classes must be the very ones that the change was written for. Another version of Aeron is refused until
  * somebody has looked whether it still needs the change, and whether the change still fits.
@@ -137,7 +137,7 @@ public final class ConsensusModulePatch
 
     private static MethodVisitor patchedAgent(final String name, final MethodVisitor original)
     {
-        final MethodVisitor method = new AnnouncedMembers.ReadEndpoints(original);
+        final MethodVisitor method = StoredTermPatch.of("Agent." + name, new AnnouncedMembers.ReadEndpoints(original));
 
         return new PowerCutPatch("Agent." + name, switch (name)
         {
@@ -150,8 +150,10 @@ public final class ConsensusModulePatch
         });
     }
 
-    private static MethodVisitor patchedElection(final String name, final MethodVisitor method)
+    private static MethodVisitor patchedElection(final String name, final MethodVisitor original)
     {
+        final MethodVisitor method = StoredTermPatch.of("Election." + name, original);
+
         return new PowerCutPatch("Election." + name, switch (name)
         {
             case "onRequestVote" -> new HeldVote.StepDown(method);

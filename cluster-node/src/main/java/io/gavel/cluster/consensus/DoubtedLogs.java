@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ClusterMember;
 import io.gavel.cluster.storage.BootMark;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -16,7 +17,11 @@ import java.util.function.LongSupplier;
  * that promise gets the votes of nodes in doubt. It waits for all members first, so that the best log wins.
  *
  * <p>Whoever gives the promise or is asked to vote for it is in doubt too, until it has executed an entry of its
- * leader's term. So the promise outlives a leader that dies too early. For the consensus module's thread.
+ * leader's term. So the promise outlives a leader that dies too early.
+ *
+ * <p>A node that is blank, or was made from a copy, has lost its votes too. It could elect a second leader of a term,
+ * or help a deposed one to commit. So it takes part only in a ballot of all members, and follows only a leader that
+ * the others have put in office. For the consensus module's thread.
  */
 public final class DoubtedLogs
 {
@@ -29,8 +34,11 @@ public final class DoubtedLogs
     private final Consumer<String> tell;
     private final long[] heardNs;
     private final boolean[] isMemberInDoubt;
+    private final BitSet membersWithLostVotes = new BitSet();
     private long waitingSinceNs = NEVER;
-    private boolean isPromising;
+    private boolean isWaitingForAll;
+    private Candidacy ballot = Candidacy.NONE;
+    private ClusterMember[] voters;
     private long logFloor;
 
     /**
@@ -45,7 +53,7 @@ public final class DoubtedLogs
 
     private enum Candidacy
     {
-        PLAIN, WITH_EPOCH, NONE
+        PLAIN, WITH_EPOCH, WITH_EPOCH_BY_ALL, NONE
     }
 
     /** The rules for one member. They tell people what they wait for. */
@@ -80,7 +88,44 @@ public final class DoubtedLogs
     /** Whether this member's current ballot promises an epoch. */
     boolean isPromising()
     {
-        return isPromising;
+        return Candidacy.WITH_EPOCH == ballot || needsAllVotes();
+    }
+
+    boolean needsAllVotes()
+    {
+        return Candidacy.WITH_EPOCH_BY_ALL == ballot;
+    }
+
+    boolean hasLostVotes()
+    {
+        return mark.hasLostVotes();
+    }
+
+    /** It may have lost its disk. Others can't see that any more once it has copied a part of the log. */
+    void onBlankInBegunVenue()
+    {
+        mark.setLostVotes();
+    }
+
+    void onVotesOf(final int otherId, final boolean areLost)
+    {
+        if (otherId >= 0 && otherId < heardNs.length)
+        {
+            membersWithLostVotes.set(otherId, areLost);
+        }
+    }
+
+    boolean mayTakePart(final boolean isBallotOfAll)
+    {
+        return isBallotOfAll || !hasLostVotes();
+    }
+
+    boolean mayFollow(final boolean isLeaderInOffice)
+    {
+        membersWithLostVotes.set(memberId, hasLostVotes());
+        final boolean canOthersElect =
+            heardNs.length - membersWithLostVotes.cardinality() >= ClusterMember.quorumThreshold(heardNs.length);
+        return isLeaderInOffice || !hasLostVotes() || !canOthersElect;
     }
 
     void onCanvass(final int otherId, final boolean isOtherInDoubt)
@@ -100,8 +145,9 @@ public final class DoubtedLogs
 
     void onOwnBallot(final ClusterMember[] members)
     {
-        isPromising = Candidacy.WITH_EPOCH == candidacy(members);
-        if (isPromising)
+        ballot = candidacy(members);
+        voters = members;
+        if (isPromising())
         {
             mark.setInDoubt(true);
         }
@@ -116,17 +162,24 @@ public final class DoubtedLogs
         return isEpochPromised || !isInDoubt();
     }
 
-    /** Whether this member's own vote counts. */
+    /** Whether this member may lead by the votes that it has. It may have stood only to depose an older leader. */
     boolean mayLead()
     {
-        return isPromising || !isInDoubt();
+        final ClusterMember self = ClusterMember.findMember(voters, memberId);
+        if (needsAllVotes() && !ClusterMember.isUnanimousLeader(voters, self.candidateTermId(), Aeron.NULL_VALUE))
+        {
+            return false;
+        }
+        return (isPromising() || !isInDoubt()) && self.logPosition() >= logFloor;
     }
 
     /** This member has executed an entry of the term that it is in, so it has all that the venue has committed. */
     void onCaughtUp()
     {
         waitingSinceNs = NEVER;
-        isPromising = false;
+        isWaitingForAll = false;
+        ballot = Candidacy.NONE;
+        membersWithLostVotes.clear();
         if (isInDoubt())
         {
             mark.setInDoubt(false);
@@ -138,16 +191,19 @@ public final class DoubtedLogs
     {
         final long nowNs = clockNs.getAsLong();
         isMemberInDoubt[memberId] = isInDoubt();
+        membersWithLostVotes.set(memberId, hasLostVotes());
         heardNs[memberId] = nowNs;
         final boolean hasVenueBegun = hasAnyLog(members);
         int present = 0;
         int inDoubt = 0;
+        int withLostVotes = 0;
         for (final ClusterMember member : members)
         {
             if (NEVER != heardNs[member.id()] && nowNs - heardNs[member.id()] <= timeouts.silenceNs)
             {
                 present++;
                 inDoubt += isMemberInDoubt[member.id()] || hasVenueBegun && isBlank(member) ? 1 : 0;
+                withLostVotes += membersWithLostVotes.get(member.id()) ? 1 : 0;
             }
         }
         final int quorum = ClusterMember.quorumThreshold(members.length);
@@ -159,8 +215,13 @@ public final class DoubtedLogs
         if (present == members.length)
         {
             final ClusterMember self = ClusterMember.findMember(members, memberId);
-            return ClusterMember.isUnanimousCandidate(members, self, Aeron.NULL_VALUE) ?
-                Candidacy.WITH_EPOCH : Candidacy.NONE;
+            final Candidacy ifBest = 0 == withLostVotes ? Candidacy.WITH_EPOCH : Candidacy.WITH_EPOCH_BY_ALL;
+            return ClusterMember.isUnanimousCandidate(members, self, Aeron.NULL_VALUE) ? ifBest : Candidacy.NONE;
+        }
+        if (hasLostVotes() || present - withLostVotes < quorum)
+        {
+            waitForAll();
+            return Candidacy.NONE;
         }
         return hasWaitedForAbsent(nowNs) ? Candidacy.WITH_EPOCH : Candidacy.NONE;
     }
@@ -181,6 +242,16 @@ public final class DoubtedLogs
     private static boolean isBlank(final ClusterMember member)
     {
         return Aeron.NULL_VALUE == member.leadershipTermId() && 0 == member.logPosition();
+    }
+
+    private void waitForAll()
+    {
+        if (!isWaitingForAll)
+        {
+            isWaitingForAll = true;
+            tell.accept("waits for the absent nodes, because a blank or rebuilt node does not know whom it has voted " +
+                "for: start them, with a blank directory if theirs is lost");
+        }
     }
 
     private boolean hasWaitedForAbsent(final long nowNs)

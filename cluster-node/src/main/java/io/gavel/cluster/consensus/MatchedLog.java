@@ -86,7 +86,7 @@ public final class MatchedLog
     }
 
     // A term may begin before the one ahead of it did, where it cut that one's log: the lowest begin counts.
-    private static long endOfTerm(final long leadershipTermId, final RecordingLog recordingLog)
+    static long endOfTerm(final long leadershipTermId, final RecordingLog recordingLog)
     {
         final List<RecordingLog.Entry> entries = recordingLog.entries();
         long position = Long.MAX_VALUE;

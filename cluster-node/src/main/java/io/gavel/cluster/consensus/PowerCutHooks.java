@@ -1,12 +1,11 @@
 package io.gavel.cluster.consensus;
 
+import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
-import io.aeron.Publication;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
-import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
@@ -21,13 +20,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Connects one consensus module to {@link DoubtedLogs}. The static methods are for the classes that
  * {@link PowerCutPatch} changes, and find their module by its thread. Without one they change nothing.
  *
- * <p>Members say that they are in doubt, and candidates that they promise an epoch, by one bit in the patch number of
- * Aeron's protocol version. Aeron does not read that number, so older builds take part as sure members.
+ * <p>Members say that they are in doubt, and candidates what they promise, by the flags of {@link MemberMessages}.
  */
 public final class PowerCutHooks
 {
-    private static final int FLAG = 0x80;
-    private static final int SEND_ATTEMPTS = 3;
+    private static final int VERSION = ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION;
     private static final ThreadLocal<PowerCutHooks> OF_THREAD = new ThreadLocal<>();
 
     private final ConsensusModule.Context module;
@@ -72,67 +69,60 @@ public final class PowerCutHooks
     public static void canvassPosition(final Object publisher, final ExclusivePublication publication,
         final long logTermId, final long logPosition, final long termId, final int memberId)
     {
-        final UnsafeBuffer message = newMessage(CanvassPositionEncoder.BLOCK_LENGTH);
+        final UnsafeBuffer message = MemberMessages.newMessage(CanvassPositionEncoder.BLOCK_LENGTH);
         new CanvassPositionEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
             .logLeadershipTermId(logTermId).logPosition(logPosition).leadershipTermId(termId).followerMemberId(memberId)
-            .protocolVersion(protocolVersion(DoubtedLogs::isInDoubt));
-        send(publication, message);
+            .protocolVersion(VERSION | StoredTermHooks.canvassFlags() |
+            flagIf(DoubtedLogs::isInDoubt, MemberMessages.IN_DOUBT) |
+            flagIf(DoubtedLogs::hasLostVotes, MemberMessages.LOST_VOTES));
+        MemberMessages.send(publication, message);
     }
 
     /** In place of the publisher's method of this name. */
     public static boolean requestVote(final Object publisher, final ExclusivePublication publication,
         final long logTermId, final long logPosition, final long candidateTermId, final int candidateId)
     {
-        final UnsafeBuffer message = newMessage(RequestVoteEncoder.BLOCK_LENGTH);
+        final UnsafeBuffer message = MemberMessages.newMessage(RequestVoteEncoder.BLOCK_LENGTH);
         new RequestVoteEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
             .logLeadershipTermId(logTermId).logPosition(logPosition).candidateTermId(candidateTermId)
-            .candidateMemberId(candidateId).protocolVersion(protocolVersion(DoubtedLogs::isPromising));
-        return send(publication, message);
+            .candidateMemberId(candidateId).protocolVersion(VERSION |
+            flagIf(DoubtedLogs::isPromising, MemberMessages.PROMISES_EPOCH) |
+            flagIf(DoubtedLogs::needsAllVotes, MemberMessages.BALLOT_OF_ALL));
+        return MemberMessages.send(publication, message);
     }
 
-    private static UnsafeBuffer newMessage(final int blockLength)
+    private static int flagIf(final Predicate<DoubtedLogs> isSet, final int flag)
     {
-        return new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + blockLength]);
+        return doubts().filter(isSet).isPresent() ? flag : 0;
     }
 
-    private static int protocolVersion(final Predicate<DoubtedLogs> isFlagged)
+    /** On hearing how long another member's log is. By that a blank node learns that the venue began without it. */
+    public static void onOtherLog(final long logPosition)
     {
-        return ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION |
-            (doubts().filter(isFlagged).isPresent() ? FLAG : 0);
-    }
-
-    private static boolean send(final ExclusivePublication publication, final UnsafeBuffer message)
-    {
-        for (int i = 0; i < SEND_ATTEMPTS && null != publication; i++)
+        final PowerCutHooks hooks = OF_THREAD.get();
+        if (null != hooks && logPosition > 0 && null == hooks.module.recordingLog().findLastTerm() &&
+            Aeron.NULL_VALUE == hooks.module.nodeStateFile().candidateTerm().candidateTermId())
         {
-            final long result = publication.offer(message);
-            if (result > 0)
-            {
-                return true;
-            }
-            if (Publication.CLOSED == result || Publication.MAX_POSITION_EXCEEDED == result)
-            {
-                throw new ClusterException("a member cannot be written to: " + Publication.errorString(result));
-            }
+            hooks.doubts.onBlankInBegunVenue();
         }
-        return false;
     }
 
     /** Before a member's canvass is taken. */
     public static void onCanvass(final int memberId, final int protocolVersion)
     {
-        doubts().ifPresent((doubts) -> doubts.onCanvass(memberId, isFlagged(protocolVersion)));
+        doubts().ifPresent((doubts) ->
+        {
+            doubts.onCanvass(memberId, MemberMessages.has(protocolVersion, MemberMessages.IN_DOUBT));
+            doubts.onVotesOf(memberId, MemberMessages.has(protocolVersion, MemberMessages.LOST_VOTES));
+        });
     }
 
     /** Whether a request for a vote is answered at all. A vote against would stop the sure members' ballot. */
     public static boolean mayVote(final int protocolVersion)
     {
-        return doubts().map((doubts) -> doubts.mayVote(isFlagged(protocolVersion))).orElse(true);
-    }
-
-    private static boolean isFlagged(final int protocolVersion)
-    {
-        return 0 != (protocolVersion & FLAG);
+        return doubts().map((doubts) ->
+            doubts.mayTakePart(MemberMessages.has(protocolVersion, MemberMessages.BALLOT_OF_ALL)) &&
+            doubts.mayVote(MemberMessages.has(protocolVersion, MemberMessages.PROMISES_EPOCH))).orElse(true);
     }
 
     /** Narrows Aeron's verdict on whether this member can be a candidate. Called in each cycle of a canvass. */
@@ -160,7 +150,7 @@ public final class PowerCutHooks
         return doubts().filter(DoubtedLogs::isInDoubt).isPresent() ? NodeBuild.beginningEpoch(appVersion) : appVersion;
     }
 
-    /** Before the log's tail is cut. Only an epoch can take entries that this node has executed. */
+    /** Before the log's tail is cut. A node that has executed some of it ends instead. */
     public static void beforeTruncation(final long logPosition)
     {
         final PowerCutHooks hooks = OF_THREAD.get();

@@ -12,7 +12,7 @@ final class PowerCutPatch extends MethodVisitor
     // The last parameters of onCanvassPosition and of onRequestVote, which follow three longs.
     private static final int MEMBER_ID = 7;
     private static final int PROTOCOL_VERSION = 8;
-    // The second parameter of truncateLogEntry(long, long).
+    // The second parameter of those two, and of truncateLogEntry(long, long).
     private static final int LOG_POSITION = 3;
 
     private final String method;
@@ -30,12 +30,14 @@ final class PowerCutPatch extends MethodVisitor
         super.visitCode();
         if ("Election.onCanvassPosition".equals(method))
         {
+            noteOtherLog();
             visitVarInsn(Opcodes.ILOAD, MEMBER_ID);
             visitVarInsn(Opcodes.ILOAD, PROTOCOL_VERSION);
             call("onCanvass", "(II)V");
         }
         else if ("Election.onRequestVote".equals(method))
         {
+            noteOtherLog();
             returnUnlessMayVote();
         }
         else if ("Agent.truncateLogEntry".equals(method))
@@ -47,6 +49,12 @@ final class PowerCutPatch extends MethodVisitor
         {
             call("onTick", "()V");
         }
+    }
+
+    private void noteOtherLog()
+    {
+        visitVarInsn(Opcodes.LLOAD, LOG_POSITION);
+        call("onOtherLog", "(J)V");
     }
 
     private void returnUnlessMayVote()

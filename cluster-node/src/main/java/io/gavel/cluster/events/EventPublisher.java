@@ -41,6 +41,7 @@ public final class EventPublisher implements AutoCloseable
     private long eventSeq;
     private long position;
     private long waitedNs;
+    private boolean isOfAnotherLog;
 
     private EventPublisher(
         final Aeron aeron, final AeronArchive.Context archiveContext, final IdleStrategy idle, final EventTail recorded)
@@ -179,6 +180,7 @@ public final class EventPublisher implements AutoCloseable
             if (lastEventSeq > recorded.eventSeq() ||
                 lastEventSeq == recorded.eventSeq() != (after == recorded.position()))
             {
+                isOfAnotherLog = true;
                 throw new EventStreamException("events " + firstEventSeq + " to " + lastEventSeq + " end at position " +
                     after + ", the recording ends with event " + recorded.eventSeq() + " at " + recorded.position() +
                     ": it is not of this log, or of a build with another format");
@@ -256,6 +258,7 @@ public final class EventPublisher implements AutoCloseable
     {
         if (eventSeq < recorded.eventSeq())
         {
+            isOfAnotherLog = true;
             throw new EventStreamException("this node leads with a log that ends at event " + eventSeq +
                 ", but event " + recorded.eventSeq() + " is recorded: the log has lost what was committed");
         }
@@ -268,6 +271,12 @@ public final class EventPublisher implements AutoCloseable
     public boolean hasRecordedAheadBefore(final long entryTimeNs)
     {
         return eventSeq < recorded.eventSeq() && recorded.timeNs() < entryTimeNs;
+    }
+
+    /** Whether a call has failed because the log makes other events than the recording has. */
+    public boolean isOfAnotherLog()
+    {
+        return isOfAnotherLog;
     }
 
     /** Waits until all that was published is recorded. */

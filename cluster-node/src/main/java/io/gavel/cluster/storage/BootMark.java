@@ -24,14 +24,17 @@ public final class BootMark
     public static final String FILE_NAME = "boot";
 
     private static final String NO_BOOT = "none";
+    private static final String LOST_VOTES = "lostVotes=true\n";
     private static final long NOTHING_LOST = -1;
     private static final Pattern CONTENT = Pattern.compile(
-        "boot=(\\S+)\nsyncsEachWrite=(true|false)\ninDoubt=(true|false)\nlostFromLogPosition=(-1|\\d{1,18})\n");
+        "boot=(\\S+)\nsyncsEachWrite=(true|false)\ninDoubt=(true|false)\nlostFromLogPosition=(-1|\\d{1,18})\n" +
+        "(" + LOST_VOTES + ")?");
 
     private final Path file;
     private String boot = NO_BOOT;
     private boolean syncsEachWrite;
     private volatile boolean isInDoubt;
+    private boolean hasLostVotes;
     private long lostFrom = NOTHING_LOST;
 
     private BootMark(final Path file)
@@ -53,6 +56,7 @@ public final class BootMark
                 mark.syncsEachWrite = Boolean.parseBoolean(content.group(2));
                 mark.isInDoubt = Boolean.parseBoolean(content.group(3));
                 mark.lostFrom = Long.parseLong(content.group(4));
+                mark.hasLostVotes = null != content.group(5);
             }
         }
         return mark;
@@ -61,7 +65,7 @@ public final class BootMark
     /** Puts the log of a directory in doubt, such as one that was made from an older copy. No node may run on it. */
     public static void doubt(final Path dataDir)
     {
-        read(dataDir).setInDoubt(true);
+        read(dataDir).setLostVotes();
     }
 
     private static String text(final Path file)
@@ -103,6 +107,22 @@ public final class BootMark
         }
     }
 
+    /** Whether the node may have voted, or followed a leader, in terms that its files don't name. */
+    public synchronized boolean hasLostVotes()
+    {
+        return hasLostVotes;
+    }
+
+    /** Notes that, and puts the log in doubt. Both end together. */
+    public synchronized void setLostVotes()
+    {
+        if (!hasLostVotes)
+        {
+            hasLostVotes = true;
+            write(true);
+        }
+    }
+
     /** The log position from which on the node has executed entries that the venue has given up, if there is one. */
     public synchronized OptionalLong lostFrom()
     {
@@ -134,6 +154,7 @@ public final class BootMark
 
     private void write(final boolean inDoubt)
     {
+        hasLostVotes &= inDoubt;
         try
         {
             if (NO_BOOT.equals(boot) && !inDoubt)
@@ -144,7 +165,8 @@ public final class BootMark
             else
             {
                 SyncedFiles.replace(file, ("boot=" + boot + "\nsyncsEachWrite=" + syncsEachWrite + "\ninDoubt=" +
-                    inDoubt + "\nlostFromLogPosition=" + lostFrom + "\n").getBytes(StandardCharsets.ISO_8859_1));
+                    inDoubt + "\nlostFromLogPosition=" + lostFrom + "\n" + (hasLostVotes ? LOST_VOTES : ""))
+                    .getBytes(StandardCharsets.ISO_8859_1));
             }
             isInDoubt = inDoubt;
         }

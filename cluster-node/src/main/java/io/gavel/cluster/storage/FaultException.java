@@ -21,7 +21,7 @@ public final class FaultException extends StorageException
     }
 
     /** For a reader that ends at its first fault. */
-    static void raise(final Fault fault)
+    public static void raise(final Fault fault)
     {
         throw new FaultException(fault);
     }
