@@ -1,8 +1,7 @@
 package io.gavel.benchmarks;
 
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.HugePages;
-import io.gavel.ops.venue.VenueChild;
+import io.gavel.ops.venue.JvmFlags;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
@@ -26,15 +25,7 @@ public final class ServerJvm implements AutoCloseable
     public ServerJvm(final Class<?> main, final String heap, final boolean isGateway, final List<?> arguments)
         throws IOException
     {
-        final Jvm jvm = new Jvm(main, "-Xmx" + heap);
-        if (HugePages.areThere())
-        {
-            jvm.flags(HugePages.FLAG);
-        }
-        if (isGateway)
-        {
-            VenueChild.GATEWAY_FLAGS.forEach(jvm::flags);
-        }
+        final Jvm jvm = new Jvm(main, JvmFlags.of(isGateway ? "gateway" : "bench", heap));
         name = main.getSimpleName();
         process = jvm.process(arguments.toArray()).start();
         said = process.process().inputReader();

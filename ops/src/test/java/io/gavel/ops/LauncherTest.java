@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class LauncherTest
 {
     private static final Path PROJECT = Path.of("").toAbsolutePath().getParent();
+    private static final String FLAG_TABLE = "ops/supervisor/src/main/resources/io/gavel/ops/venue/jvm-flags.txt";
 
     @TempDir
     private Path temporary;
@@ -59,6 +60,8 @@ class LauncherTest
             Files.writeString(root.resolve(module).resolve("pom.xml"), "<project/>");
         }
         script(root.resolve("gavel"), Files.readString(PROJECT.resolve("gavel")));
+        Files.createDirectories(root.resolve(FLAG_TABLE).getParent());
+        Files.copy(PROJECT.resolve(FLAG_TABLE), root.resolve(FLAG_TABLE));
         jdk = fakeJdk("jdk of the test", "21.0.1");
         tools = Files.createDirectories(temporary.resolve("tools"));
         script(tools.resolve("mvn"), "#!/bin/bash\necho called >>\"$MVN_LOG\"\nsleep 0.3\n" +
@@ -175,6 +178,8 @@ class LauncherTest
     {
         Files.delete(root.resolve("pom.xml"));
         final Path lib = Files.createDirectories(root.resolve("lib/drills")).getParent().toRealPath();
+        assertTrue(run(root.resolve("gavel"), path(), "status").err.get(0).contains("jvm-flags.txt is missing"));
+        Files.move(root.resolve(FLAG_TABLE), lib.resolve("jvm-flags.txt"));
 
         final Ended status = run(root.resolve("gavel"), path(), "status");
         assertTrue(status.out.contains(lib + "/*"), status.toString());

@@ -269,6 +269,8 @@ final class Containers implements AutoCloseable
             }
         }
         Files.copy(Path.of("../gavel"), dir.resolve("gavel/gavel"));
+        Files.copy(Path.of("supervisor/src/main/resources/io/gavel/ops/venue/jvm-flags.txt"),
+            lib.resolve("jvm-flags.txt"));
         // No container lives long enough for the optimising compiler to pay.
         final Path command = Files.createDirectory(dir.resolve("gavel/bin")).resolve("gavel");
         Files.setPosixFilePermissions(Files.writeString(command,

@@ -27,7 +27,7 @@ final class ChildProcess
 
     private final String name;
     private final String heap;
-    private final String kind;
+    private final String command;
     private final Path config;
     private final Path log;
     private final NodePlacement placement;
@@ -39,7 +39,8 @@ final class ChildProcess
      * Describes a process, without starting it.
      *
      * @param heap      the largest heap where the placement has none, as {@code -Xmx} takes it.
-     * @param kind      what {@link VenueChild} is to run.
+     * @param command   its first argument of {@code ./gavel}, which chooses the JVM's flags.
+     * @param config    a node's configuration, or the arguments of another command, one a line.
      * @param log       where its output goes.
      * @param placement by and with what it is started, read at each start.
      * @param aotCache  ahead-of-time cache of its class path, or null.
@@ -47,7 +48,7 @@ final class ChildProcess
     ChildProcess(
         final String name,
         final String heap,
-        final String kind,
+        final String command,
         final Path config,
         final Path log,
         final NodePlacement placement,
@@ -55,36 +56,17 @@ final class ChildProcess
     {
         this.name = name;
         this.heap = heap;
-        this.kind = kind;
+        this.command = command;
         this.config = config;
         this.log = log;
         this.placement = placement;
         this.aotCache = aotCache;
     }
 
-    private Jvm jvm()
+    /** As a start at this moment would make it. */
+    Jvm jvm()
     {
-        final Jvm jvm =
-            new Jvm(placement.mainClass, "-Xmx" + placement.heapOr(heap), "-XX:+ExitOnOutOfMemoryError");
-        if (isNode())
-        {
-            // As the launcher gives them: what a node allocates lives long, and is not to be copied in one pause.
-            jvm.flags("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1");
-        }
-        else if (name.startsWith("client"))
-        {
-            // As the launcher gives it a client gateway: each collection copies all rows that wait for their commit,
-            // and a wider young generation is collected less often.
-            jvm.flags("-XX:InitialRAMPercentage=5");
-        }
-        else if (VenueChild.GATEWAY.equals(kind))
-        {
-            VenueChild.GATEWAY_FLAGS.forEach(jvm::flags);
-        }
-        if (HugePages.areThere())
-        {
-            jvm.flags(HugePages.FLAG);
-        }
+        final Jvm jvm = new Jvm(placement.mainClass, JvmFlags.of(command, placement.heapOr(heap)));
         if (placement.classPath.isEmpty() && placement.build.isEmpty())
         {
             jvm.cached(aotCache);
@@ -106,8 +88,8 @@ final class ChildProcess
         {
             throw new IllegalStateException(name + " runs already, as process " + process.pid());
         }
-        process = jvm().process(kind, config).behind(placement.commandPrefix)
-            .directory(directory()).log(log).environment(environment()).start();
+        process = jvm().process(isNode() ? VenueChild.NODE : VenueChild.COMMAND, config)
+            .behind(placement.commandPrefix).directory(directory()).log(log).environment(environment()).start();
         starts++;
     }
 
@@ -166,7 +148,7 @@ final class ChildProcess
 
     boolean isNode()
     {
-        return VenueChild.NODE.equals(kind);
+        return VenueChild.NODE.equals(command);
     }
 
     /** Whether a signal has ended it. */

@@ -85,13 +85,13 @@ final class FolderVenue implements AutoCloseable
             followSeat(config);
             checkPort(node, NodeContext.load(config).concludeSettings().node());
             nodeConfig = config;
-            children.addNode(child(node, VenueChild.NODE, config, null));
+            children.addNode(child(node, config, null));
         }
         for (final FolderProcess service : processes.stream().filter(each -> !each.is(FolderProcess.NODE)).toList())
         {
             final Path arguments = folder.data().resolve(service.name() + ".arguments");
             Secrets.write(arguments, String.join("\n", command(service)));
-            services.put(service, child(service, VenueChild.COMMAND, arguments, nodeConfig));
+            services.put(service, child(service, arguments, nodeConfig));
             children.addService(services.get(service));
         }
         keeper = new VenueKeeper(children, progress);
@@ -211,7 +211,7 @@ final class FolderVenue implements AutoCloseable
     }
 
     private ChildProcess child(
-        final FolderProcess process, final String kind, final Path config, final Path nodeConfig) throws IOException
+        final FolderProcess process, final Path config, final Path nodeConfig) throws IOException
     {
         final NodePlacement placement = new NodePlacement();
         placement.directory = folder.path();
@@ -230,7 +230,7 @@ final class FolderVenue implements AutoCloseable
             readFollowerKey(nodeConfig, placement);
             placement.beforeStart.add(() -> readFollowerKey(nodeConfig, placement));
         }
-        return new ChildProcess(process.name(), process.heap(), kind, config.toAbsolutePath(),
+        return new ChildProcess(process.name(), process.heap(), process.command().get(0), config.toAbsolutePath(),
             folder.logs().resolve(process.name() + ".log"), placement, new VenueContext().aotCache());
     }
 
@@ -256,6 +256,11 @@ final class FolderVenue implements AutoCloseable
     ChildProcess process(final FolderProcess service)
     {
         return services.get(service);
+    }
+
+    ChildProcess process(final String name)
+    {
+        return children.all().stream().filter(child -> child.name().equals(name)).findFirst().orElseThrow();
     }
 
     /** The processes that are no nodes. */

@@ -44,7 +44,7 @@ public final class LocalClientGateway
         this.children = children;
         this.directory = directory;
         this.uri = uri;
-        process = new ChildProcess("client gateway", context.clientGatewayHeap, VenueChild.COMMAND,
+        process = new ChildProcess("client gateway", context.clientGatewayHeap, FolderProcess.CLIENT_GATEWAY,
             file(".arguments"), file(".log"), context.clientGateway(), context.aotCache());
     }
 

@@ -29,7 +29,7 @@ public final class LocalCourier
         Files.write(arguments,
             List.of("courier", "--venue=" + venueFile, "--connection=" + (FIRST_CONNECTION_ID - index)));
         process = new ChildProcess(
-            "courier " + index, "256m", VenueChild.COMMAND, arguments, log, new NodePlacement(), context.aotCache());
+            "courier " + index, "256m", NewShards.COURIER, arguments, log, new NodePlacement(), context.aotCache());
     }
 
     void start() throws IOException

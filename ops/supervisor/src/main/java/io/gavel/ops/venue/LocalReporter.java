@@ -31,7 +31,7 @@ public final class LocalReporter
         this.data = data.toAbsolutePath();
         this.children = children;
         arguments = Path.of(this.data + ".arguments");
-        process = new ChildProcess(name, "256m", VenueChild.COMMAND, arguments,
+        process = new ChildProcess(name, "256m", FolderProcess.REPORTER, arguments,
             Path.of(this.data + ".log"),
             new NodePlacement().environment(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey), context.aotCache());
     }

@@ -505,7 +505,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         final Path config = Path.of(file + ".arguments");
         Files.writeString(config, String.join("\n", arguments) + "\n--venue=" + venueFile());
         final ChildProcess process = new ChildProcess(
-            name, "256m", VenueChild.COMMAND, config, Path.of(file + ".log"), new NodePlacement(), context.aotCache());
+            name, "256m", arguments.get(0), config, Path.of(file + ".log"), new NodePlacement(), context.aotCache());
         children.addService(process);
         children.launch(process);
         return process.pid();

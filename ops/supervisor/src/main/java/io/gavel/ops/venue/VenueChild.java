@@ -25,10 +25,8 @@ public final class VenueChild
     /** Runs a gateway. */
     public static final String GATEWAY = "gateway";
 
-    /**
-     * For a gateway's JVM, as the launcher has them. New clients, alerts and windows live long. In a large young
-     * generation they would gather, and be copied again and again in long pauses.
-     */
+    /** @deprecated use {@link JvmFlags}. */
+    @Deprecated
     public static final List<String> GATEWAY_FLAGS = List.of("-XX:MaxNewSize=80m", "-XX:MaxTenuringThreshold=1");
 
     /** Runs the command whose arguments are the lines of the configuration file. */

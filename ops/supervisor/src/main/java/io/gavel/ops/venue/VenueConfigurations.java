@@ -9,6 +9,7 @@ import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -141,7 +142,8 @@ final class VenueConfigurations
         VenueFile.store(properties, config, "Gateway");
         // Not in the file, as a gateway of an older build refuses keys that it does not know.
         context.gateway().environment.put(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey());
-        return new ChildProcess(nameOf("gateway"), "256m", VenueChild.GATEWAY, config,
+        return new ChildProcess(nameOf("gateway"), "256m", FolderProcess.GATEWAY,
+            Files.writeString(directory.resolve("gateway.arguments"), "gateway\n--config=" + config),
             directory.resolve("gateway.log"), context.gateway(), context.aotCache());
     }
 

@@ -1,0 +1,47 @@
+package io.gavel.ops.venue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The JVM flags of each command, from the table that the launcher reads too. */
+public final class JvmFlags
+{
+    private static final String TABLE = "jvm-flags.txt";
+    private static final String HEAP = "-Xmx";
+
+    private JvmFlags()
+    {
+    }
+
+    /**
+     * The flags of a command on this machine.
+     *
+     * @param command the first argument of {@code ./gavel}.
+     * @param heap    as {@code -Xmx} takes it, in place of the table's.
+     */
+    public static String[] of(final String command, final String heap)
+    {
+        final Stream<String> others = Stream.of(row(command)).skip(1).filter(flag -> !flag.startsWith(HEAP))
+            .filter(flag -> !HugePages.FLAG.equals(flag) || HugePages.areThere());
+        return Stream.concat(Stream.of(HEAP + heap), others).toArray(String[]::new);
+    }
+
+    private static String[] row(final String command)
+    {
+        try (InputStream table = JvmFlags.class.getResourceAsStream(TABLE))
+        {
+            return new String(table.readAllBytes(), StandardCharsets.UTF_8).lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" +"))
+                .filter(row -> "*".equals(row[0]) || List.of(row[0].split(",")).contains(command))
+                .findFirst().orElseThrow();
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException("cannot read " + TABLE, e);
+        }
+    }
+}
