@@ -57,6 +57,42 @@ record FolderProcess(String name, String heap, List<String> command, List<String
         return processes;
     }
 
+    /** As an item of the file's list. */
+    String yaml()
+    {
+        return NewVenue.process(name, heap, List.of(yaml(command))) +
+            (javaOptions.isEmpty() ? "" : "    javaOptions: " + yaml(javaOptions) + "\n");
+    }
+
+    private static String yaml(final List<String> words)
+    {
+        return words.stream().map(word -> "'" + word.replace("'", "''") + "'").toList().toString();
+    }
+
+    /** The same with more arguments. An option among them takes the place of the one that it had. */
+    FolderProcess with(final List<String> arguments)
+    {
+        final FolderProcess rest = without(arguments.stream().map(word -> word.split("=")[0]).toList());
+        return new FolderProcess(
+            name, heap, Stream.concat(rest.command.stream(), arguments.stream()).toList(), javaOptions);
+    }
+
+    /** The same without these options and their values. */
+    FolderProcess without(final List<String> options)
+    {
+        final List<String> rest = new ArrayList<>();
+        boolean isDropped = false;
+        for (final String word : command)
+        {
+            isDropped = word.startsWith("--") ? options.contains(word.split("=")[0]) : isDropped;
+            if (!isDropped)
+            {
+                rest.add(word);
+            }
+        }
+        return new FolderProcess(name, heap, rest, javaOptions);
+    }
+
     /** Whether it runs this command of {@code ./gavel}. */
     boolean is(final String commandName)
     {

@@ -36,7 +36,6 @@ final class NewShards
     /** The couriers' participant, and their process. */
     static final String COURIER = "courier";
 
-    private static final String REPORTS = "data/reporter";
     private static final Set<String> KEPT_GATEWAY_KEYS =
         Set.of(GatewayContext.HISTORY_DAYS, GatewayContext.HISTORY_SIZE, GatewayContext.ALERTS_URL);
     private static final int SDK_PORTS = 2 * Members.PORTS_PER_NODE;
@@ -316,6 +315,14 @@ final class NewShards
         }
     }
 
+    /** Writes a shard with settings of its own, whose nodes are all in one machine's folder. */
+    static void writeAlone(final VenueFolder machine, final int shardId, final Members members, final Ports ports,
+        final NewVenue.Settings settings) throws IOException
+    {
+        write(machine, new Shard(shardId, members, Members.NONE, ports, settings, Secrets.random()), members.nodes(),
+            Members.NONE);
+    }
+
     private static void write(final VenueFolder machine, final Shard shard, final List<Members.Node> nodes,
         final Members copiesFrom)
         throws IOException
@@ -327,21 +334,8 @@ final class NewShards
         final StringBuilder text = new StringBuilder(folder.exists() ? Files.readString(processes) : "# What " +
             "\"./gavel up\" runs of shard " + shard.shardId +
             " on this machine. Paths start at this folder.\nprocesses:\n");
-        for (final Members.Node node : nodes)
-        {
-            final String name = "node" + node.nodeId();
-            final Map<String, String> keys = new LinkedHashMap<>();
-            keys.put(NodeSetting.NODE_ID.key(), Integer.toString(node.nodeId()));
-            keys.put(NodeSetting.MEMBERS.key(), shard.members.toString());
-            keys.put(NodeSetting.COPIES_FROM.key(), copiesFrom.toString());
-            keys.put(NodeSetting.STANDBY.key(), shard.standby.toString());
-            keys.values().removeIf(String::isEmpty);
-            keys.put(NodeSetting.DATA_DIR.key(), "data/" + name);
-            keys.putAll(shard.settings.node);
-            Secrets.write(folder.path().resolve(name + ".properties"), NewVenue.properties(keys));
-            text.append(NewVenue.process(
-                name, shard.settings.nodeHeap, List.of("node --config " + name + ".properties")));
-        }
+        text.append(NewVenue.writeNodes(
+            folder, nodes, new NewVenue.Lists(shard.members, copiesFrom, shard.standby), shard.settings));
         if (machine.exists())
         {
             text.append(followers(machine, shard));
@@ -360,13 +354,13 @@ final class NewShards
         final String local = Optional.ofNullable(VenueFile.read(machine.venueFile()).gateway()).map(URI::getHost)
             .filter(host -> host.startsWith("127.")).orElse(NewVenue.LOOPBACK);
         final Ports ports = shard.ports;
-        Files.writeString(folder.path().resolve("gateway.properties"),
-            NewVenue.gateway(shard.members, local, ports.gateway, ports.metrics, shard.settings));
-        new VenueFile(shard.members.toString(), NewVenue.url(local, ports.gateway), null, Map.of(), null, null, REPORTS)
-            .write(folder.venueFile());
+        final URI gateway = shard.settings.has(NewVenue.Service.GATEWAY) ? NewVenue.url(local, ports.gateway) : null;
+        final boolean hasReporter = shard.settings.has(NewVenue.Service.REPORTER);
+        new VenueFile(shard.members.toString(), gateway, null, Map.of(), null, null,
+            hasReporter ? NewVenue.REPORTS : null).write(folder.venueFile());
         final String text =
-            NewVenue.process("gateway", shard.settings.gatewayHeap, List.of("gateway --config gateway.properties")) +
-            NewVenue.reporter(local, ports.metrics + 1, shard.settings);
+            NewVenue.writeGateway(folder, shard.members, local, ports.gateway, ports.metrics, shard.settings) +
+            (hasReporter ? NewVenue.reporter("reporter", local, ports.metrics + 1, shard.settings) : "");
         if (shard.shardId > 1)
         {
             return text;

@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -31,7 +33,8 @@ public final class NewVenue
     /** Connections 13 to 15 are those of the console, of servers and of commands. Each host takes one below them. */
     static final int CONNECTION_MAX = 12;
     static final String LOOPBACK = "127.0.0.1";
-    private static final String REPORTS = "data/reporter";
+    static final String REPORTS = "data/reporter";
+    static final String GATEWAY_DATA = "data/gateway";
     private static final String TLS = "--tls-certificate secrets/tls.pem --tls-key secrets/tls.key";
     private static final String GROUPS = "gateway-groups.txt";
     private static final String GATEWAY_ITEM = "  - {name: %s, role: GATEWAY}\n";
@@ -39,7 +42,14 @@ public final class NewVenue
     private final Settings settings;
     private final Ports ports;
     private final VenueSecrets secrets;
+    // Null for a venue without TLS.
     private final Authority authority;
+
+    /** What a venue may have beside its nodes. */
+    enum Service
+    {
+        GATEWAY, CLIENT_GATEWAY, FIX, CONSOLE, REPORTER
+    }
 
     /** What each process gets beyond its addresses and paths. Heaps are as {@code -Xmx} takes them. */
     public static final class Settings
@@ -65,6 +75,12 @@ public final class NewVenue
         public final Map<String, String> clientGateway = new LinkedHashMap<>();
         /** The same of {@code reporter}. */
         public final Map<String, String> reporter = new LinkedHashMap<>();
+        final Set<Service> services = EnumSet.allOf(Service.class);
+
+        boolean has(final Service service)
+        {
+            return services.contains(service);
+        }
     }
 
     /**
@@ -130,12 +146,18 @@ public final class NewVenue
     {
     }
 
+    /** The lists of nodes in a node's file, as in {@link Machine}. */
+    record Lists(Members members, Members copiesFrom, Members standby)
+    {
+    }
+
     NewVenue(final Settings settings, final Ports ports, final VenueSecrets secrets, final Authority authority)
     {
         this.settings = settings;
         this.ports = ports;
         this.secrets = secrets;
         this.authority = authority;
+        secrets.nodeKeys().forEach(settings.node::putIfAbsent);
     }
 
     /** Writes a venue whose nodes all run on this machine. */
@@ -144,12 +166,18 @@ public final class NewVenue
         final List<Members.Node> all = IntStream.range(0, nodes)
             .mapToObj(id -> new Members.Node(id, LOOPBACK, ports.node + id * Members.PORTS_PER_NODE)).toList();
         final VenueFolder folder = new VenueFolder(directory);
-        final Machine machine = new Machine(LOOPBACK, all, 0, new Members(all), Members.NONE, Members.NONE);
-        write(folder, machine, List.of());
-        venueFile(machine, secrets.passwords()).write(folder.venueFile());
+        writeAlone(folder, LOOPBACK, new Members(all));
         writeMarket(folder);
         FolderNotifier.write(folder, url(LOOPBACK, ports.clientGateway), true);
         return List.of(directory);
+    }
+
+    /** Writes one folder with all nodes and passwords, and without a market. Clients reach it by the host. */
+    void writeAlone(final VenueFolder folder, final String host, final Members members) throws IOException
+    {
+        final Machine machine = new Machine(host, members.nodes(), 0, members, Members.NONE, Members.NONE);
+        write(folder, machine, List.of());
+        venueFile(machine, secrets.passwords()).write(folder.venueFile());
     }
 
     /**
@@ -206,20 +234,18 @@ public final class NewVenue
         {
             Secrets.write(secretFiles.resolve(file.getKey()), file.getValue());
         }
-        authority.issue(secretFiles, List.of(machine.host));
-        Files.writeString(folder.path().resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
+        if (authority != null)
+        {
+            authority.issue(secretFiles, List.of(machine.host));
+            Files.writeString(folder.path().resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
+        }
         if (settings.groups > 1)
         {
             Files.writeString(folder.path().resolve(GROUPS), groups(region));
         }
-        for (final Members.Node node : machine.nodes)
-        {
-            Secrets.write(folder.path().resolve("node" + node.nodeId() + ".properties"), node(machine, node));
-        }
-        Files.writeString(folder.path().resolve("gateway.properties"),
-            gateway(machine.members, local(machine), ports.gateway, ports.metrics, settings));
         venueFile(machine, Map.of()).write(folder.venueFile());
-        Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(machine, region.isEmpty()));
+        Files.writeString(folder.path().resolve(VenueFolder.PROCESSES),
+            writeProcesses(folder, machine, region.isEmpty()));
     }
 
     // The market data gateway is reached through the client gateway, and metrics ask for no logon.
@@ -230,9 +256,11 @@ public final class NewVenue
 
     private VenueFile venueFile(final Machine machine, final Map<String, String> passwords)
     {
-        return new VenueFile(machine.members.toString(), url(local(machine), ports.gateway),
-            url(machine.host, ports.clientGateway), passwords, passwords.isEmpty() ? null : VenueSecrets.TRADER,
-            Path.of("data", "fix"), REPORTS,
+        return new VenueFile(machine.members.toString(),
+            settings.has(Service.GATEWAY) ? url(local(machine), ports.gateway) : null,
+            settings.has(Service.CLIENT_GATEWAY) ? url(machine.host, ports.clientGateway) : null,
+            passwords, passwords.containsKey(VenueSecrets.TRADER) ? VenueSecrets.TRADER : null,
+            settings.has(Service.FIX) ? Path.of("data", "fix") : null, settings.has(Service.REPORTER) ? REPORTS : null,
             IntStream.range(1, settings.groups).mapToObj(group -> url(machine.host, ports.http(group))).toList());
     }
 
@@ -253,46 +281,68 @@ public final class NewVenue
         }
     }
 
-    private String node(final Machine machine, final Members.Node node)
+    /** Writes the files of a machine's nodes, and gives their processes. */
+    static String writeNodes(final VenueFolder folder, final List<Members.Node> nodes, final Lists lists,
+        final Settings settings) throws IOException
+    {
+        final StringBuilder text = new StringBuilder();
+        for (final Members.Node node : nodes)
+        {
+            text.append(writeNode(folder, "node" + node.nodeId(), node, lists, settings));
+        }
+        return text.toString();
+    }
+
+    /** The same for one node, whose process, file and data have this name. */
+    static String writeNode(final VenueFolder folder, final String name, final Members.Node node,
+        final Lists lists, final Settings settings) throws IOException
     {
         final Map<String, String> keys = new LinkedHashMap<>();
         keys.put(NodeSetting.NODE_ID.key(), Integer.toString(node.nodeId()));
-        keys.put(NodeSetting.MEMBERS.key(), machine.members.toString());
-        keys.put(NodeSetting.COPIES_FROM.key(), machine.copiesFrom.toString());
-        keys.put(NodeSetting.STANDBY.key(), machine.standby.toString());
+        keys.put(NodeSetting.MEMBERS.key(), lists.members.toString());
+        keys.put(NodeSetting.COPIES_FROM.key(), lists.copiesFrom.toString());
+        keys.put(NodeSetting.STANDBY.key(), lists.standby.toString());
         keys.values().removeIf(String::isEmpty);
-        keys.put(NodeSetting.DATA_DIR.key(), "data/node" + node.nodeId());
-        keys.putAll(new TreeMap<>(secrets.nodeKeys()));
+        keys.put(NodeSetting.DATA_DIR.key(), "data/" + name);
         keys.putAll(settings.node);
-        return properties(keys);
+        Secrets.write(folder.config(name), properties(keys));
+        return process(name, settings.nodeHeap, List.of("node --config " + name + ".properties"));
     }
 
-    static String gateway(
-        final Members members, final String local, final int port, final int metricsPort, final Settings settings)
+    /** Writes the market data gateway's file, and gives its process. Nothing where the venue has none. */
+    static String writeGateway(final VenueFolder folder, final Members members, final String local, final int port,
+        final int metricsPort, final Settings settings) throws IOException
     {
+        if (!settings.has(Service.GATEWAY))
+        {
+            return "";
+        }
         final Map<String, String> keys = new LinkedHashMap<>();
         keys.put(GatewayContext.MEMBERS, members.toString());
         keys.put(GatewayContext.HTTP_HOST, local);
         keys.put(GatewayContext.HTTP_PORT, Integer.toString(port));
         keys.put(GatewayContext.METRICS_HOST, local);
         keys.put(GatewayContext.METRICS_PORT, Integer.toString(metricsPort));
-        keys.put(GatewayContext.DATA_DIR, "data/gateway");
+        keys.put(GatewayContext.DATA_DIR, GATEWAY_DATA);
         keys.putAll(settings.gateway);
-        return properties(keys) + """
+        final String limits = !settings.has(Service.CLIENT_GATEWAY) ? "" : """
             # All clients come from the client gateway, which limits them. Remove these if you serve a network here.
             gavel.gateway.limit.connections=0
             gavel.gateway.limit.requests=0
             gavel.gateway.limit.messages=0
             """;
+        Files.writeString(folder.config(FolderProcess.GATEWAY), properties(keys) + limits);
+        return process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties"));
     }
 
-    static String properties(final Map<String, String> keys)
+    private static String properties(final Map<String, String> keys)
     {
         return keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue() + "\n")
             .collect(Collectors.joining("", "# docs/reference/configuration.md lists all keys.\n", ""));
     }
 
-    private String processes(final Machine machine, final boolean isAlone)
+    private String writeProcesses(final VenueFolder folder, final Machine machine, final boolean isAlone)
+        throws IOException
     {
         final String local = local(machine);
         final StringBuilder text = new StringBuilder("""
@@ -301,29 +351,30 @@ public final class NewVenue
             # A reporter without --space-min pauses before a node of this folder would lack room on the disk.
             processes:
             """);
-        for (final Members.Node node : machine.nodes)
+        text.append(writeNodes(
+            folder, machine.nodes, new Lists(machine.members, machine.copiesFrom, machine.standby), settings));
+        text.append(writeGateway(folder, machine.members, local, ports.gateway, ports.metrics, settings));
+        if (settings.has(Service.CLIENT_GATEWAY))
         {
-            final String name = "node" + node.nodeId();
-            text.append(process(name, settings.nodeHeap, List.of("node --config " + name + ".properties")));
+            IntStream.range(0, settings.groups).forEach(group -> text.append(process(
+                ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(machine, local, group))));
         }
-        final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
-            "--host " + machine.host + " --port " + ports.console + (isAlone ? "" : " " + TLS),
-            metrics(local, ports.metrics + 2));
-        text.append(process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties")));
-        IntStream.range(0, settings.groups).forEach(group -> text.append(process(
-            ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(machine, local, group))));
-        return text
-            .append(process("console", settings.consoleHeap, isAlone ? withNodeCommands(console) : console))
-            .append(reporter(local, ports.reporter, settings))
-            .toString();
+        if (settings.has(Service.CONSOLE))
+        {
+            final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
+                "--host " + machine.host + " --port " + ports.console + (isAlone ? "" : " " + TLS),
+                metrics(local, ports.metrics + 2));
+            text.append(process("console", settings.consoleHeap, isAlone ? withNodeCommands(console) : console));
+        }
+        return text + (settings.has(Service.REPORTER) ? reporter("reporter", local, ports.reporter, settings) : "");
     }
 
-    static String reporter(final String local, final int metricsPort, final Settings settings)
+    static String reporter(final String name, final String local, final int metricsPort, final Settings settings)
     {
         final List<String> lines = new ArrayList<>(
-            List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, metricsPort)));
+            List.of("reporter --venue " + VenueFile.NAME + " --data data/" + name, metrics(local, metricsPort)));
         settings.reporter.forEach((option, value) -> lines.add(option + " " + value));
-        return process("reporter", settings.reporterHeap, lines);
+        return process(name, settings.reporterHeap, lines);
     }
 
     private List<String> clientGateway(final Machine machine, final String local, final int group)
@@ -332,11 +383,14 @@ public final class NewVenue
         final List<String> lines = new ArrayList<>(List.of("client-gateway serve --venue " + VenueFile.NAME,
             "--participant " + name + " --password-file secrets/" + name + ".password --connection " +
             machine.connection,
-            "--master-key-file secrets/master.key --data data/client-" + name + " --fix-dir data/fix",
-            "--reports " + REPORTS,
-            "--host " + machine.host + " --port " + ports.http(group) + " --fix-port " + ports.fix(group) +
-                (0 == group ? " --sdk-port " + ports.sdk : ""),
-            TLS + " --plain-too", "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics(group))));
+            "--master-key-file secrets/master.key --data data/client-" + name,
+            "--host " + machine.host + " --port " + ports.http(group),
+            settings.has(Service.FIX) ? "--fix-port " + ports.fix(group) + " --fix-dir data/fix" : "",
+            authority != null ? TLS + " --plain-too" + (0 == group ? " --sdk-port " + ports.sdk : "") : "",
+            settings.has(Service.REPORTER) ? "--reports " + REPORTS : "",
+            settings.has(Service.GATEWAY) ? "--market-data " + url(local, ports.gateway) : "",
+            metrics(local, ports.metrics(group))));
+        lines.removeIf(String::isEmpty);
         if (settings.groups > 1)
         {
             lines.add("--serves " + group + "/" + settings.groups + " --groups " + GROUPS + " --groups-trust " +

@@ -1,8 +1,10 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.process.Jvm;
 import io.gavel.venue.ShardMap;
+import org.agrona.SystemUtil;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import java.util.function.ObjIntConsumer;
 /** What a {@link LocalVenue} is started with. */
 public final class VenueContext
 {
+    static final String SERVICE_HEAP = "256m";
+
     final Map<String, String> nodeProperties = new TreeMap<>();
     final Map<String, String> gatewayProperties = new TreeMap<>();
     private final Map<Integer, NodePlacement> placements = new TreeMap<>();
@@ -29,7 +33,7 @@ public final class VenueContext
     };
     Duration startTimeout = Duration.ofSeconds(60);
     String nodeHeap = "512m";
-    String clientGatewayHeap = "256m";
+    String clientGatewayHeap = SERVICE_HEAP;
     // Null where there is no client gateway.
     List<String> clientGatewayOptions;
     String standbyForClients = "";
@@ -92,6 +96,67 @@ public final class VenueContext
     public int shards()
     {
         return shards;
+    }
+
+    /** Those of {@code init}, with small heaps, and only the services that were asked for. */
+    NewVenue.Settings settings(final VenueSecrets secrets)
+    {
+        final NewVenue.Settings settings = new NewVenue.Settings();
+        settings.nodeHeap = inMebibytes(nodeHeap);
+        settings.clientGatewayHeap = inMebibytes(clientGatewayHeap);
+        settings.gatewayHeap = SERVICE_HEAP;
+        settings.reporterHeap = SERVICE_HEAP;
+        settings.services.removeIf(service -> !has(service));
+        settings.node.putAll(secrets.nodeKeys());
+        if (Boolean.getBoolean(Jvm.QUICK_START))
+        {
+            // It is for the optimizing compiler, and a third of a node's start.
+            settings.node.put(NodeSetting.WARM_UP.key(), "0ms");
+        }
+        if (hasOtherBuild())
+        {
+            // Release 0.1.0 refuses these keys.
+            settings.node.remove(NodeSetting.COLD_DIR.key());
+            settings.node.remove(NodeSetting.COLD_KEEP_SIZE.key());
+        }
+        settings.node.putAll(nodeProperties);
+        return settings;
+    }
+
+    /** New ones, for a venue that has no traders yet. */
+    VenueSecrets newSecrets()
+    {
+        final VenueSecrets all = VenueSecrets.random(1);
+        final Map<String, String> nodeKeys = new TreeMap<>(all.nodeKeys());
+        if (hasOtherBuild())
+        {
+            // Release 0.2.0 refuses this key. Without it, nodes of every build derive the same one.
+            nodeKeys.remove(NodeSetting.FOLLOWER_KEY.key());
+        }
+        return new VenueSecrets(
+            Map.of(VenueFile.OPERATOR, all.passwords().get(VenueFile.OPERATOR)), nodeKeys, all.files());
+    }
+
+    private boolean hasOtherBuild()
+    {
+        return placements.values().stream().anyMatch(node -> !node.build.isEmpty());
+    }
+
+    private boolean has(final NewVenue.Service service)
+    {
+        return switch (service)
+        {
+            case GATEWAY -> withGateway;
+            case CLIENT_GATEWAY -> clientGatewayOptions != null;
+            case FIX -> withFix && clientGatewayOptions != null;
+            case REPORTER -> withReporter;
+            case CONSOLE -> false;
+        };
+    }
+
+    private static String inMebibytes(final String heap)
+    {
+        return (SystemUtil.parseSize("heap", heap) >> 20) + "m";
     }
 
     VenueContext ofShard(final int shardId)

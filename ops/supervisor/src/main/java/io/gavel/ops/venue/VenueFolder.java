@@ -21,7 +21,9 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -116,6 +118,30 @@ public record VenueFolder(Path path)
         return path.resolve("logs");
     }
 
+    /** Where {@code init} writes the configuration of a node or a market data gateway. */
+    Path config(final String process)
+    {
+        return path.resolve(process + ".properties");
+    }
+
+    Path log(final String process)
+    {
+        return logs().resolve(process + ".log");
+    }
+
+    /** Adds an item to the list of processes. */
+    void addProcess(final String yaml) throws IOException
+    {
+        Files.writeString(path.resolve(PROCESSES), yaml, StandardOpenOption.APPEND);
+    }
+
+    /** Writes the list anew, without its comments. A process that the change makes null is left out. */
+    void changeProcesses(final UnaryOperator<FolderProcess> change) throws IOException
+    {
+        Files.writeString(path.resolve(PROCESSES), processes().stream().map(change).filter(Objects::nonNull)
+            .map(FolderProcess::yaml).collect(Collectors.joining("", "processes:\n", "")));
+    }
+
     List<FolderProcess> processes() throws IOException
     {
         return FolderProcess.read(path.resolve(PROCESSES));
@@ -149,15 +175,21 @@ public record VenueFolder(Path path)
     void setMembers(final Path nodeFile, final int nodeId, final Members members, final Members standby)
         throws IOException
     {
-        final Map<String, String> list = Map.of(NodeSetting.MEMBERS.key(), members.toString());
-        rewrite(venueFile(), list);
-        if (Files.exists(path.resolve("gateway.properties")))
-        {
-            rewrite(path.resolve("gateway.properties"), list);
-        }
+        setMembers(members);
         rewrite(nodeFile, Map.of(NodeSetting.MEMBERS.key(), members.toString(),
             NodeSetting.NODE_ID.key(), Integer.toString(nodeId), NodeSetting.STANDBY.key(), standby.toString(),
             NodeSetting.COPIES_FROM.key(), ""));
+    }
+
+    /** Writes the members into the files of commands and services. */
+    void setMembers(final Members members) throws IOException
+    {
+        final Map<String, String> list = Map.of(NodeSetting.MEMBERS.key(), members.toString());
+        rewrite(venueFile(), list);
+        if (Files.exists(config(FolderProcess.GATEWAY)))
+        {
+            rewrite(config(FolderProcess.GATEWAY), list);
+        }
     }
 
     /** Sets keys of a properties file, and leaves its other lines as they are. An empty value removes its key. */
