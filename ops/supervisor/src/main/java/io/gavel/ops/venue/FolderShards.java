@@ -31,10 +31,18 @@ final class FolderShards implements AutoCloseable
     private static final Duration FILL_TIMEOUT = Duration.ofMinutes(30);
     private static final long POLL_MS = 100;
 
-    private final Map<Integer, VenueFolder> folders;
     private final Map<Integer, FolderVenue> venues = new TreeMap<>();
     private final Consumer<String> progress;
     private final Duration leaderTimeout;
+    private final Duration fillTimeout;
+
+    /** Has no shard until one is put into {@link #venues()}. */
+    FolderShards(final Duration leaderTimeout, final Duration fillTimeout, final Consumer<String> progress)
+    {
+        this.leaderTimeout = leaderTimeout;
+        this.fillTimeout = fillTimeout;
+        this.progress = progress;
+    }
 
     /**
      * Reads and checks their files, and starts nothing.
@@ -44,18 +52,16 @@ final class FolderShards implements AutoCloseable
     FolderShards(final VenueFolder machine, final Duration leaderTimeout, final Consumer<String> progress)
         throws IOException
     {
-        this.progress = progress;
-        this.leaderTimeout = leaderTimeout;
-        folders = machine.shards();
+        this(leaderTimeout, FILL_TIMEOUT, progress);
         final Path nodeOfMachine = machine.exists() ? machine.nodeFiles().stream().findFirst().orElse(null) : null;
         // The machine's own part has given the advice.
         final Path notifier = FolderNotifier.usable(machine, advice -> {});
         try
         {
-            for (final Map.Entry<Integer, VenueFolder> shard : folders.entrySet())
+            for (final Map.Entry<Integer, VenueFolder> shard : machine.shards().entrySet())
             {
-                venues.put(shard.getKey(), new FolderVenue(
-                    shard.getValue(), nodeOfMachine, notifier, line -> progress.accept(of(shard.getKey(), line))));
+                venues.put(shard.getKey(), new FolderVenue(shard.getValue(), nodeOfMachine, notifier,
+                    FolderVenue.Hosting.UP, line -> progress.accept(of(shard.getKey(), line))));
             }
         }
         catch (final IOException | RuntimeException e)
@@ -80,7 +86,7 @@ final class FolderShards implements AutoCloseable
     void join(final VenueFile venue) throws IOException, InterruptedException
     {
         final Optional<Path> password =
-            folders.values().stream().map(VenueFolder::firstPassword).filter(Files::exists).findFirst();
+            venues.values().stream().map(shard -> shard.folder().firstPassword()).filter(Files::exists).findFirst();
         if (password.isPresent())
         {
             final char[] secret = Secrets.fromFile(password.get());
@@ -102,25 +108,32 @@ final class FolderShards implements AutoCloseable
     /** The same through an operator's client that uses all shards, and that runs a courier. */
     void join(final GavelClient client, final Courier courier) throws IOException, InterruptedException
     {
-        for (final Map.Entry<Integer, VenueFolder> shard : folders.entrySet())
+        for (final Map.Entry<Integer, FolderVenue> shard : venues.entrySet())
         {
-            final Path password = shard.getValue().firstPassword();
+            final Path password = shard.getValue().folder().firstPassword();
             if (Files.exists(password))
             {
                 add(client, shard.getKey(), Secrets.fromFile(password));
-                final CompletableFuture<Void> settled = client.shards().settled();
-                new Patience(FILL_TIMEOUT, POLL_MS).await(settled::isDone, () -> new CommandFailure(
-                    of(shard.getKey(),
-                    "not filled in " + FILL_TIMEOUT.toMinutes() + " minutes: " + courier.problems())));
-                VenueOptions.await(settled);
+                awaitSettled(client, courier, shard.getKey());
                 if (shard.getKey() == 1)
                 {
-                    addCourier(client, Secrets.fromFile(shard.getValue().courierPassword()));
+                    addCourier(client, Secrets.fromFile(shard.getValue().folder().courierPassword()));
+                    // A courier can't log on to a shard that its participant has not reached.
+                    awaitSettled(client, courier, shard.getKey());
                 }
                 Files.delete(password);
                 progress.accept("added shard " + shard.getKey());
             }
         }
+    }
+
+    private void awaitSettled(final GavelClient client, final Courier courier, final int shardId)
+        throws InterruptedException
+    {
+        final CompletableFuture<Void> settled = client.shards().settled();
+        new Patience(fillTimeout, POLL_MS).await(settled::isDone, () -> new CommandFailure(
+            of(shardId, "not filled in " + fillTimeout.toSeconds() + " s: " + courier.problems())));
+        VenueOptions.await(settled);
     }
 
     private void add(final GavelClient client, final int shardId, final char[] password) throws InterruptedException
@@ -140,7 +153,7 @@ final class FolderShards implements AutoCloseable
         }
         if (map.count() != shardId)
         {
-            throw new CommandFailure(folders.get(shardId).path() + " can't become shard " + shardId +
+            throw new CommandFailure(shard.folder().path() + " can't become shard " + shardId +
                 ", as the venue's next shard is " + map.count() + ": see ./gavel shard list");
         }
         final long venueId;
@@ -148,8 +161,10 @@ final class FolderShards implements AutoCloseable
         {
             venueId = VenueOptions.await(empty.epochs()).venueId();
         }
+        // Two ranges of order slots each, as long as there are enough for all.
+        final int slotRanges = (1 + venues.size()) * 2 <= ShardMap.SHARDS_MAX ? 2 : 1;
         VenueOptions.done(client.operator().because("first start").shards()
-            .add(venueId, shard.file().members(), LocalVenue.slotRanges(1 + folders.size())));
+            .add(venueId, shard.file().members(), slotRanges));
     }
 
     private static void addCourier(final GavelClient client, final char[] password) throws InterruptedException
@@ -173,7 +188,7 @@ final class FolderShards implements AutoCloseable
             {
                 problems.add(of(shard.getKey(), "no leader"));
             }
-            if (Files.exists(folders.get(shard.getKey()).firstPassword()))
+            if (Files.exists(shard.getValue().folder().firstPassword()))
             {
                 problems.add(of(shard.getKey(), "not added to the venue; the next start tries again"));
             }

@@ -9,6 +9,8 @@ import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -25,8 +27,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -47,13 +53,29 @@ final class FolderVenue implements AutoCloseable
     private final Map<Path, Long> seatTimesMs = new LinkedHashMap<>();
     private final Consumer<String> progress;
     private final VenueChildren children = new VenueChildren();
-    private final Map<FolderProcess, ChildProcess> services = new LinkedHashMap<>();
+    private final Map<String, ChildProcess> byName = new ConcurrentHashMap<>();
+    private final List<FolderProcess> services = new CopyOnWriteArrayList<>();
+    private final Hosting hosting;
     private final VenueKeeper keeper;
+    // Services get their follower key from it; null where the machine has no node.
+    private Path nodeConfig;
+
+    /**
+     * How the processes are run.
+     *
+     * @param placements is asked once for each process.
+     * @param aotCache   null for none.
+     * @param isKept     whether the nodes are checked before their start, and a keeper looks after all processes.
+     */
+    record Hosting(Function<FolderProcess, NodePlacement> placements, Path aotCache, boolean isKept)
+    {
+        static final Hosting UP = new Hosting(process -> new NodePlacement(), Jvm.launcherCache(), true);
+    }
 
     /** Reads and checks the folder's files, and starts nothing. */
     FolderVenue(final VenueFolder folder, final Consumer<String> progress) throws IOException
     {
-        this(folder, null, FolderNotifier.usable(folder, progress), progress);
+        this(folder, null, FolderNotifier.usable(folder, progress), Hosting.UP, progress);
     }
 
     /**
@@ -61,42 +83,63 @@ final class FolderVenue implements AutoCloseable
      *
      * @param notifier the machine's settings of the notifier; null for none.
      */
-    FolderVenue(final VenueFolder folder, final Path otherNode, final Path notifier, final Consumer<String> progress)
-        throws IOException
+    FolderVenue(final VenueFolder folder, final Path otherNode, final Path notifier, final Hosting hosting,
+        final Consumer<String> progress) throws IOException
     {
         this.notifier = notifier;
         this.folder = folder;
+        this.hosting = hosting;
         this.progress = progress;
+        nodeConfig = otherNode;
+        load();
+        keeper = new VenueKeeper(children, progress, hosting.isKept);
+        keeper.takeRequestsIn(folder.data());
+        keeper.alsoTend(this::followSeats);
+    }
+
+    /** Takes in the processes that are new in the folder. Each service gets its arguments for its next start. */
+    synchronized void load() throws IOException
+    {
         file = VenueFile.read(folder.venueFile());
-        final List<FolderProcess> processes = FolderProcess.read(folder.path().resolve(VenueFolder.PROCESSES));
+        final List<FolderProcess> processes = folder.processes();
         Secrets.directory(folder.logs());
         Secrets.directory(folder.data());
         if (file.fixDirectory() != null)
         {
             Secrets.directory(file.fixDirectory());
         }
-        Path nodeConfig = otherNode;
-        for (final FolderProcess node : processes.stream().filter(each -> each.is(FolderProcess.NODE)).toList())
+        for (final FolderProcess node : processes)
         {
-            final Path config = folder.path().resolve(node.option("--config"));
-            NodeContext.load(config).concludeSettings();
-            seatFiles.put(config, folder.path().resolve(
-                TextFile.properties(config).getProperty(NodeSetting.DATA_DIR.key()).strip()).resolve(Seat.FILE_NAME));
-            followSeat(config);
-            checkPort(node, NodeContext.load(config).concludeSettings().node());
-            nodeConfig = config;
-            children.addNode(child(node, config, null));
+            if (node.is(FolderProcess.NODE) && !byName.containsKey(node.name()))
+            {
+                addNode(node);
+            }
         }
         for (final FolderProcess service : processes.stream().filter(each -> !each.is(FolderProcess.NODE)).toList())
         {
             final Path arguments = folder.data().resolve(service.name() + ".arguments");
             Secrets.write(arguments, String.join("\n", command(service)));
-            services.put(service, child(service, arguments, nodeConfig));
-            children.addService(services.get(service));
+            if (!byName.containsKey(service.name()))
+            {
+                children.addService(child(service, arguments, nodeConfig));
+                services.add(service);
+            }
         }
-        keeper = new VenueKeeper(children, progress);
-        keeper.takeRequestsIn(folder.data());
-        keeper.alsoTend(this::followSeats);
+    }
+
+    private void addNode(final FolderProcess node) throws IOException
+    {
+        final Path config = folder.path().resolve(node.option("--config"));
+        if (hosting.isKept)
+        {
+            NodeContext.load(config).concludeSettings();
+            seatFiles.put(config, folder.path().resolve(
+                TextFile.properties(config).getProperty(NodeSetting.DATA_DIR.key()).strip()).resolve(Seat.FILE_NAME));
+            followSeat(config);
+            checkPort(node, NodeContext.load(config).concludeSettings().node());
+        }
+        nodeConfig = config;
+        children.addNode(child(node, config, null));
     }
 
     /** Brings the folder's files up to date with a change of members that one of its nodes has taken. */
@@ -133,7 +176,7 @@ final class FolderVenue implements AutoCloseable
                 progress.accept("the members are now " + file.members());
                 final Members now = Members.parse(file.members());
                 final boolean isAnyLeft = before.nodes().stream().anyMatch(node -> now.idOf(node) >= 0);
-                for (final FolderProcess service : services.keySet())
+                for (final FolderProcess service : services)
                 {
                     if (!isAnyLeft || service.is(FolderProcess.CONSOLE))
                     {
@@ -213,7 +256,7 @@ final class FolderVenue implements AutoCloseable
     private ChildProcess child(
         final FolderProcess process, final Path config, final Path nodeConfig) throws IOException
     {
-        final NodePlacement placement = new NodePlacement();
+        final NodePlacement placement = hosting.placements.apply(process);
         placement.directory = folder.path();
         for (final String property : List.of("gavel.home", "gavel.launcher"))
         {
@@ -230,8 +273,11 @@ final class FolderVenue implements AutoCloseable
             readFollowerKey(nodeConfig, placement);
             placement.beforeStart.add(() -> readFollowerKey(nodeConfig, placement));
         }
-        return new ChildProcess(process.name(), process.heap(), process.command().get(0), config.toAbsolutePath(),
-            folder.logs().resolve(process.name() + ".log"), placement, new VenueContext().aotCache());
+        final ChildProcess child = new ChildProcess(Objects.requireNonNullElse(placement.label, process.name()),
+            process.heap(), process.command().get(0), config.toAbsolutePath(), folder.log(process.name()), placement,
+            hosting.aotCache);
+        byName.put(process.name(), child);
+        return child;
     }
 
     // Before each start of a service, because the key can be changed while the venue runs.
@@ -255,18 +301,63 @@ final class FolderVenue implements AutoCloseable
 
     ChildProcess process(final FolderProcess service)
     {
-        return services.get(service);
+        return process(service.name());
     }
 
     ChildProcess process(final String name)
     {
-        return children.all().stream().filter(child -> child.name().equals(name)).findFirst().orElseThrow();
+        return Objects.requireNonNull(byName.get(name), () -> "the venue has no process " + name);
+    }
+
+    VenueFolder folder()
+    {
+        return folder;
+    }
+
+    VenueChildren children()
+    {
+        return children;
+    }
+
+    /** Starts a process that does not run, with its data. Returns at once. */
+    void start(final String name) throws IOException
+    {
+        children.launch(process(name));
+    }
+
+    /** SIGKILL. Returns when the process is gone. */
+    void kill(final String name)
+    {
+        process(name).kill();
+    }
+
+    /** SIGSTOP, or SIGCONT. */
+    void setPaused(final String name, final boolean isPaused) throws IOException, InterruptedException
+    {
+        Subprocess.signal(isPaused ? "STOP" : "CONT", process(name).pid());
+    }
+
+    /** Waits until a service answers: an {@link IllegalStateException} where it ends, or the time is over. */
+    void awaitService(final String name, final Duration timeout) throws InterruptedException
+    {
+        final ChildProcess child = process(name);
+        new Patience(timeout, POLL_MS).await(() -> !child.isAlive() || serves(service(name)),
+            () -> new IllegalStateException("the " + child.name() + " was not ready in " + timeout.toSeconds() + " s"));
+        if (!child.isAlive())
+        {
+            throw new IllegalStateException(child.obituary());
+        }
+    }
+
+    FolderProcess service(final String name)
+    {
+        return services.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
     }
 
     /** The processes that are no nodes. */
     List<FolderProcess> services()
     {
-        return List.copyOf(services.keySet());
+        return List.copyOf(services);
     }
 
     void startNodes() throws IOException
@@ -326,10 +417,10 @@ final class FolderVenue implements AutoCloseable
         return VenueStatus.askOnly(Members.parse(file.members()));
     }
 
-    /** What the nodes of this machine say. */
+    /** What the nodes of this machine say. Those of a drill may have addresses in networks of their own. */
     private Stream<NodeStatus> own(final VenueStatus status)
     {
-        return status.members().nodes().stream().filter(node -> FreePorts.isLocal(node.host()))
+        return status.members().nodes().stream().filter(node -> !hosting.isKept || FreePorts.isLocal(node.host()))
             .flatMap(node -> status.nodes().get(node.nodeId()).stream())
             .filter(node -> children.nodes().stream().anyMatch(child -> child.pid() == node.pid()));
     }
@@ -344,20 +435,19 @@ final class FolderVenue implements AutoCloseable
     /** Starts the other processes. One that fails stops no other. */
     void startServices() throws IOException
     {
-        for (final ChildProcess child : services.values())
+        for (final FolderProcess service : services)
         {
-            progress.accept("starting " + child.name());
-            keeper.start(child);
+            progress.accept("starting " + service.name());
+            keeper.start(process(service));
         }
-        }
+    }
 
     /** Waits until each of them serves or has failed. */
     void awaitServices() throws InterruptedException
     {
-        for (final Map.Entry<FolderProcess, ChildProcess> service : services.entrySet())
+        for (final FolderProcess service : services)
         {
-            new Patience(SERVICE_TIMEOUT, POLL_MS)
-                .await(() -> !service.getValue().isAlive() || serves(service.getKey()));
+            new Patience(SERVICE_TIMEOUT, POLL_MS).await(() -> !process(service).isAlive() || serves(service));
         }
     }
 
@@ -367,7 +457,7 @@ final class FolderVenue implements AutoCloseable
         final Map<String, String> problems = new LinkedHashMap<>();
         children.all().stream().filter(child -> !child.isAlive())
             .forEach(child -> problems.put(child.name(), keeper.absence(child)));
-        for (final FolderProcess service : services.keySet())
+        for (final FolderProcess service : services)
         {
             if (!problems.containsKey(service.name()) && !serves(service))
             {

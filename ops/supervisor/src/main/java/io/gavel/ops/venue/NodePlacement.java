@@ -29,6 +29,8 @@ public final class NodePlacement
     private Path dataDir;
     // The working directory; null for that of the log.
     Path directory;
+    // What messages call the process; null for its name in the folder.
+    String label;
 
     NodePlacement()
     {

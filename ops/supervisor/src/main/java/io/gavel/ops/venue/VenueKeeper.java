@@ -56,10 +56,19 @@ public final class VenueKeeper implements AutoCloseable
 
     VenueKeeper(final VenueChildren children, final Consumer<String> progress)
     {
+        this(children, progress, true);
+    }
+
+    /** One that is off starts a process only when it is told to. */
+    VenueKeeper(final VenueChildren children, final Consumer<String> progress, final boolean isOn)
+    {
         this.children = children;
         this.progress = progress;
         thread.setDaemon(true);
-        thread.start();
+        if (isOn)
+        {
+            thread.start();
+        }
     }
 
     /** From now on only gateways are started again. */
