@@ -109,7 +109,7 @@ final class ClusterDay
             figures.size("node disk", nodes.diskBytes()).see(tenth, LiveSizes.diskBytes(venue.nodeData(0)));
             figures.size("backup disk", nodes.diskBytes()).see(tenth, LiveSizes.diskBytes(backupDir(venue)));
             figures.size("gateway disk", gateway.historyBytes())
-                .see(tenth, LiveSizes.diskBytes(venue.directory().resolve("gateway")));
+                .see(tenth, LiveSizes.diskBytes(venue.gatewayData()));
         }
         awaitFollowers(venue, load);
         figures.rate(tenth, commandsPerLook * DISK_LOOKS_PER_TENTH, System.nanoTime() - startNs);

@@ -173,7 +173,7 @@ public final class DrillVenue implements AutoCloseable
     void pauseNode(final int nodeId) throws IOException, InterruptedException
     {
         paused.add(nodeId);
-        Subprocess.signal("STOP", venue.nodePid(nodeId));
+        venue.setNodePaused(nodeId, true);
     }
 
     /** SIGCONT. */
@@ -181,7 +181,7 @@ public final class DrillVenue implements AutoCloseable
     {
         if (paused.remove(nodeId))
         {
-            Subprocess.signal("CONT", venue.nodePid(nodeId));
+            venue.setNodePaused(nodeId, false);
         }
     }
 

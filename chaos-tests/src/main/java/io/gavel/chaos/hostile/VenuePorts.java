@@ -99,7 +99,7 @@ public final class VenuePorts implements AutoCloseable
             .withClientGateway("--requests=0", "--tls-self-signed", METRICS_PORT + base)
             .gatewayProperty(GatewayContext.METRICS_PORT, Integer.toString(base + 1))
             .gatewayProperty(ItchSettings.SNAPSHOT_PASSWORD, SNAPSHOT_PASSWORD)
-            .gatewayProperty(GatewayContext.USERS, "gateway/users")
+            .gatewayProperty(GatewayContext.USERS, "data/gateway/users")
             .gatewayPreparation(data -> Files.writeString(data.resolve("users"), "hostile " + TOKEN_SHA_256 + "\n"));
     }
 

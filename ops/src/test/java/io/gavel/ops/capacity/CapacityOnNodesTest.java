@@ -78,7 +78,7 @@ class CapacityOnNodesTest
             venue.placement(0).heap("256m");
             venue.restartNode(0);
             await().atMost(BOUND).until(() -> !venue.isNodeAlive(0));
-            final String log = Files.readString(venue.directory().resolve("node0.log"));
+            final String log = Files.readString(venue.nodeLog(0));
             assertTrue(log.contains("too small for the venue's capacity of 250 MiB: start it with"), log);
         }
     }

@@ -111,7 +111,8 @@ class DemoProcessTest
             .trust(Path.of(printed("  trust"))).participant("operator").password(printed("  password").toCharArray())
             .connectionId(9).connectTimeout(PATIENCE)).close();
         await().atMost(PATIENCE).until(
-            () -> Files.readString(directory.resolve("reporter.log")).contains("\"message\":\"event feed: LIVE"));
+            () -> Files.readString(directory.resolve("logs/reporter.log"))
+                .contains("\"message\":\"event feed: LIVE"));
         process.destroy();
         assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         await().atMost(PATIENCE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));

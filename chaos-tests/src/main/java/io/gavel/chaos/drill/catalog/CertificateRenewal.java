@@ -54,7 +54,8 @@ final class CertificateRenewal
     private static void run(final DrillStage stage) throws Exception
     {
         final LocalClientGateway gateway = stage.venue().clientGateway();
-        final Path file = gateway.data().resolve(Authority.SERVER_CERTIFICATE_FILE_NAME);
+        final Path folder = stage.venue().directory();
+        final Path file = folder.resolve("secrets").resolve(Authority.SERVER_CERTIFICATE_FILE_NAME);
         final Certificate old = CertifiedKey.certificates(file).get(0);
         stage.load().awaitAnswersOfEach(ANSWERS);
         // The drill's own questions leave idle connections behind, which end by themselves.
@@ -75,7 +76,7 @@ final class CertificateRenewal
 
         final boolean hasNewKeys = stage.random().nextBoolean();
         stage.fault("renewal " + (hasNewKeys ? "with a new key" : "with the same key"));
-        OperatorCommand.run(stage, "certificate", "renew", gateway.data().toString(), "--new-keys=" + hasNewKeys);
+        OperatorCommand.run(stage, "certificate", "renew", folder.toString(), "--new-keys=" + hasNewKeys);
         final Certificate renewed = CertifiedKey.certificates(file).get(0);
         stage.check(!renewed.equals(old), "expected a new certificate in " + file);
         new Patience(GatewayTrader.PATIENCE, POLL_MS).await(() -> serves(gateway, renewed),

@@ -58,7 +58,7 @@ final class FlippedByte
         stage.endNode(node);
         stage.awaitNewAnswer();
         final Target target;
-        try (NodeFiles files = NodeFiles.open(stage.venue().directory().resolve("node" + node)))
+        try (NodeFiles files = NodeFiles.open(stage.venue().nodeData(node)))
         {
             target = choice.apply(NodeStorage.read(files), stage.random());
         }

@@ -66,7 +66,7 @@ final class FollowedVenue implements AutoCloseable
 
     Path nodeDir(final int nodeId)
     {
-        return venue.directory().resolve("node" + nodeId);
+        return venue.nodeData(nodeId);
     }
 
     BackupStatus endBackup()

@@ -27,7 +27,7 @@ final class MachineDrills
     {
         final int node = stage.node(isLeader);
         final SmallDisk disk = stage.faults().disk(node);
-        final Path log = stage.venue().directory().resolve("node" + node + ".log");
+        final Path log = stage.venue().nodeLog(node);
         final long logLength = Files.size(log);
         stage.expectEndOf(node);
         stage.fault("the disk of node " + node + " is full");

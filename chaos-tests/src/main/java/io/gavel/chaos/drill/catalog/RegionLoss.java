@@ -139,7 +139,7 @@ final class RegionLoss
         venue.killGateway();
         venue.setMembers(standby);
         for (final Path lost : List.of(
-            venue.directory().resolve("gateway"), venue.clientGateway().data(), venue.clientGateway().fixDirectory()))
+            venue.gatewayData(), venue.clientGateway().data(), venue.clientGateway().fixDirectory()))
         {
             IoUtil.delete(lost.toFile(), false);
         }

@@ -126,7 +126,7 @@ final class RestoreWithGateways
             venue.clientGateway().kill();
         }
         final List<Path> nodes =
-            IntStream.range(0, stage.nodes()).mapToObj(id -> venue.directory().resolve("node" + id)).toList();
+            IntStream.range(0, stage.nodes()).mapToObj(venue::nodeData).toList();
         for (final Path node : nodes)
         {
             Files.move(node, Path.of(backup + "-lost-" + node.getFileName()));

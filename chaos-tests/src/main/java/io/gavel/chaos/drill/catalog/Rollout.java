@@ -181,6 +181,6 @@ final class Rollout
 
     private String log(final int node) throws IOException
     {
-        return Files.readString(venue.directory().resolve("node" + node + ".log"));
+        return Files.readString(venue.nodeLog(node));
     }
 }

@@ -199,7 +199,7 @@ public final class SmallPackets
         final LocalVenue venue = stage.venue();
         stage.progress("starting both gateways anew, with blank directories");
         venue.killGateway();
-        IoUtil.delete(venue.directory().resolve("gateway").toFile(), false);
+        IoUtil.delete(venue.gatewayData().toFile(), false);
         venue.restartGateway();
         GatewayStatus.awaitEvent(venue.gatewayUri(), stage.status(stage.awaitLeader()).eventSeq(), PATIENCE);
         venue.clientGateway().kill();

@@ -194,7 +194,7 @@ final class Unattended
 
     private List<Path> gatewayDirectories()
     {
-        return List.of(venue.directory().resolve("gateway"), venue.clientGateway().data());
+        return List.of(venue.gatewayData(), venue.clientGateway().data());
     }
 
     private static Path ofFirstDay(final Path directory)

@@ -64,6 +64,7 @@ public record VenueFile(
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";
     private static final String PARTICIPANT = "gavel.participant";
     private static final String PASSWORD = ".password";
+    private static final String COMMENT = "A venue's addresses and passwords. Keep it to yourself.";
 
     /**
      * Copies the passwords.
@@ -115,6 +116,24 @@ public record VenueFile(
         final String others =
             Files.readString(file).replaceAll("(?m)^\\s*" + Pattern.quote(key) + "\\s*[=:].*\\R?", "");
         Secrets.write(file.toRealPath(), others + (others.endsWith("\n") ? "" : "\n") + key + "=" + nodes + "\n");
+    }
+
+    /** Adds a password to a file. With {@code isDefault}, commands that name nobody are this participant's. */
+    public static void putPassword(final Path file, final String name, final char[] password, final boolean isDefault)
+        throws IOException
+    {
+        final Properties properties = TextFile.properties(file);
+        properties.setProperty(passwordKey(name), new String(password));
+        if (isDefault)
+        {
+            properties.setProperty(PARTICIPANT, name);
+        }
+        store(properties, file, COMMENT);
+    }
+
+    private static String passwordKey(final String name)
+    {
+        return OPERATOR.equals(name) ? OPERATOR_PASSWORD : PARTICIPANT + "." + name + PASSWORD;
     }
 
     /** With one group of client gateways, or none. */
@@ -240,13 +259,8 @@ public record VenueFile(
         shards.forEach((shardId, shard) -> properties.setProperty(MEMBERS + "." + shardId, shard.members));
         shards.forEach((shardId, shard) -> setIfKnown.accept(GATEWAY + "." + shardId, shard.gateway));
         setIfKnown.accept(PARTICIPANT, defaultParticipant);
-        for (final Map.Entry<String, String> entry : passwords.entrySet())
-        {
-            final String key = OPERATOR.equals(entry.getKey()) ?
-                OPERATOR_PASSWORD : PARTICIPANT + "." + entry.getKey() + PASSWORD;
-            properties.setProperty(key, entry.getValue());
-        }
-        store(properties, file, "A venue's addresses and passwords. Keep it to yourself.");
+        passwords.forEach((name, password) -> properties.setProperty(passwordKey(name), password));
+        store(properties, file, COMMENT);
     }
 
     /**

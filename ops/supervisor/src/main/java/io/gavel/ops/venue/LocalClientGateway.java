@@ -1,7 +1,6 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
-import io.gavel.gateway.Authority;
 import io.gavel.gateway.Certificates;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
@@ -11,123 +10,60 @@ import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
-import io.gavel.venue.Members;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The client gateway of a {@link LocalVenue}: a process of {@code client-gateway serve}. Any thread may call. */
 public final class LocalClientGateway
 {
-    private static final long POLL_MS = 50;
+    /** The ports for FIX and the SDK lie so far behind that for HTTP. */
+    static final int FIX_OFFSET = 2;
+    static final int SDK_OFFSET = 3;
 
+    private final FolderVenue runner;
     private final String name;
     private final VenueContext context;
-    private final VenueChildren children;
-    private final Path directory;
+    private final FolderProcess command;
     private final URI uri;
-    private final ChildProcess process;
-    private final String masterSecret = Secrets.random() + Secrets.random();
     private volatile int participantId;
 
-    LocalClientGateway(
-        final String name, final VenueContext context, final VenueChildren children, final Path directory,
-        final URI uri)
+    LocalClientGateway(final FolderVenue runner, final String name, final VenueContext context)
     {
+        this.runner = runner;
         this.name = name;
         this.context = context;
-        this.children = children;
-        this.directory = directory;
-        this.uri = uri;
-        process = new ChildProcess("client gateway", context.clientGatewayHeap, FolderProcess.CLIENT_GATEWAY,
-            file(".arguments"), file(".log"), context.clientGateway(), context.aotCache());
+        command = runner.service(name);
+        uri = URI.create("http://" + command.address("--port"));
     }
 
-    /** Adds the gateway's participant to a venue that has a leader, and starts the process. */
-    void start(final LocalVenue venue, final GavelClient operator) throws IOException, InterruptedException
+    /** Adds the gateway's participant to a venue that has a leader, starts the process, and awaits it. */
+    void start(final GavelClient operator) throws IOException, InterruptedException
     {
-        final String password = Secrets.random();
-        participantId = (int)VenueOptions.done(
-            operator.operator().because("local venue").addParticipant(name, password.toCharArray(), Role.GATEWAY));
-        Secrets.write(file(".password"), password);
-        Secrets.write(file(".master-key"), masterSecret);
-        final List<String> arguments = new ArrayList<>(List.of("client-gateway", "serve",
-            "--members=" + venue.members(), "--participant=" + name, "--password-file=" + file(".password"),
-            "--master-key-file=" + file(".master-key"), "--data=" + data(),
-            "--host=" + uri.getHost(), "--port=" + uri.getPort()));
-        if (context.withGateway)
-        {
-            arguments.add("--market-data=" + venue.gatewayUri());
-        }
-        if (hasFix())
-        {
-            arguments.addAll(List.of("--fix-port=" + fixPort(), "--fix-dir=" + fixDirectory()));
-        }
-        if (context.withReporter)
-        {
-            arguments.add("--reports=" + venue.reporter().data());
-        }
-        if (context.notifierSettings != null)
-        {
-            arguments.add("--notifier=" + venue.notifierFile());
-        }
-        arguments.addAll(shardOptions(venue));
-        arguments.addAll(context.clientGatewayOptions);
-        if (hasAuthority())
-        {
-            Authority.create(certificate().getParent()).issue(data(), List.of(uri.getHost()));
-            arguments.addAll(List.of("--plain-too", "--tls-key=" + data().resolve(Authority.SERVER_KEY_FILE_NAME),
-                "--tls-certificate=" + data().resolve(Authority.SERVER_CERTIFICATE_FILE_NAME)));
-        }
-        if (hasTls())
-        {
-            arguments.add("--sdk-port=" + sdkPort());
-        }
-        Secrets.write(file(".arguments"), String.join("\n", arguments));
-        children.addService(process);
-        children.launch(process);
+        participantId = (int)VenueOptions.done(operator.operator().because("local venue")
+            .addParticipant(command.option("--participant"), Secrets.fromFile(file("--password-file")), Role.GATEWAY));
+        runner.start(name);
+        awaitReady(context.startTimeout);
     }
 
-    private List<String> shardOptions(final LocalVenue venue)
+    /** A process like this one, with a participant, ports and data of its own. */
+    FolderProcess copy(final String otherName)
     {
-        final List<String> options = new ArrayList<>();
-        for (int id = 1; id < venue.shardCount(); id++)
-        {
-            if (context.withGateway)
-            {
-                options.add("--shard-market-data=" + id + "=" + venue.shard(id).gatewayUri());
-            }
-            if (context.withReporter)
-            {
-                options.add("--shard-reports=" + id + "=" + venue.shard(id).reporter().data());
-            }
-        }
-        return options;
+        final int port = FreePorts.blocks(2);
+        final List<String> own = Stream.of("--participant=" + otherName, "--data=data/" + otherName,
+            "--host=" + NewVenue.LOOPBACK, "--port=" + port, "--metrics-port=" + (port + 1),
+            "--fix-port=" + (port + FIX_OFFSET), "--fix-dir=data/" + otherName + "-fix",
+            "--sdk-port=" + (port + SDK_OFFSET)).filter(each -> command.option(each.split("=")[0]) != null).toList();
+        return new FolderProcess(otherName, command.heap(), command.command(), List.of()).with(own);
     }
 
-    /** For its next start. */
-    void setShards(final LocalVenue venue) throws IOException
+    private Path file(final String option)
     {
-        final List<String> arguments = new ArrayList<>(Files.readAllLines(file(".arguments")));
-        shardOptions(venue).stream().filter(option -> !arguments.contains(option)).forEach(arguments::add);
-        Secrets.write(file(".arguments"), String.join("\n", arguments));
-    }
-
-    /** For its next start. */
-    void setMembers(final Members members) throws IOException
-    {
-        Secrets.write(file(".arguments"),
-            Files.readString(file(".arguments")).replaceFirst("--members=.*", "--members=" + members));
-    }
-
-    private Path file(final String suffix)
-    {
-        return directory.resolve(name + suffix).toAbsolutePath();
+        return runner.folder().path().resolve(command.option(option));
     }
 
     /** {@code http://127.0.0.1:port}, without a slash at the end; the same after a restart. */
@@ -139,13 +75,13 @@ public final class LocalClientGateway
     /** The directory of its journal and its records. */
     public Path data()
     {
-        return file("");
+        return file("--data");
     }
 
     /** The file that its process writes its output to. */
     public Path log()
     {
-        return file(".log");
+        return runner.folder().log(name);
     }
 
     /** How its process is started. A change holds from the next start on. */
@@ -162,7 +98,7 @@ public final class LocalClientGateway
     /** Where it accepts FIX sessions, if it does. */
     public int fixPort()
     {
-        return uri.getPort() + 2;
+        return uri.getPort() + FIX_OFFSET;
     }
 
     public boolean hasAuthority()
@@ -179,7 +115,7 @@ public final class LocalClientGateway
     /** Where it serves the SDK over TLS, if it does. */
     public int sdkPort()
     {
-        return uri.getPort() + 3;
+        return uri.getPort() + SDK_OFFSET;
     }
 
     /** {@code tls://host:port}, as the SDK takes it for its members. */
@@ -191,7 +127,7 @@ public final class LocalClientGateway
     /** The certificate that its clients trust as PEM, once it has started. */
     public Path certificate()
     {
-        return hasAuthority() ? data().resolve("authority").resolve(Authority.CERTIFICATE_FILE_NAME) :
+        return hasAuthority() ? runner.folder().path().resolve(VenueFolder.CERTIFICATES) :
             data().resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
     }
 
@@ -213,13 +149,13 @@ public final class LocalClientGateway
     /** The directory of its FIX sessions and their stores. */
     public Path fixDirectory()
     {
-        return file("-fix");
+        return hasFix() ? file("--fix-dir") : runner.folder().data().resolve("fix");
     }
 
     /** What {@link NewKey#hmac} seals a secret with, for this gateway to open. */
     public String sealingKey()
     {
-        return new MasterKey(masterSecret).sealingKey();
+        return MasterKey.ofLine(Secrets.asWritten(file("--master-key-file"))).sealingKey();
     }
 
     /** Gives a trader a key to trade with from anywhere. The gateway learns of it a moment later. */
@@ -241,18 +177,18 @@ public final class LocalClientGateway
     /** The system's number of its newest process, also where that has ended. */
     public long pid()
     {
-        return process.pid();
+        return runner.process(name).pid();
     }
 
     public boolean isAlive()
     {
-        return process.isAlive();
+        return runner.process(name).isAlive();
     }
 
     /** Kills it (SIGKILL), and returns when its process is gone. */
     public void kill() throws InterruptedException
     {
-        process.kill();
+        runner.kill(name);
     }
 
     /**
@@ -262,7 +198,7 @@ public final class LocalClientGateway
      */
     public void restart() throws IOException
     {
-        children.launch(process);
+        runner.start(name);
     }
 
     /**
@@ -272,13 +208,6 @@ public final class LocalClientGateway
      */
     public void awaitReady(final Duration timeout) throws InterruptedException
     {
-        new Patience(timeout, POLL_MS).await(() ->
-        {
-            if (!isAlive())
-            {
-                throw new IllegalStateException(process.obituary());
-            }
-            return NodeStatus.json(uri.resolve("/v1/health")).isPresent();
-        }, () -> new IllegalStateException("the client gateway was not ready in " + timeout.toSeconds() + " s"));
+        runner.awaitService(name, timeout);
     }
 }

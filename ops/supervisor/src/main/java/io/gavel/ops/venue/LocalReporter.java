@@ -1,13 +1,9 @@
 package io.gavel.ops.venue;
 
 import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.ops.capacity.NodePlan;
-import io.gavel.ops.cli.Secrets;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.report.ReportException;
-import io.gavel.venue.ArchiveCredentials;
-import io.gavel.venue.Members;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,33 +12,19 @@ import java.time.Duration;
 /** A reporter of a {@link LocalVenue}: a process of {@code reporter}. Any thread may call. */
 public final class LocalReporter
 {
-    /** Of the one that {@link VenueContext#withReporter} adds, and of its directory. */
-    static final String NAME = "reporter";
     private static final long POLL_MS = 50;
 
-    private final VenueChildren children;
+    private final FolderVenue runner;
+    private final String name;
     private final Path data;
-    private final Path arguments;
     private final ChildProcess process;
 
-    LocalReporter(final String name, final Path data, final VenueContext context, final VenueChildren children,
-        final String followerKey)
+    LocalReporter(final FolderVenue runner, final String name)
     {
-        this.data = data.toAbsolutePath();
-        this.children = children;
-        arguments = Path.of(this.data + ".arguments");
-        process = new ChildProcess(name, "256m", FolderProcess.REPORTER, arguments,
-            Path.of(this.data + ".log"),
-            new NodePlacement().environment(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey), context.aotCache());
-    }
-
-    void start(final Members members, final long spaceMinBytes) throws IOException
-    {
-        final String spaceMin = NodePlan.setting(spaceMinBytes);
-        Secrets.write(arguments,
-            String.join("\n", "reporter", "--members=" + members, "--data=" + data, "--space-min=" + spaceMin));
-        children.addService(process);
-        children.launch(process);
+        this.runner = runner;
+        this.name = name;
+        data = runner.folder().data().resolve(name);
+        process = runner.process(name);
     }
 
     /** The directory of its ledger and its days' files. */
@@ -54,13 +36,13 @@ public final class LocalReporter
     /** Kills it (SIGKILL), and returns when its process is gone. */
     public void kill() throws InterruptedException
     {
-        process.kill();
+        runner.kill(name);
     }
 
     /** Starts it again, with what is in {@link #data()}. Returns at once. */
     public void restart() throws IOException
     {
-        children.launch(process);
+        runner.start(name);
     }
 
     /** How often it was started again. */

@@ -1,35 +1,40 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
-import io.gavel.gateway.GatewayContext;
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.gateway.Authority;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
-import io.gavel.venue.ShardMap;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
- * A whole venue on this machine: processes of nodes and gateways as children of this JVM, on free ports of the
- * loopback address unless a node is placed elsewhere, in a temporary directory. The children end with this object, with
- * this JVM and, by their standard input, when this JVM is killed.
+ * A whole venue on this machine: a temporary folder, written as by {@code init} and run as by {@code up}, but without a
+ * keeper. It has free ports of the loopback address unless a node is placed elsewhere. Its processes end with this
+ * object, with this JVM and, by their standard input, when this JVM is killed.
  *
  * <p>Where the venue has several shards, the methods for nodes, gateway and reporter mean shard 0. The others are
  * reached by {@link #shard}.
@@ -39,60 +44,48 @@ import java.util.function.Consumer;
 public final class LocalVenue implements Supervisor, AutoCloseable
 {
     private static final String PREFIX = "gavel-venue-";
-    private static final String HOST = "127.0.0.1";
     private static final long POLL_MS = 50;
-    // The client gateway serves the SDK on a port for each shard.
-    private static final int SDK_PORTS_IN_BLOCK = 6;
-    // The operator's connections, below those of the couriers. A newer session of a connection ends the older.
-    private static final int SET_UP_CONNECTION_ID = 8;
+    // The operator's connections. A newer session of a connection ends the older. Couriers count upwards.
     private static final int SHARD_CONNECTION_ID = 7;
+    private static final int COURIER_CONNECTION_ID = 8;
 
     private final VenueContext context;
-    private final Path directory;
+    private final VenueSecrets secrets;
+    private final VenueFolder folder;
     // Null in a further shard, which lives in the directory of the first.
     private final ProcessDirectory owned;
     // By id. A further shard has only itself.
     private final List<LocalVenue> shards = new CopyOnWriteArrayList<>();
     private final List<LocalCourier> couriers = new CopyOnWriteArrayList<>();
-    private volatile Members members;
-    // Of all nodes that it has started, by their addresses. A later node at an address takes the place of the earlier.
-    private final Map<String, Slot> slots = new ConcurrentHashMap<>();
-    private final URI gatewayUri;
-    private final VenueConfigurations configurations;
+    // The processes of all nodes, by their addresses. A later node at an address takes the place of the earlier.
+    private final Map<String, String> nodeNames = new ConcurrentHashMap<>();
+    // By the names of the processes.
+    private final Map<String, NodePlacement> placements = new ConcurrentHashMap<>();
+    // Those of all shards.
     private final VenueChildren children = new VenueChildren();
-    private final LocalClientGateway clientGateway;
-    private volatile boolean isJvmEnding;
+    private final NewShards.Ports ports;
     private final Thread shutdownHook = new Thread(this::endWithJvm, "local-venue-shutdown");
+    private volatile String operatorPassword;
+    private volatile Members members;
+    private volatile FolderVenue runner;
+    private volatile FileChannel lock;
+    private volatile LocalClientGateway clientGateway;
     private volatile LocalReporter reporter;
+    private volatile boolean isJvmEnding;
     private boolean isClosed;
-
-    private record Slot(ChildProcess process, NodePlacement placement, Path data)
-    {
-    }
 
     private LocalVenue(final VenueContext context, final ProcessDirectory owned, final LocalVenue first)
     {
         this.context = context;
         this.owned = owned;
-        directory = first == null ? owned.path() : first.directory.resolve("shard" + first.shards.size());
+        secrets = first == null ? context.newSecrets() : first.secrets;
+        operatorPassword = secrets.passwords().get(VenueFile.OPERATOR);
+        folder = first == null ?
+            new VenueFolder(owned.path().toAbsolutePath()) : first.folder.shard(first.shardCount());
         shards.add(this);
-        final int base = FreePorts.blocks(context.nodes + (context.shards > SDK_PORTS_IN_BLOCK ? 2 : 1));
-        final List<Members.Node> addresses = new ArrayList<>();
-        for (int i = 0; i < context.nodes; i++)
-        {
-            final NodePlacement node = context.node(i);
-            addresses.add(new Members.Node(i, node.host, node.basePortOr(base + i * Members.PORTS_PER_NODE)));
-        }
-        members = new Members(addresses);
-        gatewayUri = URI.create("http://" + HOST + ":" + (base + context.nodes * Members.PORTS_PER_NODE) + "/");
-        final NodePlacement client = context.clientGateway();
-        final URI clientUri = context.clientGatewayOptions == null ? null :
-            URI.create("http://" + client.host + ":" + client.basePortOr(gatewayUri.getPort() + 1));
-        clientGateway = clientUri == null ? null :
-            new LocalClientGateway("client-gateway", context, children, directory, clientUri);
-        configurations = first == null ?
-            new VenueConfigurations(context, directory, members, gatewayUri, clientGateway) :
-            new VenueConfigurations(context, directory, members, gatewayUri, first.configurations, first.shards.size());
+        ports = NewShards.Ports.from(FreePorts.blocks(context.nodes + 1));
+        members = new Members(IntStream.range(0, context.nodes).mapToObj(id -> new Members.Node(id,
+            context.node(id).host, context.node(id).basePortOr(ports.node() + id * Members.PORTS_PER_NODE))).toList());
     }
 
     /**
@@ -123,12 +116,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
             venue.startChildren();
             return venue;
         }
-        catch (final IllegalStateException e)
+        catch (final IllegalStateException | CommandFailure e)
         {
             // Ctrl-C ends the children too: that is no failure whose logs somebody wants to read.
             context.keep(context.keep || !venue.isJvmEnding);
             venue.close();
-            throw new IllegalStateException(e.getMessage() + "; the logs are in " + venue.directory(), e);
+            throw new IllegalStateException(e.getMessage() + "; the logs are in " + venue.folder.logs(), e);
         }
         catch (final IOException | InterruptedException | RuntimeException e)
         {
@@ -139,36 +132,30 @@ public final class LocalVenue implements Supervisor, AutoCloseable
 
     private void startChildren() throws IOException, InterruptedException
     {
-        if (context.notifierSettings != null)
-        {
-            final String address = hasClientGateway() ? clientGateway.url() : "http://" + gatewayUri.getAuthority();
-            Secrets.write(notifierFile(),
-                "database=notifier.db\npublic.url=" + address + "\n" + String.join("\n", context.notifierSettings));
-            // Further shards take it over.
-            context.gatewayProperty(GatewayContext.NOTIFIER, notifierFile().toString());
-        }
-        startNodes();
+        writeFolder();
+        lock = folder.lock();
+        startNodes(this);
         while (shards.size() < context.shards)
         {
-            newShard().startNodes();
+            newShard();
         }
         context.progress("waiting for " + context.nodes + " nodes to elect a leader");
         awaitLeader(context.startTimeout);
-        for (int id = 1; id < shards.size(); id++)
+        if (shards.size() > 1)
         {
-            join(shards.get(id));
+            joinShards();
         }
         for (final LocalVenue shard : shards)
         {
             shard.startFollowers();
         }
-        if (hasClientGateway())
+        if (context.clientGatewayOptions != null)
         {
+            clientGateway = new LocalClientGateway(runner, FolderProcess.CLIENT_GATEWAY, context);
             try (GavelClient operator = connectOperator())
             {
-                clientGateway.start(this, operator);
+                clientGateway.start(operator);
             }
-            clientGateway.awaitReady(context.startTimeout);
         }
         for (final LocalVenue shard : shards)
         {
@@ -176,35 +163,84 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         }
     }
 
-    private void startNodes() throws IOException
+    private void writeFolder() throws IOException
+    {
+        final String host = context.clientGateway().host;
+        // It serves the SDK on a port for each shard.
+        final int http = context.clientGateway().basePortOr(FreePorts.blocks(2));
+        final NewVenue.Ports all = new NewVenue.Ports(ports.node(), ports.gateway(), http,
+            http + LocalClientGateway.SDK_OFFSET, http + LocalClientGateway.FIX_OFFSET, 0, ports.metrics(),
+            ports.metrics() + 2, 0);
+        final Authority authority =
+            context.withAuthority ? Authority.create(directory().resolve(NewVenue.AUTHORITY)) : null;
+        new NewVenue(context.settings(secrets), all, secrets, authority).writeAlone(folder, host, members);
+        if (context.clientGatewayOptions != null)
+        {
+            final List<String> options = new ArrayList<>(context.clientGatewayOptions);
+            if (options.contains("--tls-self-signed"))
+            {
+                options.add("--sdk-port=" + all.sdk());
+            }
+            folder.changeProcesses(each -> each.is(FolderProcess.CLIENT_GATEWAY) ? each.with(options) : each);
+        }
+        if (context.notifierSettings != null)
+        {
+            FolderNotifier.write(
+                folder, context.clientGatewayOptions == null ? gatewayUri() : NewVenue.url(host, http), true);
+            Files.write(notifierFile(), context.notifierSettings, StandardOpenOption.APPEND);
+        }
+    }
+
+    private void startNodes(final LocalVenue first) throws IOException
     {
         for (final Members.Node node : members.nodes())
         {
-            children.addNode(addSlot("node" + node.nodeId(), node, members, context.node(node.nodeId())));
+            placeNode("node" + node.nodeId(), node, context.node(node.nodeId()));
         }
-        for (final ChildProcess node : children.nodes())
-        {
-            children.launch(node);
-        }
-        configurations.writeVenueFile();
+        placements.put(FolderProcess.GATEWAY, context.gateway());
+        placements.put(FolderProcess.CLIENT_GATEWAY, context.clientGateway());
+        runner = new FolderVenue(folder, null, first.context.notifierSettings == null ? null : first.notifierFile(),
+            new FolderVenue.Hosting(this::placementOf, context.aotCache(), false), context::progress);
+        children.addShard(runner.children());
+        runner.startNodes();
         if (context.withGateway)
         {
-            context.gatewayPreparation.prepare(Files.createDirectory(directory.resolve("gateway")));
+            // The preparation may set more keys.
+            context.gatewayPreparation.prepare(Files.createDirectory(gatewayData()));
+            VenueFolder.rewrite(folder.config(FolderProcess.GATEWAY), context.gatewayProperties);
         }
-        }
+    }
+
+    private void placeNode(final String name, final Members.Node node, final NodePlacement placement)
+        throws IOException
+    {
+        final Map<String, String> keys = new TreeMap<>(placement.properties);
+        keys.putIfAbsent(NodeSetting.DATA_DIR.key(), placement.dataDirOr(Path.of("data", name)).toString());
+        VenueFolder.rewrite(folder.config(name), keys);
+        placements.put(name, placement);
+        nodeNames.put(node.address(), name);
+    }
+
+    private NodePlacement placementOf(final FolderProcess process)
+    {
+        final NodePlacement placement = placements.computeIfAbsent(process.name(), name -> new NodePlacement());
+        placement.label = (owned == null ? "shard " + directory().getFileName() + " " : "") +
+            process.name().replaceFirst("^(node|client)-?", "$1 ");
+        return placement;
+    }
 
     private void startFollowers() throws IOException
     {
         if (context.withGateway)
         {
-            children.setGateway(configurations.gateway());
-            children.launch(children.gateway());
+            runner.start(FolderProcess.GATEWAY);
         }
         if (context.withReporter)
         {
-            reporter = addReporter(LocalReporter.NAME);
+            runner.start(FolderProcess.REPORTER);
+            reporter = new LocalReporter(runner, FolderProcess.REPORTER);
         }
-        }
+    }
 
     private void awaitFollowers() throws InterruptedException
     {
@@ -217,37 +253,43 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     private LocalVenue newShard() throws IOException
     {
         final LocalVenue shard = new LocalVenue(context.ofShard(shards.size()), null, this);
-        Files.createDirectory(shard.directory);
         children.addShard(shard.children);
+        NewShards.writeAlone(folder, shards.size(), shard.members, shard.ports, shard.context.settings(secrets));
+        Secrets.write(shard.folder.firstPassword(), new String(operatorPassword()));
+        shard.putPassword(VenueFile.OPERATOR, operatorPassword(), false);
+        shard.startNodes(this);
         shards.add(shard);
         return shard;
     }
 
-    private void join(final LocalVenue shard) throws IOException, InterruptedException
+    private void joinShards() throws IOException, InterruptedException
     {
+        final FolderShards further = new FolderShards(context.startTimeout, context.startTimeout, context::progress);
+        IntStream.range(1, shards.size()).forEach(id -> further.venues().put(id, shard(id).runner));
+        further.join(VenueFile.read(venueFile()));
+        synchronized (folder)
+        {
+            folder.nameShards();
+            runner.load();
+        }
+        if (couriers.isEmpty())
+        {
+            shard(1).runner.start(NewShards.COURIER);
+            couriers.add(new LocalCourier(shard(1).runner, NewShards.COURIER));
+        }
         while (couriers.size() < context.couriers)
         {
             addCourier();
         }
-        shard.awaitLeader(context.startTimeout);
-        shard.context.progress("waiting for the courier to fill it");
-        try (GavelClient blank = shard.connectOperator();
-            GavelClient operator = GavelClient.connect(operator(SET_UP_CONNECTION_ID).allShards()))
-        {
-            VenueOptions.done(operator.shards().add(
-                VenueOptions.await(blank.epochs()).venueId(), shard.members.toString(), slotRanges(context.shards)));
-            final CompletableFuture<Void> settled = operator.shards().settled();
-            new Patience(context.startTimeout, POLL_MS).await(settled::isDone, () -> new IllegalStateException(
-                "a shard was not filled in " + context.startTimeout.toSeconds() + " s: " + obituaries()));
-            VenueOptions.await(settled);
-        }
-        configurations.addShard(shards.indexOf(shard), shard.configurations);
     }
 
-    /** How many ranges of order slots each further shard gets, in a venue that starts with so many. */
-    static int slotRanges(final int shardCount)
+    private void addProcess(final String yaml) throws IOException
     {
-        return shardCount * 2 <= ShardMap.SHARDS_MAX ? 2 : 1;
+        synchronized (folder)
+        {
+            folder.addProcess(yaml);
+            runner.load();
+        }
     }
 
     /**
@@ -261,14 +303,9 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         synchronized (shards)
         {
             final LocalVenue shard = newShard();
-            shard.startNodes();
-            join(shard);
+            joinShards();
             shard.startFollowers();
             shard.awaitFollowers();
-            if (hasClientGateway())
-            {
-                clientGateway.setShards(this);
-            }
             return shard;
         }
     }
@@ -299,8 +336,13 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     {
         synchronized (couriers)
         {
-            final LocalCourier added = new LocalCourier(couriers.size(), venueFile(), context, children);
-            added.start();
+            if (couriers.size() >= LocalCourier.COUNT_MAX)
+            {
+                throw new IllegalStateException("a local venue has at most " + LocalCourier.COUNT_MAX + " couriers");
+            }
+            final String name = NewShards.COURIER + couriers.size();
+            addService(name, List.of(NewShards.COURIER, "--connection=" + (COURIER_CONNECTION_ID + couriers.size())));
+            final LocalCourier added = new LocalCourier(runner, name);
             couriers.add(added);
             return added;
         }
@@ -312,12 +354,14 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return List.copyOf(couriers);
     }
 
-    private ChildProcess addSlot(final String name, final Members.Node node, final Members list,
-        final NodePlacement placement) throws IOException
+    private String nameOf(final Members.Node node)
     {
-        final ChildProcess process = configurations.node(name, node, list, placement);
-        slots.put(node.address(), new Slot(process, placement, placement.dataDirOr(directory.resolve(name))));
-        return process;
+        return nodeNames.get(node.address());
+    }
+
+    private String nameOf(final int nodeId)
+    {
+        return nameOf(members.nodes().get(nodeId));
     }
 
     /** Starts one more node, which is no member until {@link #setMembers} says so. Returns at once. */
@@ -326,41 +370,46 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     {
         final NodePlacement placement = new NodePlacement();
         place.accept(placement);
-        final ChildProcess process = addSlot("added" + children.all().size(), node, list, placement);
-        children.addService(process);
-        children.launch(process);
+        final String name = "added" + placements.size();
+        final String yaml = NewVenue.writeNode(
+            folder, name, node, new NewVenue.Lists(list, Members.NONE, Members.NONE), context.settings(secrets));
+        placeNode(name, node, placement);
+        addProcess(yaml);
+        runner.start(name);
     }
 
     /** The nodes have taken another list. Node ids refer to it from now on, and gateways that start get it. */
     public void setMembers(final Members list) throws IOException
     {
-        children.setNodes(list.nodes().stream().map(node -> slots.get(node.address()).process).toList());
-        configurations.setMembers(list);
-        members = list;
+        synchronized (folder)
+        {
+            folder.setMembers(list);
+            members = list;
+        }
     }
 
     /** Kills a node that is no member any more. */
     public void killFormerNode(final Members.Node node)
     {
-        slots.get(node.address()).process.kill();
+        runner.kill(nameOf(node));
     }
 
     /** Starts it again. Returns at once. */
     public void restartFormerNode(final Members.Node node) throws IOException
     {
-        children.launch(slots.get(node.address()).process);
+        runner.start(nameOf(node));
     }
 
     /** Where it keeps its data. */
     public Path formerNodeData(final Members.Node node)
     {
-        return slots.get(node.address()).data;
+        return placements.get(nameOf(node)).dataDirOr(folder.data().resolve(nameOf(node)));
     }
 
     /** The configuration of a node that is no member, or not yet. */
     public Path configOf(final Members.Node node)
     {
-        return slots.get(node.address()).process.config();
+        return folder.config(nameOf(node));
     }
 
     /** The members as clients are given them: with the standby region, if the venue is to have one. */
@@ -372,7 +421,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     /** A node's configuration. */
     public Path nodeConfig(final int nodeId)
     {
-        return children.nodes().get(nodeId).config();
+        return folder.config(nameOf(nodeId));
     }
 
     /**
@@ -390,7 +439,8 @@ public final class LocalVenue implements Supervisor, AutoCloseable
             {
                 return leader.get();
             }
-            final List<ChildProcess> dead = children.nodes().stream().filter(node -> !node.isAlive()).toList();
+            final List<ChildProcess> dead = members.nodes().stream().map(node -> runner.process(nameOf(node)))
+                .filter(node -> !node.isAlive()).toList();
             if (dead.size() * 2 >= context.nodes)
             {
                 throw new IllegalStateException(dead.get(0).obituary());
@@ -416,14 +466,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public void awaitGateway(final Duration timeout) throws InterruptedException
     {
-        new Patience(timeout, POLL_MS).await(() ->
-        {
-            if (!children.gateway().isAlive())
-            {
-                throw new IllegalStateException(children.gateway().obituary());
-            }
-            return NodeStatus.json(gatewayUri().resolve("/v1/status")).isPresent();
-        }, () -> new IllegalStateException("the gateway did not answer in " + timeout.toSeconds() + " s"));
+        runner.awaitService(FolderProcess.GATEWAY, timeout);
     }
 
     /** The nodes: by node id. */
@@ -438,10 +481,22 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return formerNodeData(members.nodes().get(nodeId));
     }
 
+    /** The file that a node writes its output to. */
+    public Path nodeLog(final int nodeId)
+    {
+        return folder.log(nameOf(nodeId));
+    }
+
+    /** Where the gateway keeps its data. */
+    public Path gatewayData()
+    {
+        return directory().resolve(NewVenue.GATEWAY_DATA);
+    }
+
     /** Where and how a node runs. What is changed here holds from the node's next start on. */
     public NodePlacement placement(final int nodeId)
     {
-        return slots.get(members.nodes().get(nodeId).address()).placement;
+        return placements.get(nameOf(nodeId));
     }
 
     /** How the gateway's process is started. A change holds from its next start on. */
@@ -453,7 +508,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     /** Where the gateway answers: {@code http://127.0.0.1:port/}; the same after a restart. */
     public URI gatewayUri()
     {
-        return gatewayUri;
+        return NewVenue.url(NewVenue.LOOPBACK, ports.gateway());
     }
 
     public boolean hasClientGateway()
@@ -471,10 +526,10 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public LocalClientGateway addClientGateway(final String name, final GavelClient operator)
         throws IOException, InterruptedException
     {
-        final LocalClientGateway added = new LocalClientGateway(
-            name, context, children, directory, URI.create("http://" + HOST + ":" + FreePorts.blocks(1)));
-        added.start(this, operator);
-        added.awaitReady(context.startTimeout);
+        placements.put(name, context.clientGateway());
+        addProcess(clientGateway().copy(name).yaml());
+        final LocalClientGateway added = new LocalClientGateway(runner, name, context);
+        added.start(operator);
         return added;
     }
 
@@ -487,11 +542,9 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     /** Starts one more reporter, with a directory of this name. Returns at once. */
     public LocalReporter addReporter(final String name) throws IOException
     {
-        final LocalReporter added =
-            new LocalReporter(
-            configurations.nameOf(name), directory.resolve(name), context, children, configurations.followerKey());
-        added.start(members, children.reporterSpaceMinBytes());
-        return added;
+        addProcess(NewVenue.reporter(name, NewVenue.LOOPBACK, FreePorts.blocks(1), context.settings(secrets)));
+        runner.start(name);
+        return new LocalReporter(runner, name);
     }
 
     /**
@@ -501,14 +554,11 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public long addService(final String name, final List<String> arguments) throws IOException
     {
-        final String file = directory.resolve(name.replace(' ', '-')).toString();
-        final Path config = Path.of(file + ".arguments");
-        Files.writeString(config, String.join("\n", arguments) + "\n--venue=" + venueFile());
-        final ChildProcess process = new ChildProcess(
-            name, "256m", arguments.get(0), config, Path.of(file + ".log"), new NodePlacement(), context.aotCache());
-        children.addService(process);
-        children.launch(process);
-        return process.pid();
+        final FolderProcess service =
+            new FolderProcess(name.replace(' ', '-'), VenueContext.SERVICE_HEAP, arguments, List.of());
+        addProcess(service.with(List.of("--venue=" + VenueFile.NAME)).yaml());
+        runner.start(service.name());
+        return runner.process(service).pid();
     }
 
     /**
@@ -517,50 +567,46 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public GavelClient connectOperator()
     {
-        final GavelClient.Context logon = operator(owned == null ? SHARD_CONNECTION_ID : 0);
+        final GavelClient.Context logon = new GavelClient.Context().members(members.toString())
+            .participant(VenueFile.OPERATOR).password(operatorPassword())
+            .connectionId(owned == null ? SHARD_CONNECTION_ID : 0).connectTimeout(context.startTimeout);
         return GavelClient.connect(shards.size() > 1 ? logon.allShards() : logon);
-    }
-
-    private GavelClient.Context operator(final int connectionId)
-    {
-        return new GavelClient.Context().members(members.toString()).participant(VenueFile.OPERATOR)
-            .password(operatorPassword()).connectionId(connectionId).connectTimeout(context.startTimeout);
     }
 
     /** The operator's secret: a copy. */
     public char[] operatorPassword()
     {
-        return configurations.operatorPassword();
+        return operatorPassword.toCharArray();
     }
 
     /** By what a process may follow the events. */
     public ArchiveCredentials follower()
     {
-        return ArchiveCredentials.ofFollower(configurations.followerKey());
+        return ArchiveCredentials.ofFollower(followerKey());
     }
 
     /** The same as text, for the environment of a process that is to follow the events. */
     public String followerKey()
     {
-        return configurations.followerKey();
+        return NodeContext.load(nodeConfig(0)).concludeSettings().followerKeys().current();
     }
 
     /** Where the venue lives: data, configurations and a log of each process. */
     public Path directory()
     {
-        return directory;
+        return folder.path();
     }
 
     /** The settings of the notifier, if it was started {@linkplain VenueContext#withNotifier with one}. */
     public Path notifierFile()
     {
-        return directory.resolve(FolderNotifier.FILE_NAME).toAbsolutePath();
+        return directory().resolve(FolderNotifier.FILE_NAME);
     }
 
     /** The file by which commands find this venue: absolute path. */
     public Path venueFile()
     {
-        return configurations.venueFile();
+        return folder.venueFile();
     }
 
     /**
@@ -570,25 +616,35 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public void putPassword(final String name, final char[] password, final boolean isDefault) throws IOException
     {
-        configurations.putPassword(name, password, isDefault);
+        synchronized (folder)
+        {
+            VenueFile.putPassword(venueFile(), name, password, isDefault);
+            operatorPassword = VenueFile.OPERATOR.equals(name) ? new String(password) : operatorPassword;
+        }
     }
 
     /** A node's process: the system's number of its newest process, also where that has ended. */
     public long nodePid(final int nodeId)
     {
-        return children.nodes().get(nodeId).pid();
+        return runner.process(nameOf(nodeId)).pid();
     }
 
     /** Whether a node's process runs: false where it has ended. */
     public boolean isNodeAlive(final int nodeId)
     {
-        return children.nodes().get(nodeId).isAlive();
+        return runner.process(nameOf(nodeId)).isAlive();
     }
 
     /** Kills a node (SIGKILL), and returns when its process is gone. */
     public void killNode(final int nodeId) throws InterruptedException
     {
-        children.nodes().get(nodeId).kill();
+        runner.kill(nameOf(nodeId));
+    }
+
+    /** Stops a node where it stands (SIGSTOP), or lets it go on (SIGCONT). */
+    public void setNodePaused(final int nodeId, final boolean isPaused) throws IOException, InterruptedException
+    {
+        runner.setPaused(nameOf(nodeId), isPaused);
     }
 
     /**
@@ -598,7 +654,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public void restartNode(final int nodeId) throws IOException
     {
-        children.launch(children.nodes().get(nodeId));
+        runner.start(nameOf(nodeId));
     }
 
     @Override
@@ -616,7 +672,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     @Override
     public void restart(final Members.Node node) throws IOException, InterruptedException
     {
-        final ChildProcess process = children.nodes().get(node.nodeId());
+        final ChildProcess process = runner.process(nameOf(node.nodeId()));
         process.terminate();
         process.awaitEnd();
         start(node);
@@ -625,19 +681,19 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     /** The gateway's process: the system's number of its newest process, -1 where the venue has no gateway. */
     public long gatewayPid()
     {
-        return children.gateway() == null ? -1 : children.gateway().pid();
+        return context.withGateway ? runner.process(FolderProcess.GATEWAY).pid() : -1;
     }
 
     /** Whether the gateway's process runs: false where it has ended, or the venue has none. */
     public boolean isGatewayAlive()
     {
-        return children.gateway() != null && children.gateway().isAlive();
+        return context.withGateway && runner.process(FolderProcess.GATEWAY).isAlive();
     }
 
     /** Kills the gateway (SIGKILL), and returns when its process is gone. */
     public void killGateway() throws InterruptedException
     {
-        children.gateway().kill();
+        runner.kill(FolderProcess.GATEWAY);
     }
 
     /**
@@ -647,7 +703,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public void restartGateway() throws IOException
     {
-        children.launch(children.gateway());
+        runner.start(FolderProcess.GATEWAY);
     }
 
     /** Starts processes again that die, until the keeper is closed. */
@@ -700,6 +756,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         try
         {
             children.end();
+            CloseHelper.close(lock);
             if (owned != null && context.keep)
             {
                 owned.keep();
@@ -711,7 +768,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         }
         catch (final IOException e)
         {
-            throw new UncheckedIOException("cannot clean up " + directory, e);
+            throw new UncheckedIOException("cannot clean up " + directory(), e);
         }
     }
 }

@@ -8,34 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The processes of a local venue: nodes by node id, and the gateways that it has. Any thread may call. */
+/** The processes of a folder: its nodes, and then its services. Any thread may call. */
 final class VenueChildren
 {
     private final List<ChildProcess> nodes = new CopyOnWriteArrayList<>();
     private final List<ChildProcess> services = new CopyOnWriteArrayList<>();
-    private volatile ChildProcess gateway;
     // Of the further shards.
     private final List<VenueChildren> shards = new CopyOnWriteArrayList<>();
     private boolean isEnding;
 
-    /**
-     * Takes a node in; the next node id is its.
-     *
-     * @param node not started.
-     */
     void addNode(final ChildProcess node)
     {
         nodes.add(node);
-    }
-
-    /**
-     * Takes the gateway in.
-     *
-     * @param process not started.
-     */
-    void setGateway(final ChildProcess process)
-    {
-        gateway = process;
     }
 
     void addService(final ChildProcess process)
@@ -59,25 +43,9 @@ final class VenueChildren
         shards.forEach(VenueChildren::refuseStarts);
     }
 
-    /** These are the nodes from now on. Those that were, and are not, still end with the others. */
-    synchronized void setNodes(final List<ChildProcess> members)
-    {
-        services.addAll(nodes);
-        services.removeAll(members);
-        nodes.clear();
-        nodes.addAll(members);
-    }
-
-    /** The nodes: by node id. */
     List<ChildProcess> nodes()
     {
         return nodes;
-    }
-
-    /** The gateway: null where there is none. */
-    ChildProcess gateway()
-    {
-        return gateway;
     }
 
     /**
@@ -94,10 +62,11 @@ final class VenueChildren
         child.start();
     }
 
-    /** The processes that are not there: one line for each, by node id, the gateways last. */
+    /** A line for each process that has ended. */
     List<String> obituaries()
     {
-        return all().stream().filter(child -> !child.isAlive()).map(ChildProcess::obituary).toList();
+        return all().stream().filter(child -> child.starts() > 0 && !child.isAlive())
+            .map(ChildProcess::obituary).toList();
     }
 
     /**
@@ -145,10 +114,6 @@ final class VenueChildren
     List<ChildProcess> all()
     {
         final List<ChildProcess> children = new ArrayList<>(nodes);
-        if (gateway != null)
-        {
-            children.add(gateway);
-        }
         children.addAll(services);
         shards.forEach(shard -> children.addAll(shard.all()));
         return children;

@@ -164,6 +164,8 @@ public final class VenueContext
         final VenueContext shard = new VenueContext().nodes(nodes).nodeHeap(nodeHeap).withGateway(withGateway)
             .startTimeout(startTimeout).aotCache(aotCache).progress(line -> progress("shard " + shardId + ": " + line));
         shard.withReporter = withReporter;
+        // Its market data is reached through the same client gateway.
+        shard.clientGatewayOptions = clientGatewayOptions;
         shard.nodeProperties.putAll(nodeProperties);
         shard.gatewayProperties.putAll(gatewayProperties);
         if (gatewayProperties.containsKey(ItchSettings.DESTINATIONS))
@@ -202,7 +204,7 @@ public final class VenueContext
         return this;
     }
 
-    /** Gives the client gateway TLS with a certificate of an authority. Both are in its data directory. */
+    /** Gives the client gateway TLS with a certificate of an authority, as {@code init} does. */
     public VenueContext withAuthority()
     {
         withAuthority = true;
