@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.ServerRound;
+import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.broker.Broker;
 import io.gavel.broker.BrokerSettings;
@@ -23,7 +24,6 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.Side;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -87,7 +87,7 @@ public final class BrokerCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         progress.onProgress("starting the venue", 0, 1);
-        try (LocalVenue venue = LocalVenue.start(new VenueContext().nodeHeap("1g").startTimeout(PATIENCE));
+        try (LocalVenue venue = LocalVenue.start(Venues.inPageCache().nodeHeap("1g").startTimeout(PATIENCE));
             GavelClient operator = venue.connectOperator())
         {
             offerShares(operator);

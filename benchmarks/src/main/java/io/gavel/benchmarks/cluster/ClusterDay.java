@@ -1,5 +1,6 @@
 package io.gavel.benchmarks.cluster;
 
+import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.Gavel;
@@ -57,7 +58,7 @@ final class ClusterDay
     DayFigures measure(final Progress progress) throws IOException, InterruptedException
     {
         progress.onProgress("starting three nodes", 0, 0);
-        final VenueContext context = new VenueContext().directoryIn(directory).startTimeout(BOUND)
+        final VenueContext context = Venues.inPageCache().directoryIn(directory).startTimeout(BOUND)
             .nodeHeap(NodePlan.setting(nodes.heapBytes()))
             .gatewayProperty("gavel.gateway.history.size", NodePlan.setting(gateway.historyRowsBytes()))
             // The sizes are read by a full collection, which should cause no election.

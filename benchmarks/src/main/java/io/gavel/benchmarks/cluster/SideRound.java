@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.cluster;
 
 import io.gavel.benchmarks.ProcessorUse;
+import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.Load;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.benchmarks.load.StepStats;
@@ -122,7 +123,7 @@ final class SideRound
 
     private LocalVenue start() throws IOException, InterruptedException
     {
-        final VenueContext context = new VenueContext().nodes(NODES).withGateway(false)
+        final VenueContext context = Venues.inPageCache().nodes(NODES).withGateway(false)
             .directoryIn(shape.directory()).startTimeout(START_BOUND);
         shape.nodeProperties().forEach(context::nodeProperty);
         if (side == Side.GAVEL_TLS)

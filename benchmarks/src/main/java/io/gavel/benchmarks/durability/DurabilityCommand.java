@@ -5,6 +5,7 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
+import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.Disconnects;
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.config.Durability;
@@ -13,7 +14,6 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.venue.VenueContext;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -138,7 +138,7 @@ public final class DurabilityCommand extends Benchmark
     {
         progress.onProgress(step + ": starting three nodes", 0, 0);
         final Disconnects disconnects = new Disconnects();
-        try (TraderVenue venue = new TraderVenue(new VenueContext().withGateway(false).directoryIn(directory)
+        try (TraderVenue venue = new TraderVenue(Venues.inPageCache().withGateway(false).directoryIn(directory)
             .nodeProperty(NodeSetting.DURABILITY.key(), setting.text()), step);
             TraderLoad trader =
                 new TraderLoad(venue, new GavelClient.Context().connectionListener(disconnects), window, false))

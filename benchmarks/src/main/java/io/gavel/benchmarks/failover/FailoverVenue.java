@@ -1,5 +1,6 @@
 package io.gavel.benchmarks.failover;
 
+import io.gavel.benchmarks.Venues;
 import io.gavel.chaos.check.VenueCheck;
 import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.drill.DrillVenue;
@@ -9,7 +10,6 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
-import io.gavel.ops.venue.VenueContext;
 
 import java.time.Duration;
 
@@ -36,7 +36,7 @@ final class FailoverVenue implements AutoCloseable
      */
     FailoverVenue(final int rate, final long seed) throws Exception
     {
-        venue = DrillVenue.start(new VenueContext().startTimeout(START_BOUND), seed, rate, false);
+        venue = DrillVenue.start(Venues.inPageCache().startTimeout(START_BOUND), seed, rate, false);
         clock = venue.load().clock();
         try
         {

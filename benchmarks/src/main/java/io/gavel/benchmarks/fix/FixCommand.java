@@ -7,6 +7,7 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.ServerJvm;
 import io.gavel.benchmarks.ServerRound;
+import io.gavel.benchmarks.Venues;
 import io.gavel.chaos.load.FixInitiator;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -17,7 +18,6 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.Role;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -88,7 +88,7 @@ public final class FixCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         progress.onProgress("starting the venue", 0, 1);
-        try (LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(HEAP)
+        try (LocalVenue venue = LocalVenue.start(Venues.inPageCache().withGateway(false).nodeHeap(HEAP)
             .withClientGateway("--requests=0").withFix().clientGatewayHeap(HEAP).startTimeout(Duration.ofMinutes(3)));
             ServerJvm stockServer = acceptor(BareAcceptor.STOCK, venue);
             ServerJvm bareServer = acceptor(BareAcceptor.BARE, venue);

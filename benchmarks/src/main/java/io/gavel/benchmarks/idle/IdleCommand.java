@@ -5,6 +5,7 @@ import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
+import io.gavel.benchmarks.Venues;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
@@ -56,7 +57,7 @@ public final class IdleCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
-        final VenueContext context = new VenueContext();
+        final VenueContext context = Venues.inPageCache();
         nodeProperties.forEach(context::nodeProperty);
         try (TraderVenue venue = new TraderVenue(context, "idle");
             TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), 1, false))

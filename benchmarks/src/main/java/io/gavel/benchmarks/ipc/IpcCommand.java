@@ -5,6 +5,7 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
+import io.gavel.benchmarks.Venues;
 import io.gavel.client.GavelClient;
 import io.gavel.client.IdleMode;
 import io.gavel.cluster.config.NodeSetting;
@@ -13,7 +14,6 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.Patience;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.venue.DriverDirectory;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
@@ -63,7 +63,7 @@ public final class IpcCommand extends Benchmark
     {
         progress.onProgress("starting a node", 0, 0);
         try (DriverDirectory memory = DriverDirectory.create();
-            TraderVenue venue = new TraderVenue(new VenueContext().nodes(1).withGateway(false)
+            TraderVenue venue = new TraderVenue(Venues.inPageCache().nodes(1).withGateway(false)
                 .nodeProperty(NodeSetting.IPC.key(), "true")
                 .nodeProperty(NodeSetting.AERON_DIR.key(), memory.path())
                 .nodeProperty(NodeSetting.IDLE.key(), spins ? "spin" : "yield")

@@ -6,13 +6,13 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
+import io.gavel.benchmarks.Venues;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Report;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.VenueContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -63,7 +63,7 @@ public final class ObservedCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         progress.onProgress("starting three nodes and a console", 0, 0);
-        try (TraderVenue venue = new TraderVenue(new VenueContext().withGateway(false), "observed");
+        try (TraderVenue venue = new TraderVenue(Venues.inPageCache().withGateway(false), "observed");
             Observers observers = new Observers(venue.processes());
             TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), WINDOW, false))
         {

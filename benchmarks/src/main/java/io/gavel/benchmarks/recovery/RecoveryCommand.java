@@ -3,11 +3,11 @@ package io.gavel.benchmarks.recovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.Venues;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.VenueContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class RecoveryCommand extends Benchmark
     {
         final List<SizeStats> sizes = new ArrayList<>();
         try (MeasuredVenue venue = new MeasuredVenue(
-            LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(heap)), flow, progress))
+            LocalVenue.start(Venues.inPageCache().withGateway(false).nodeHeap(heap)), flow, progress))
         {
             venue.open();
             for (final EngineStats alone : engine)

@@ -5,6 +5,7 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.ServerJvm;
 import io.gavel.benchmarks.ServerRound;
+import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.chaos.load.SignedHttp;
 import io.gavel.client.AdminReport;
@@ -17,7 +18,6 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.NewKey;
@@ -91,7 +91,7 @@ public final class RestCommand extends Benchmark
     {
         progress.onProgress("starting the venue", 0, 1);
         try (ServerJvm echo = new ServerJvm(EchoServer.class, HEAP, false, List.of(traders, isEchoDirect));
-            LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(HEAP)
+            LocalVenue venue = LocalVenue.start(Venues.inPageCache().withGateway(false).nodeHeap(HEAP)
                 .withClientGateway("--requests=0", "--connections=0").clientGatewayHeap(HEAP)
                 .startTimeout(Duration.ofMinutes(3)));
             Wires wires = new Wires())

@@ -5,6 +5,7 @@ import static io.gavel.ops.cli.VenueOptions.done;
 
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.TraderLoad;
+import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.client.Account;
 import io.gavel.client.GavelClient;
@@ -15,7 +16,6 @@ import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import org.agrona.CloseHelper;
@@ -58,7 +58,7 @@ final class ShardedMarket implements AutoCloseable
         throws IOException, InterruptedException
     {
         // Participant 1 is the gateway itself, which has no orders.
-        venue = LocalVenue.start(new VenueContext().shards(shardCount).nodes(nodes).nodeHeap("1g").withGateway(false)
+        venue = LocalVenue.start(Venues.inPageCache().shards(shardCount).nodes(nodes).nodeHeap("1g").withGateway(false)
             .withClientGateway("--serves=" + (recordsAll ? "all" : "1")).clientGatewayHeap("1g").startTimeout(BOUND));
         try
         {

@@ -5,6 +5,7 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
+import io.gavel.benchmarks.Venues;
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.CommandFailure;
@@ -120,7 +121,7 @@ public final class WarmUpCommand extends Benchmark
     private StartStats measure(final StartSetting setting, final String step, final Progress progress) throws Exception
     {
         progress.onProgress(step + ": starting three nodes", 0, 0);
-        final VenueContext context = new VenueContext().aotCache(setting.isCached() ? aotCache : null);
+        final VenueContext context = Venues.inPageCache().aotCache(setting.isCached() ? aotCache : null);
         if (!setting.isWarmedUp())
         {
             context.nodeProperty(NodeSetting.WARM_UP.key(), "0ms");

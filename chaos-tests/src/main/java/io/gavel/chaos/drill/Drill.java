@@ -4,11 +4,13 @@ import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.fault.PoweredDisk;
 import io.gavel.chaos.fault.TestHosts;
 import io.gavel.chaos.load.Clients;
+import io.gavel.cluster.config.Durability;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +32,7 @@ public final class Drill
     private Function<LocalVenue, Clients> clients = Clients::of;
     private boolean needsVenuePerRound;
     private boolean needsFaultMakers;
+    private List<Durability> durabilities = List.of(Durability.SYNC);
     private Equipment equipment = (context, seed) -> null;
 
     /** One round: makes the fault and ends it. The load trades from before until after it. */
@@ -88,6 +91,18 @@ public final class Drill
     {
         needsVenuePerRound = true;
         return ownVenue(context);
+    }
+
+    /** Runs each round in both modes, unless the run has chosen one. It needs a {@link #venuePerRound}. */
+    public Drill inEachDurability()
+    {
+        durabilities = List.of(Durability.SYNC, Durability.PAGE_CACHE);
+        return this;
+    }
+
+    List<Durability> durabilities()
+    {
+        return durabilities;
     }
 
     /** Chooses who trades at its own venue. */

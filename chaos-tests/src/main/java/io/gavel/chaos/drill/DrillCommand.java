@@ -8,6 +8,7 @@ import io.gavel.chaos.drill.catalog.ShardSplit;
 import io.gavel.chaos.drill.catalog.SmallPackets;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.BuildDirectory;
+import io.gavel.cluster.config.Durability;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -23,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs drills, each on real processes that are started for it. */
 @Command(
@@ -61,6 +63,10 @@ public final class DrillCommand extends GavelCommand
     @Option(names = "--keep", description = "Leave the venues' data and logs on disk at the end.")
     private boolean isKept;
 
+    @Option(names = "--durability", paramLabel = "MODE",
+        description = "Of the nodes: sync or page-cache (default: sync, as init sets it; power-cut runs both).")
+    private String durability;
+
     @Option(names = "--from", paramLabel = "DIR",
         description = "For rolling-upgrade, shard-split and small-packets: the build to begin with, as a built " +
         "checkout or an unpacked distribution.")
@@ -79,10 +85,14 @@ public final class DrillCommand extends GavelCommand
             return list();
         }
         output.checkRange("--rounds", rounds, 1, ROUNDS_MAX);
+        final Durability mode = durability == null ? null :
+            Stream.of(Durability.values()).filter(each -> each.text().equals(durability)).findFirst()
+            .orElseThrow(() -> output.wrongArgument("--durability " + durability + ": expected sync or page-cache"));
         final List<Drill> drills = withFrom(isAll ? DrillCatalog.all() : names.stream().map(this::named).toList());
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
         final String command = "./gavel drill " + String.join(" ", names) + (duration == null ? " --rounds " + rounds :
             " --for " + duration.toSeconds() + "s") + " --seed " + chosen +
+            (mode == null ? "" : " --durability " + mode.text()) +
             (from == null ? "" : " --from " + shellWord(from.toString()));
         output.progress("seed " + chosen + ", run it again by: " + command);
         final List<DrillResult> results = new ArrayList<>();
@@ -91,6 +101,7 @@ public final class DrillCommand extends GavelCommand
             DrillRun run = new DrillRun(
                 new DrillSettings(rounds, duration, chosen, isKept, 1, progress)))
         {
+            run.durability(mode);
             for (final Drill drill : drills)
             {
                 results.add(run.run(drill));

@@ -1,5 +1,6 @@
 package io.gavel.chaos.drill;
 
+import io.gavel.cluster.config.Durability;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.venue.VenueContext;
 
@@ -25,6 +26,8 @@ public final class DrillRun implements AutoCloseable
     private final List<VenueAudit> audits = new ArrayList<>();
     private final UnaryOperator<VenueContext> venues;
     private DrillVenue current;
+    // Null where each drill has its own.
+    private Durability durability;
 
     /** A run that has started nothing yet. */
     public DrillRun(final DrillSettings settings)
@@ -37,6 +40,12 @@ public final class DrillRun implements AutoCloseable
     {
         this.settings = settings;
         this.venues = venues;
+    }
+
+    /** Chooses one mode for all drills, before the first one runs; null for their own. */
+    void durability(final Durability mode)
+    {
+        durability = mode;
     }
 
     /** Runs the rounds of a drill. */
@@ -55,23 +64,23 @@ public final class DrillRun implements AutoCloseable
         }
         final List<RoundResult> rounds = new ArrayList<>();
         final long startNs = System.nanoTime();
-        for (int round = 1; isAnother(round, startNs); round++)
+        final List<Durability> modes = durability == null ? drill.durabilities() : List.of(durability);
+        for (int round = 1; isAnother(round, modes.size(), startNs); round++)
         {
+            final Durability mode = modes.get((round - 1) % modes.size());
             final long seed = settings.seedOf(drill.name(), round);
-            final String name = drill.name() +
+            final String name = drill.name() + (modes.size() > 1 ? " with " + mode.text() : "") +
                 (settings.rounds() > 1 || settings.duration() != null ? " round " + round : "");
-            if (current == null && !start(drill, name, seed, rounds, round))
+            if (current == null && !start(drill, mode, name, seed, rounds, round))
             {
                 break;
             }
             current.runs(drill.name());
             final RoundResult result = round(drill, current, round, seed, name);
             rounds.add(result);
+            keepIfFailed(drill, List.of(result));
             if (!result.isGood())
             {
-                current.keep();
-                settings.progress().done(
-                    "the round failed: its venue's data and logs stay in " + current.venue().directory());
                 end(false);
             }
             else if (drill.needsVenuePerRound())
@@ -79,6 +88,7 @@ public final class DrillRun implements AutoCloseable
                 end();
             }
         }
+        keepIfFailed(drill, rounds.stream().filter(RoundResult::isGood).toList());
         if (drill.needsOwnVenue())
         {
             end();
@@ -86,15 +96,24 @@ public final class DrillRun implements AutoCloseable
         return new DrillResult(drill, null, List.copyOf(rounds), settings.boundFactor());
     }
 
-    private boolean start(
-        final Drill drill, final String name, final long seed, final List<RoundResult> rounds, final int round)
-        throws InterruptedException
+    // An answer that came too late counts too, although the venue can go on.
+    private void keepIfFailed(final Drill drill, final List<RoundResult> rounds)
+    {
+        if (current != null && !rounds.isEmpty() &&
+            !new DrillResult(drill, null, rounds, settings.boundFactor()).isPassed())
+        {
+            current.keep();
+        }
+    }
+
+    private boolean start(final Drill drill, final Durability mode, final String name, final long seed,
+        final List<RoundResult> rounds, final int round) throws InterruptedException
     {
         try
         {
             settings.progress().now(name + ": starting a venue");
             final VenueContext context =
-                venues.apply(drill.venue()).keep(settings.isKept()).startTimeout(START_TIMEOUT);
+                venues.apply(drill.venue().durability(mode)).keep(settings.isKept()).startTimeout(START_TIMEOUT);
             current = DrillVenue.start(context, seed, COMMANDS_PER_SECOND, drill.equip(context, seed), drill.clients());
             if (settings.isKept())
             {
@@ -111,10 +130,10 @@ public final class DrillRun implements AutoCloseable
         }
     }
 
-    private boolean isAnother(final int round, final long startNs)
+    private boolean isAnother(final int round, final int modes, final long startNs)
     {
-        return settings.duration() == null ? round <= settings.rounds() :
-            round == 1 || System.nanoTime() - startNs < settings.duration().toNanos();
+        return settings.duration() == null ? round <= settings.rounds() * modes :
+            round <= modes || System.nanoTime() - startNs < settings.duration().toNanos();
     }
 
     private RoundResult round(
@@ -171,14 +190,40 @@ public final class DrillRun implements AutoCloseable
         try (venue)
         {
             settings.progress().now("ending the venue, and executing its log again");
-            audits.add(venue.audit(isAtRest));
+            final VenueAudit audit = audit(venue, isAtRest);
+            audits.add(audit);
+            settings.progress().done(audit.text());
+            if (!audit.faults().isEmpty())
+            {
+                venue.keep();
+            }
+        }
+        catch (final RuntimeException e)
+        {
+            audits.add(failedAudit(venue, "the venue could not be ended: " + Errors.describe(e)));
+        }
+        if (venue.isKept())
+        {
+            settings.progress().done(
+                "the venue's data and logs stay on disk. Open it by: ./gavel up " + venue.venue().directory());
+        }
+    }
+
+    private static VenueAudit audit(final DrillVenue venue, final boolean isAtRest) throws InterruptedException
+    {
+        try
+        {
+            return venue.audit(isAtRest);
         }
         catch (final IOException | RuntimeException e)
         {
-            audits.add(new VenueAudit(venue.drills(), 0, 0, "",
-                List.of("the log could not be executed again: " + Errors.describe(e))));
+            return failedAudit(venue, "the log could not be executed again: " + Errors.describe(e));
         }
-        settings.progress().done(audits.get(audits.size() - 1).text());
+    }
+
+    private static VenueAudit failedAudit(final DrillVenue venue, final String fault)
+    {
+        return new VenueAudit(venue.drills(), 0, 0, "", List.of(fault));
     }
 
     /** What the re-executions came to, of the venues that have ended. */

@@ -14,6 +14,7 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,6 +139,11 @@ public final class DrillVenue implements AutoCloseable
     void keep()
     {
         context.keep(true);
+    }
+
+    boolean isKept()
+    {
+        return context.isKept();
     }
 
     public void killNode(final int nodeId) throws InterruptedException
@@ -341,13 +347,17 @@ public final class DrillVenue implements AutoCloseable
         check.close();
         load.close();
         venue.close();
-        if (faults != null)
+        try (faults)
         {
-            if (context.isKept())
+            if (faults != null && isKept())
             {
-                faults.keepData(venue.directory());
+                faults.keepData(venue.directory().resolve("data"));
+                venue.detach();
             }
-            faults.close();
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException("cannot prepare " + venue.directory() + " for ./gavel up", e);
         }
         IoUtil.delete(directory.toFile(), false);
     }

@@ -32,9 +32,13 @@ final class Drills
     /** The same with nodes that wait longer for each other, so that tests beside this one cause no elections. */
     static void assertPassWithPatientNodes(final String... names) throws InterruptedException
     {
-        assertPass(venue -> venue
-            .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.election.timeout", "500ms")
-            .nodeProperty("gavel.startup.canvass.timeout", "4s"), names);
+        assertPass(Drills::withPatientNodes, names);
+    }
+
+    static VenueContext withPatientNodes(final VenueContext venue)
+    {
+        return venue.nodeProperty("gavel.leader.heartbeat.timeout", "2s")
+            .nodeProperty("gavel.election.timeout", "500ms").nodeProperty("gavel.startup.canvass.timeout", "4s");
     }
 
     private static void assertPass(final UnaryOperator<VenueContext> venues, final String... names)

@@ -39,7 +39,8 @@ final class FollowedVenue implements AutoCloseable
 
     FollowedVenue(final DrillStage stage) throws Exception
     {
-        venue = LocalVenue.start(new VenueContext().withGateway(false).startTimeout(PATIENCE));
+        venue = LocalVenue.start(
+            new VenueContext().durability(stage.venue().durability()).withGateway(false).startTimeout(PATIENCE));
         try
         {
             load = new TradingLoad(venue, 2, 200, stage.random().nextLong(1 << 30),

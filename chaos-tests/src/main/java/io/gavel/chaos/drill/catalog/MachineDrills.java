@@ -59,7 +59,7 @@ final class MachineDrills
         }
         stage.mended("the disk of node " + node + " is as fast as before");
         stage.awaitCaughtUp(node);
-        restart(stage, node, "page-cache");
+        restart(stage, node, stage.venue().durability().text());
         stage.awaitAnswers(200);
     }
 

@@ -5,6 +5,7 @@ import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.RestoredClients;
 import io.gavel.chaos.upgrade.Build;
+import io.gavel.cluster.config.Durability;
 import io.gavel.ops.venue.VenueContext;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +23,11 @@ final class PowerCut
     static Drill drill()
     {
         return new Drill("power-cut",
-            "one node loses its unsynced writes, and nothing is lost; then all do, and the venue begins an epoch",
+            "one node loses power, and nothing is lost; then all do: sync loses nothing, page-cache begins an epoch",
             60, PowerCut::run)
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix())
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()))
-            .withPoweredDisks();
+            .withPoweredDisks().inEachDurability();
     }
 
     private static void run(final DrillStage stage) throws Exception
@@ -38,8 +39,17 @@ final class PowerCut
             stage.check(clients.restores().equals(List.of(0, 0, 0)),
                 "expected no new epoch after one machine's power cut, but clients were told " + clients.restores());
 
-            cutAll(stage, clients, false);
-            cutAll(stage, clients, true);
+            for (final boolean killsGateways : List.of(false, true))
+            {
+                if (Durability.SYNC == stage.venue().durability())
+                {
+                    loseNothing(stage, clients, killsGateways);
+                }
+                else
+                {
+                    loseUnsynced(stage, clients, killsGateways);
+                }
+            }
         }
     }
 
@@ -59,7 +69,17 @@ final class PowerCut
         trade(stage, clients);
     }
 
-    private static void cutAll(final DrillStage stage, final RestoredClients clients, final boolean killsGateways)
+    // The brokers trade through the cut, and the round's check finds every answer that they got.
+    private static void loseNothing(final DrillStage stage, final RestoredClients clients, final boolean killsGateways)
+        throws Exception
+    {
+        cutAll(stage, killsGateways);
+        trade(stage, clients);
+        stage.check(stage.load().operator().epochs().get().restores().isEmpty(),
+            "expected no new epoch of nodes that sync each write, but clients were told " + clients.restores());
+    }
+
+    private static void loseUnsynced(final DrillStage stage, final RestoredClients clients, final boolean killsGateways)
         throws Exception
     {
         final List<Integer> voidedBefore = clients.voided();
@@ -78,6 +98,14 @@ final class PowerCut
         }
         trade(stage, clients);
 
+        cutAll(stage, killsGateways);
+        clients.awaitRestores(restoresBefore + 1);
+        trade(stage, clients);
+        RestoreWithGateways.checkVoided(stage, clients, voidedBefore);
+    }
+
+    private static void cutAll(final DrillStage stage, final boolean killsGateways) throws Exception
+    {
         stage.fault("power cut of all nodes" + (killsGateways ? ", and kill -9 of the gateways" : ""));
         stage.killAllNodes();
         if (killsGateways)
@@ -98,10 +126,6 @@ final class PowerCut
         stage.awaitLeader();
         stage.load().trade();
         stage.awaitNewAnswer();
-
-        clients.awaitRestores(restoresBefore + 1);
-        trade(stage, clients);
-        RestoreWithGateways.checkVoided(stage, clients, voidedBefore);
     }
 
     // Also checks that no id has meant two things, and that each client has the venue's orders and balances.

@@ -1,6 +1,7 @@
 package io.gavel.ops.replay;
 
 import io.gavel.client.GavelClient;
+import io.gavel.cluster.config.Durability;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -100,7 +101,8 @@ public final class ReplayItchCommand extends GavelCommand
 
     private ReplayResult replayAtOwn(final RecordedMorning morning) throws InterruptedException, IOException
     {
-        try (LocalVenue venue = LocalVenue.start(new VenueContext().progress(output::progress));
+        try (LocalVenue venue = LocalVenue.start(
+            new VenueContext().durability(Durability.PAGE_CACHE).progress(output::progress));
             GavelClient operator = GavelClient.connect(new GavelClient.Context()
                 .members(venue.members().toString())
                 .participant(VenueFile.OPERATOR)

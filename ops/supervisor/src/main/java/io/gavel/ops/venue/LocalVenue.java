@@ -1,12 +1,14 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
+import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.Authority;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
@@ -591,6 +593,13 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return NodeContext.load(nodeConfig(0)).concludeSettings().followerKeys().current();
     }
 
+    /** As the nodes' files have it. */
+    public Durability durability() throws IOException
+    {
+        final String mode = TextFile.properties(nodeConfig(0)).getProperty(NodeSetting.DURABILITY.key());
+        return Durability.SYNC.text().equals(mode) ? Durability.SYNC : Durability.PAGE_CACHE;
+    }
+
     /** Where the venue lives: data, configurations and a log of each process. */
     public Path directory()
     {
@@ -738,6 +747,15 @@ public final class LocalVenue implements Supervisor, AutoCloseable
             context.progress("ending with the JVM");
         }
         closeOnce();
+    }
+
+    /**
+     * Makes the kept folder of a closed venue one that {@code up} opens, wherever its processes were placed. Whoever
+     * has placed a node's data elsewhere first copies it to {@code data/nodeID}.
+     */
+    public void detach() throws IOException
+    {
+        KeptFolder.detach(folder, members, members.nodes().stream().map(this::nameOf).toList());
     }
 
     private void endWithJvm()

@@ -163,13 +163,17 @@ public final class NewVenue
     /** Writes a venue whose nodes all run on this machine. */
     List<Path> writeOneMachine(final Path directory, final int nodes) throws IOException
     {
-        final List<Members.Node> all = IntStream.range(0, nodes)
-            .mapToObj(id -> new Members.Node(id, LOOPBACK, ports.node + id * Members.PORTS_PER_NODE)).toList();
         final VenueFolder folder = new VenueFolder(directory);
-        writeAlone(folder, LOOPBACK, new Members(all));
+        writeAlone(folder, LOOPBACK, onLoopback(ports.node, nodes));
         writeMarket(folder);
         FolderNotifier.write(folder, url(LOOPBACK, ports.clientGateway), true);
         return List.of(directory);
+    }
+
+    static Members onLoopback(final int firstPort, final int nodes)
+    {
+        return new Members(IntStream.range(0, nodes)
+            .mapToObj(id -> new Members.Node(id, LOOPBACK, firstPort + id * Members.PORTS_PER_NODE)).toList());
     }
 
     /** Writes one folder with all nodes and passwords, and without a market. Clients reach it by the host. */

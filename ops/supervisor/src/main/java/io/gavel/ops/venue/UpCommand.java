@@ -250,7 +250,8 @@ public final class UpCommand extends GavelCommand
         addresses.add("members", "nodes", venue.file().members());
         addShards(document, text);
         addresses.add("venueFile", "passwords", folder.venueFile());
-        addresses.add("certificates", "certificates", folder.path().resolve(VenueFolder.CERTIFICATES));
+        final Path certificates = folder.path().resolve(VenueFolder.CERTIFICATES);
+        addresses.add("certificates", "certificates", Files.exists(certificates) ? certificates : null);
         addresses.add("reports", "reports", venue.file().reports());
         addresses.add("logs", "logs", folder.logs());
         if (venue.file().reports() == null)

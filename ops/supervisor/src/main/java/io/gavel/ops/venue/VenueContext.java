@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.process.Jvm;
@@ -334,6 +335,12 @@ public final class VenueContext
     public interface Preparation
     {
         void prepare(Path directory) throws IOException;
+    }
+
+    /** When the nodes count an entry as written: the default is {@code sync}, as {@code init} sets it. */
+    public VenueContext durability(final Durability mode)
+    {
+        return nodeProperty(NodeSetting.DURABILITY.key(), mode.text());
     }
 
     /** Sets a configuration key of every node: as in a node's configuration file. */
