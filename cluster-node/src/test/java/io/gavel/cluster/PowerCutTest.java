@@ -1,8 +1,15 @@
 package io.gavel.cluster;
 
+import io.aeron.cluster.NodeStateFile;
+import io.aeron.cluster.RecordingLog;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.LogAudit;
+import io.gavel.cluster.storage.LogEnd;
+import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.cluster.storage.RecordingLogFile;
+import io.gavel.cluster.storage.TailRepair;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -156,7 +163,91 @@ class PowerCutTest
         bringALateNodeBack(true);
     }
 
+    @Test
+    void shouldEndForGoodIfOrdersInItsSnapshotWereLostWithoutAnEpoch() throws IOException
+    {
+        endALateNode(true);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldEndForGoodIfOrdersThatItPublishedWereLostWithoutAnEpoch() throws IOException
+    {
+        endALateNode(false);
+    }
+
+    @Test
+    void shouldDropATermThatBeginsElsewhereInItsLeadersLog() throws IOException
+    {
+        open(3);
+        final long position = trade();
+        final int late = (cluster.awaitLeader() + 1) % 3;
+        cluster.stop(late);
+        trade();
+        cluster.stopAll();
+        final NodeFiles files = NodeFiles.ofLocked(cluster.dataDir(late));
+        final long termId = RecordingLogFile.read(files).lastTermId() + 1;
+        // As if it had won that term, and died. The others write no entry of it, and note it at their longer log's end.
+        final long logEnd = LogEnd.of(files).position();
+        try (RecordingLog terms = new RecordingLog(files.cluster().toFile(), false))
+        {
+            terms.appendTerm(terms.findLastTermRecordingId(), termId, logEnd, 0);
+        }
+        for (final int other : List.of((late + 1) % 3, (late + 2) % 3))
+        {
+            try (NodeStateFile votes = new NodeStateFile(cluster.dataDir(other).resolve("cluster").toFile(), false, 0))
+            {
+                votes.proposeMaxCandidateTermId(termId, position, 0);
+            }
+            cluster.start(other);
+        }
+        final NodeFiles leader = NodeFiles.ofLocked(cluster.dataDir(cluster.awaitLeader()));
+
+        cluster.start(late);
+
+        trade();
+        assertVenueHas(3 * ORDERS, 0);
+        assertEquals(RecordingLogFile.read(leader).term(termId).termBaseLogPosition(),
+            RecordingLogFile.read(files).term(termId).termBaseLogPosition());
+    }
+
     private void bringALateNodeBack(final boolean isInSnapshot) throws IOException
+    {
+        goOnWithoutTheLastOrders(isInSnapshot, true);
+
+        cluster.start(2);
+        await().atMost(BOUND).until(cluster.node(2)::isTerminated);
+        assertTrue(cluster.node(2).failure().getMessage().contains("has begun an epoch without this node"));
+        cluster.stop(2);
+        cluster.start(2);
+
+        assertVenueHas(2 * ORDERS, 1);
+    }
+
+    private void endALateNode(final boolean isInSnapshot) throws IOException
+    {
+        goOnWithoutTheLastOrders(isInSnapshot, false);
+        final Path config = Files.write(cluster.dir().resolve("late.properties"), List.of(
+            "gavel.node.id=2", "gavel.members=" + cluster.membersText(), "gavel.data.dir=" + cluster.dataDir(2),
+            "gavel.operator.verifier=" + cluster.operatorVerifier(), NodeSetting.WARM_UP.key() + "=0ms"));
+        final long publishedBytes = recordedEventBytes(2);
+
+        for (int start = 0; start < 2; start++)
+        {
+            final ByteArrayOutputStream told = new ByteArrayOutputStream();
+            assertEquals(NodeMain.STATUS_CORRUPT, NodeMain.run(config, new PrintStream(told, true)), told::toString);
+            assertTrue(told.toString().contains("and no epoch has begun"), told::toString);
+        }
+        assertEquals(publishedBytes, recordedEventBytes(2));
+    }
+
+    private long recordedEventBytes(final int nodeId)
+    {
+        return NodeStorage.read(NodeFiles.ofLocked(cluster.dataDir(nodeId))).catalog().events().stopPosition();
+    }
+
+    /** Nodes 0 and 1 lose orders that node 2 has executed. They notice, unless their disks hide it. */
+    private void goOnWithoutTheLastOrders(final boolean isInSnapshot, final boolean isNoticed) throws IOException
     {
         open(3);
         snapshot();
@@ -176,17 +267,14 @@ class PowerCutTest
         {
             keepVotesOnly(early.resolve(Integer.toString(nodeId)), cluster.dataDir(nodeId));
             LostWrites.drop(cluster.dataDir(nodeId), kept, nodeId);
+            if (!isNoticed)
+            {
+                TailRepair.afterPowerCut(NodeFiles.ofLocked(cluster.dataDir(nodeId)));
+                Files.delete(cluster.dataDir(nodeId).resolve("boot"));
+            }
             cluster.start(cluster.context(nodeId).set(NodeSetting.POWER_CUT_WAIT, "100ms").conclude());
         }
         trade();
-
-        cluster.start(2);
-        await().atMost(BOUND).until(cluster.node(2)::isTerminated);
-        assertTrue(cluster.node(2).failure().getMessage().contains("has begun an epoch without this node"));
-        cluster.stop(2);
-        cluster.start(2);
-
-        assertVenueHas(2 * ORDERS, 1);
     }
 
     private static void keepVotesOnly(final Path earlier, final Path dataDir) throws IOException

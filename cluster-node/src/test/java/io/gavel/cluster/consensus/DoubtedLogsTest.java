@@ -54,6 +54,53 @@ class DoubtedLogsTest
     }
 
     @Test
+    void shouldNotLeadBelowThatFloorEvenIfItHasStood()
+    {
+        begin("Ss-");
+        assertEquals("plain", candidacy("Ss-"));
+
+        assertFalse(doubts.logFloor(members[0].logPosition() + 32).mayLead());
+    }
+
+    @Test
+    void shouldNeedTheVotesOfAllIfAVoterHasLostItsVotes()
+    {
+        begin("Sd-");
+        doubts.onVotesOf(1, true);
+        assertEquals("none", candidacy("Sd-"));
+        nowNs += WAIT_NS;
+        assertEquals("none", candidacy("Sd-"));
+
+        members[2].leadershipTermId(3).logPosition(320);
+        doubts.onCanvass(2, true);
+        assertTrue(doubts.mayStand(members));
+        ClusterMember.becomeCandidate(members, 4, 0);
+        doubts.onOwnBallot(members);
+        members[1].candidateTermId(4).vote(true);
+        assertFalse(doubts.mayLead());
+        members[2].candidateTermId(4).vote(true);
+        assertTrue(doubts.mayLead() && doubts.isPromising());
+    }
+
+    @Test
+    void shouldPutNoLeaderInOfficeWithLostVotesUnlessTheOthersCannot()
+    {
+        BootMark.doubt(dir);
+        begin("dSs");
+
+        assertFalse(doubts.mayTakePart(false));
+        assertTrue(doubts.mayTakePart(true));
+        assertFalse(doubts.mayFollow(false));
+        assertTrue(doubts.mayFollow(true));
+        doubts.onVotesOf(2, true);
+        assertTrue(doubts.mayFollow(false));
+
+        doubts.onCaughtUp();
+        assertTrue(doubts.mayTakePart(false));
+        assertFalse(BootMark.read(dir).hasLostVotes());
+    }
+
+    @Test
     void shouldNotCountOnASureMemberThatHasFallenSilent()
     {
         begin("Dss");

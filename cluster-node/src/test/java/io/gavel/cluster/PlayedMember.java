@@ -1,0 +1,135 @@
+package io.gavel.cluster;
+
+import static org.awaitility.Awaitility.await;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.AppendPositionEncoder;
+import io.aeron.cluster.codecs.BooleanType;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
+import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionEncoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.aeron.cluster.codecs.RequestVoteDecoder;
+import io.aeron.cluster.codecs.VoteEncoder;
+import java.time.Duration;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.awaitility.core.ConditionFactory;
+
+/** Takes the place of a stopped member, so that a test can lead one real node through an election step by step. */
+final class PlayedMember implements AutoCloseable
+{
+    private static final String UDP = "aeron:udp?term-length=64k|endpoint=";
+    private static final int STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
+    private static final int STORES_TERMS = 0x40;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final MessageHeaderDecoder form = new MessageHeaderDecoder();
+    private final int id;
+    private final Aeron aeron;
+    private final ExclusivePublication toNode;
+    private final Subscription fromNode;
+
+    PlayedMember(final TestCluster cluster, final int nodeId, final int id)
+    {
+        this.id = id;
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(cluster.node(nodeId).context().aeronDir()));
+        toNode = aeron.addExclusivePublication(
+            UDP + cluster.members().nodes().get(nodeId).consensusEndpoint(), STREAM_ID);
+        fromNode = aeron.addSubscription(UDP + cluster.members().nodes().get(id).consensusEndpoint(), STREAM_ID);
+        await().until(toNode::isConnected);
+    }
+
+    void canvass(final long logTermId, final long logPosition)
+    {
+        send(new CanvassPositionEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(logTermId)
+            .logPosition(logPosition).leadershipTermId(logTermId).followerMemberId(id)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION | STORES_TERMS).limit());
+    }
+
+    /** Votes as a member whose log is the candidate's. */
+    void voteFor(final RequestVoteDecoder request)
+    {
+        send(new VoteEncoder().wrapAndApplyHeader(buffer, 0, header).candidateTermId(request.candidateTermId())
+            .logLeadershipTermId(request.logLeadershipTermId()).logPosition(request.logPosition())
+            .candidateMemberId(request.candidateMemberId()).followerMemberId(id).vote(BooleanType.TRUE).limit());
+    }
+
+    void report(final long termId, final long logPosition)
+    {
+        send(new AppendPositionEncoder().wrapAndApplyHeader(buffer, 0, header).leadershipTermId(termId)
+            .logPosition(logPosition).followerMemberId(id).flags((short)0).limit());
+    }
+
+    /** As a leader in whose log the term after {@code logTermId} goes from {@code nextBase} to its own term's base. */
+    void announce(final long logTermId, final long nextBase, final long termId, final long termBase)
+    {
+        send(new NewLeadershipTermEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(logTermId)
+            .nextLeadershipTermId(logTermId + 1).nextTermBaseLogPosition(nextBase).nextLogPosition(termBase)
+            .leadershipTermId(termId).termBaseLogPosition(termBase).logPosition(termBase).leaderRecordingId(0)
+            .timestamp(0).leaderMemberId(id).logSessionId(1).appVersion(TestCluster.BUILD.appVersion())
+            .isStartup(BooleanType.FALSE).commitPosition(0).limit());
+    }
+
+    void commit(final long termId, final long logPosition)
+    {
+        send(new CommitPositionEncoder().wrapAndApplyHeader(buffer, 0, header).leadershipTermId(termId)
+            .logPosition(logPosition).leaderMemberId(id).limit());
+    }
+
+    CanvassPositionDecoder awaitCanvass()
+    {
+        return new CanvassPositionDecoder().wrapAndApplyHeader(next(CanvassPositionDecoder.TEMPLATE_ID), 0, form);
+    }
+
+    AppendPositionDecoder awaitReport()
+    {
+        return new AppendPositionDecoder().wrapAndApplyHeader(next(AppendPositionDecoder.TEMPLATE_ID), 0, form);
+    }
+
+    RequestVoteDecoder awaitRequest()
+    {
+        return new RequestVoteDecoder().wrapAndApplyHeader(next(RequestVoteDecoder.TEMPLATE_ID), 0, form);
+    }
+
+    NewLeadershipTermDecoder awaitAnnouncementFor(final long logTermId)
+    {
+        return soon().until(() ->
+            new NewLeadershipTermDecoder().wrapAndApplyHeader(next(NewLeadershipTermDecoder.TEMPLATE_ID), 0, form),
+            (announcement) -> announcement.logLeadershipTermId() == logTermId);
+    }
+
+    private UnsafeBuffer next(final int templateId)
+    {
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[buffer.capacity()]);
+        soon().until(() ->
+        {
+            fromNode.poll((bytes, offset, length, frame) -> message.putBytes(0, bytes, offset, length), 1);
+            return form.wrap(message, 0).templateId() == templateId;
+        });
+        return message;
+    }
+
+    private void send(final int length)
+    {
+        soon().until(() -> toNode.offer(buffer, 0, length) > 0);
+    }
+
+    private static ConditionFactory soon()
+    {
+        return await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(Duration.ofSeconds(30));
+    }
+
+    @Override
+    public void close()
+    {
+        aeron.close();
+    }
+}
