@@ -1,14 +1,17 @@
 package io.gavel.ops.funding;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
+import io.gavel.ops.released.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +25,7 @@ class ReconcileCommandTest extends FundingFixture
     private static final String WARNING = "No custodian has reconciled USD yet.";
 
     @Test
+    @Tag("released")
     void shouldPayNothingTwiceAndLoseNoDeposit() throws Exception
     {
         try (TestCluster cluster = TestCluster.launch(1))
@@ -55,9 +59,11 @@ class ReconcileCommandTest extends FundingFixture
                 "TAKEN,2,200," + lost + ",1,lost,token-1,bob\n");
             refused("funding reconcile USD " + wrong + " --why restore", "line 2: account 2 does not belong to bob");
 
-            final Run first = run(reconcile + " --json");
-            assertEquals(unpaid, first.json().at("/unpaid/0/paymentId").asText());
-            assertEquals(1, first.json().path("unpaid").size());
+            final Path password = Files.writeString(folder.resolve("password"), TestCluster.OPERATOR_PASSWORD);
+            final JsonNode first = Calls.assertReleasedAnswers("restored-venue", Map.of(
+                "list", list.toString(), "members", cluster.membersText(), "passwordFile", password.toString()));
+            assertEquals(unpaid, first.at("/unpaid/0/paymentId").asText());
+            assertEquals(1, first.path("unpaid").size());
             says("funding terms", "wait after a restore");
             says(reconcile + " --end", "withdrawals of USD go on");
 

@@ -11,6 +11,7 @@ import io.gavel.ops.Run;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.released.Calls;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
@@ -165,11 +167,14 @@ class MembersCommandTest
     }
 
     @Test
+    @Tag("released")
     void shouldFenceTheOldRegionAndBeginAnEpochInTheNewOne() throws Exception
     {
         final Members standby = Members.parse(freeAddress());
         addCopy(standby.nodes().get(0), standby);
-        json("members", "standby", standby.toString());
+        final Map<String, String> given =
+            Map.of("standby", standby.toString(), "config", venue.nodeConfig(0).toString());
+        Calls.assertReleasedAnswers("members", given);
         assertTrue(Run.of("doctor", "--members", standby.toString()).out().contains("bytes pass to 127.0.0.1"));
         assertTrue(run("promote", "--yes").err().contains("has a leader"));
         assertTrue(run("promote", "--even-if-trading").err().contains("confirm it by --yes"));
@@ -180,7 +185,7 @@ class MembersCommandTest
         venue.awaitLeader(PATIENCE);
         nodes.awaitCopies(one, standby.nodes());
 
-        final JsonNode promoted = json("promote", "--yes", "--even-if-trading");
+        final JsonNode promoted = Calls.assertReleasedAnswers("promotion", given);
         assertEquals(0, promoted.path("lostEventsMin").asLong(-1), promoted::toString);
         assertTrue(promoted.path("unfenced").isEmpty());
         assertFalse(VenueStatus.askOnly(one).answers().get(0).isRunning());

@@ -40,7 +40,7 @@ public final class Calls
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
     private static final Pattern CALL_NAME =
-        Pattern.compile("^(gavel(?: [a-z][a-z-]*(?= |$)){1,2}|\\S+ \\S+ [^ ?]+).*");
+        Pattern.compile("^(gavel(?: [a-z][a-z-]*(?= |$)){1,2}(?:(?<=destination) [a-z]+)?|\\S+ \\S+ [^ ?]+).*");
 
     private final HttpClient http =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(new CookieManager()).build();
@@ -55,13 +55,14 @@ public final class Calls
         list = new ReleasedList(script);
     }
 
-    /** Plays {@code released/SCRIPT.calls} with the given variables, and checks {@code released/SCRIPT.txt}. */
-    public static void assertReleasedAnswers(final String script, final Map<String, String> given) throws Exception
+    /** Plays {@code released/SCRIPT.calls}, checks {@code released/SCRIPT.txt}, and gives the last answer. */
+    public static JsonNode assertReleasedAnswers(final String script, final Map<String, String> given) throws Exception
     {
         final Calls calls = new Calls(script, given);
         assertAll(Files.readAllLines(Path.of("src/test/resources/released", script + ".calls")).stream()
             .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> () -> calls.play(line)));
         calls.list.check();
+        return calls.last;
     }
 
     private void play(final String line) throws Exception
@@ -138,7 +139,9 @@ public final class Calls
     private void addFields(final String path, final JsonNode value)
     {
         list.add(path.strip(), value.isNull() ? "" : value.getNodeType().name().toLowerCase(Locale.ROOT));
-        value.properties().forEach(field -> addFields(path + "." + field.getKey(), field.getValue()));
+        // A key with an address in it differs from run to run.
+        value.properties().stream().filter(field -> !field.getKey().contains(":"))
+            .forEach(field -> addFields(path + "." + field.getKey(), field.getValue()));
         for (int i = 0; value.isArray() && i < value.size(); i++)
         {
             if (value.get(i).isContainerNode())

@@ -24,6 +24,7 @@ class ReleasedOpenApiTest
         addDocument("market-data", "/openapi.json");
         addDocument("trading", "/io/gavel/trading/v1/openapi.json");
         addDocument("broker", "/io/gavel/broker/web/openapi.json");
+        addDocument("notifier", "/io/gavel/notifier/openapi.json");
         list.check();
     }
 

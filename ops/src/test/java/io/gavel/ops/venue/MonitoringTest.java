@@ -108,7 +108,7 @@ class MonitoringTest
         soon().until(() -> get(PORTS.get("node"), "/metrics").body().contains("gavel_consumer_lag_bytes{"));
     }
 
-    // The venue of the other tests has no shards, and so none of these metrics.
+    // The venue of the other tests has no shards, and so none of these metrics and commands.
     private static void scrapeShards() throws Exception
     {
         try (JvmVenue first = new JvmVenue(1); JvmVenue second = new JvmVenue(1))
@@ -123,6 +123,9 @@ class MonitoringTest
             OF_SHARDS.put(
                 "node", soon().until(() -> get(first.members().nodes().get(0).statusPort(), "/metrics").body(),
                 page -> page.contains("gavel_shard_copies{")));
+            Calls.assertReleasedAnswers("sharded-venue", Map.of("cluster", second.members().toString(),
+                "operator", "--venue \"" + first.venueFile() + "\"",
+                "passwordFile", Files.writeString(dir.resolve("password"), Secrets.random()).toString()));
         }
     }
 
@@ -210,13 +213,18 @@ class MonitoringTest
     @Tag("docs")
     void shouldHaveEveryServedMetricInTheReference() throws Exception
     {
+        MetricsPage.check(scrapes());
+    }
+
+    private static Map<String, String> scrapes() throws Exception
+    {
         final Map<String, String> scrapes = new TreeMap<>();
         for (final Map.Entry<String, Integer> process : PORTS.entrySet())
         {
             scrapes.put(process.getKey(), get(process.getValue(), "/metrics").body());
         }
         OF_SHARDS.forEach((process, page) -> scrapes.merge(process, page, String::concat));
-        MetricsPage.check(scrapes);
+        return scrapes;
     }
 
     @Test
@@ -276,13 +284,12 @@ class MonitoringTest
     void shouldKeepEveryReleasedMetricAndLabel() throws Exception
     {
         final ReleasedList list = new ReleasedList("metrics");
-        for (final String process : PORTS.keySet())
+        scrapes().forEach((process, page) ->
         {
-            final String page = get(PORTS.get(process), "/metrics").body();
             TYPE.matcher(page).results().forEach(type -> list.add(process + " " + type.group(1), type.group(2)));
             SERIES.matcher(page).results().forEach(series -> LABEL.matcher(series.group(2)).results()
                 .forEach(label -> list.add(process + " " + series.group(1) + " by " + label.group(1))));
-        }
+        });
         list.check();
     }
 
@@ -305,6 +312,8 @@ class MonitoringTest
             "operator", operator, "operatorPassword", TestCluster.OPERATOR_PASSWORD,
             "tom", operator + " --participant Tom --password-file " + password,
             "market", "http://" + gateway.getAuthority(), "console", "http://127.0.0.1:" + consolePort));
+        given.put("custodyFile", Files.writeString(dir.resolve("custody.csv"),
+            "reference,asset,amount\nwire-1,EUR,1000\nwire-2,EUR,-200\n").toString());
         List.of("node", "backup").forEach(process -> given.put(process, "http://127.0.0.1:" + PORTS.get(process)));
         List.of("trading", "binance", "alpaca").forEach(api -> given.put(api, clientGateway.toString()));
         Calls.assertReleasedAnswers("running-venue", given);
