@@ -82,7 +82,7 @@ class FrozenVenueTest
 
     @ParameterizedTest
     @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047", "17d9014d", "bef1be7e", "f38f4288",
-        "cc4a01dd"})
+        "cc4a01dd", "9e918651"})
     void shouldStartOnTheReleasedNodeAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);
@@ -104,7 +104,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"113992e2", "96832047"})
+    @ValueSource(strings = {"113992e2", "96832047", "9e918651"})
     void shouldRestoreTheReleasedBackupAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);
@@ -120,7 +120,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"113992e2", "96832047"})
+    @ValueSource(strings = {"113992e2", "96832047", "9e918651"})
     void shouldOpenTheReleasedJournalAsItIs(final String release) throws IOException
     {
         final var owner = new SessionJournal.Owner(Members.parse(RELEASED_MEMBERS), "carol", CAROL_CONNECTION);
@@ -131,7 +131,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"113992e2", "96832047"})
+    @ValueSource(strings = {"113992e2", "96832047", "9e918651"})
     void shouldExecuteTheReleasedJournalsUnansweredCommandsExactlyOnce(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);

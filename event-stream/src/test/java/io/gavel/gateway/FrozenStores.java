@@ -29,7 +29,8 @@ public final class FrozenStores
     private static final int COMPARED_BYTES = 1 << 20;
     private static final Map<String, Checkpoint> REACHED = Map.of(
         "113992e2", new Checkpoint(107, 6_400, 1798208944063110626L),
-        "96832047", new Checkpoint(187, 11_200, 1798440903768959728L, 1798440646947L, 0));
+        "96832047", new Checkpoint(187, 11_200, 1798440903768959728L, 1798440646947L, 0),
+        "9e918651", new Checkpoint(221, 16_096, 1798716789083735795L, 1798716492178L, 230));
 
     private FrozenStores()
     {

@@ -39,7 +39,7 @@ class FrozenLedgerTest
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"96832047, 2026-12-28", "ed5787c2, 2026-12-29"})
+    @CsvSource({"96832047, 2026-12-28", "ed5787c2, 2026-12-29", "9e918651, 2026-12-31", "9e918651/purged, 2026-12-31"})
     void shouldOpenAReleasedFile(final String release, final String date) throws IOException
     {
         assertReportsAsTheRelease(
@@ -54,6 +54,8 @@ class FrozenLedgerTest
         {
             assertReportsAsTheRelease(
                 RELEASE, "2026-12-28", new PostgresDatabase(FrozenStores.load(RELEASE + "/ledger.sql", server)));
+            assertReportsAsTheRelease(
+                "9e918651", "2026-12-31", new PostgresDatabase(FrozenStores.load("9e918651/ledger.sql", server)));
         }
     }
 

@@ -8,6 +8,7 @@ import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,6 +57,14 @@ class PostgresRecordsTest extends RecordsTest
     {
         FrozenRecordsTest.assertOpensWhole(
             release, new PostgresDatabase(FrozenStores.load(release + "/records.sql", server)));
+    }
+
+    @Test
+    @Tag("frozen")
+    void shouldOpenAReleasedDatabaseOfBlocks(@TempDir final Path answers) throws IOException, SQLException
+    {
+        FrozenBlocksTest.assertAnswersAsTheRelease(
+            "postgres", new PostgresDatabase(FrozenStores.load("9e918651/records.sql", server)), answers);
     }
 
     @Test

@@ -40,6 +40,16 @@ class FrozenCheckpointTest
     }
 
     @Test
+    void shouldRestoreTheLogOfCorporateActions(@TempDir final Path directory) throws IOException
+    {
+        FrozenArchive.unpack("9e918651/gateway.tar.gz", directory);
+        assertEquals(FrozenStores.reached("9e918651"), new CheckpointFile(directory, markets).restore());
+        assertEquals(List.of(1L, 2L, 3L), markets.actions(List.of(), new CorporateActions.Range(0, 0, 10)).stream()
+            .map(action -> action.terms().actionId()).toList());
+        assertEquals(3, markets.market("BTC/USD").book().orderCount());
+    }
+
+    @Test
     void shouldRestoreARenamedInstrument(@TempDir final Path directory) throws IOException
     {
         FrozenArchive.unpack("96832047/gateway.tar.gz", directory);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.gateway.FrozenStores;
+import io.gavel.gateway.book.CorporateActions;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.book.OutsideMarkets;
@@ -61,6 +62,24 @@ class FrozenHistoryTest
                 new HistoryReader(connection).trades(19, 0, Long.MAX_VALUE, Long.MAX_VALUE, 100);
             assertEquals(List.of(77L, 7_380L, 2_462_642L), List.of((long)trades.size(),
                 trades.stream().mapToLong(Trade::lots).sum(), trades.stream().mapToLong(Trade::priceTicks).sum()));
+        }
+    }
+
+    @Test
+    void shouldOpenTheHistoryOfARestoredVenue(@TempDir final Path directory) throws IOException, SQLException
+    {
+        FrozenArchive.unpack("9e918651/gateway.tar.gz", directory);
+        final HistoryStore store = new SqliteStore(directory.resolve(History.FILE_NAME));
+        try (Connection connection = store.connect())
+        {
+            assertTrue(store.claim(connection));
+            assertEquals(FrozenStores.reached("9e918651"), HistoryStore.REACHED.read(connection));
+            final HistoryReader reader = new HistoryReader(connection);
+            assertEquals(List.of(2_300_000_005L, 4L),
+                reader.trades(2, 0, Long.MAX_VALUE, Long.MAX_VALUE, 10).stream().map(Trade::matchId).toList());
+            final var renamed = reader.corporateActions(new CorporateActions.Range(2, 0, 10)).get(0);
+            assertEquals(List.of(1798716606960609749L, 3, "AAPL", "APEX"),
+                List.of(renamed.timeNs(), renamed.assetId(), renamed.asset(), renamed.newAsset()));
         }
     }
 

@@ -8,16 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
 class FrozenMarketFileTest
 {
-    @Test
-    void shouldReadEachEntryThatAReleaseWrote(@TempDir final Path directory) throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"96832047", "9e918651"})
+    void shouldReadEachEntryThatAReleaseWrote(final String release, @TempDir final Path directory) throws IOException
     {
-        FrozenArchive.unpack("96832047/init.tar.gz", directory);
+        FrozenArchive.unpack(release + "/init.tar.gz", directory);
 
         final MarketFile market = MarketFile.read(directory.resolve("venue/market.yaml"));
 

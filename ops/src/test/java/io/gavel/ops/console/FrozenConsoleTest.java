@@ -70,6 +70,18 @@ class FrozenConsoleTest
     }
 
     @Test
+    void shouldOpenTheAuditTrailOfARestoredVenue() throws IOException
+    {
+        FrozenArchive.unpack("9e918651/console.tar.gz", directory);
+        try (AuditTrail trail = new AuditTrail(directory.resolve("console/audit.db")))
+        {
+            assertEquals(33, trail.find("", 0, 100).size());
+            assertEquals("Restore", trail.find("epoch=230", 0, 100).get(0).action());
+            assertEquals(FrozenStores.reached("9e918651"), trail.reached());
+        }
+    }
+
+    @Test
     void shouldRefuseANewerAuditTrail() throws IOException, SQLException
     {
         unpack("113992e2");

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** This build understands the folder that a release's {@code init} wrote. */
 @Tag("frozen")
@@ -21,18 +21,20 @@ class FrozenFolderTest
 {
     private static final String MEMBERS = "127.0.0.1:9000,127.0.0.1:9010,127.0.0.1:9020";
 
-    private Path folder;
+    @TempDir
+    private Path directory;
 
-    @BeforeEach
-    void unpack(@TempDir final Path directory) throws IOException
+    private Path unpack(final String release) throws IOException
     {
-        FrozenArchive.unpack("96832047/init.tar.gz", directory);
-        folder = directory.resolve("venue");
+        FrozenArchive.unpack(release + "/init.tar.gz", directory);
+        return directory.resolve("venue");
     }
 
-    @Test
-    void shouldTakeTheCommandOfEachProcess() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"96832047", "9e918651"})
+    void shouldTakeTheCommandOfEachProcess(final String release) throws IOException
     {
+        final Path folder = unpack(release);
         final List<FolderProcess> processes = FolderProcess.read(folder.resolve(VenueFolder.PROCESSES));
 
         assertEquals(List.of("node0", "node1", "node2", "gateway", "client-gateway", "console", "reporter"),
@@ -40,9 +42,11 @@ class FrozenFolderTest
         processes.forEach(process -> Run.parse(process.command().toArray(String[]::new)));
     }
 
-    @Test
-    void shouldReadEachConfiguration() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"96832047", "9e918651"})
+    void shouldReadEachConfiguration(final String release) throws IOException
     {
+        final Path folder = unpack(release);
         for (int id = 0; id < 3; id++)
         {
             final NodeContext node = NodeContext.load(folder.resolve("node" + id + ".properties")).concludeSettings();
