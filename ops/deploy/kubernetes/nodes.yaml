@@ -153,7 +153,7 @@ spec:
             matchLabels: {app: gavel-node}
       containers:
         - name: node
-          image: registry.example.com/gavel:0.2.0
+          image: registry.example.com/gavel:0.3.0
           command:
             - bash
             - -ec
