@@ -10,6 +10,7 @@ import io.gavel.client.VenueRestore;
 import io.gavel.events.EventSource;
 import io.gavel.events.MergedFeed;
 import io.gavel.events.ShardSources;
+import io.gavel.format.Directories;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
@@ -37,7 +38,6 @@ import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -202,7 +202,7 @@ final class VenueSession implements AutoCloseable
 
     private void logOn(final ClientGateway.Settings settings) throws IOException
     {
-        Files.createDirectories(settings.directory);
+        Directories.create(settings.directory);
         if (embedded == null)
         {
             // What a killed process had not sent is dropped: another gateway may have said that it was not placed.

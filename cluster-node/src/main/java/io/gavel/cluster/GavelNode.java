@@ -81,7 +81,7 @@ public final class GavelNode implements AutoCloseable
         this.build = build;
         this.services = services;
         errors = new NodeErrors("node " + context.node().nodeId(), out, terminated::countDown,
-            () -> context.dataDir().exists() ? context.dataDir().getUsableSpace() : Long.MAX_VALUE);
+            () -> context.dataDir().exists() ? context.dataDisk().getUsableSpace() : Long.MAX_VALUE);
     }
 
     /**
@@ -162,7 +162,7 @@ public final class GavelNode implements AutoCloseable
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
         final VenueState state = emptyStates.get();
-        final NodeRoom room = new NodeRoom(Runtime.getRuntime().maxMemory(), context.dataDir()::getUsableSpace,
+        final NodeRoom room = new NodeRoom(Runtime.getRuntime().maxMemory(), context.dataDisk()::getUsableSpace,
             context.dataSpaceMinBytes(), errors::warn);
         state.checkCapacityBy(room::require);
         final StartCheck.Result files = checkFiles(state, out);

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.storage.FileSwap;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.format.UnknownFormatException;
@@ -66,6 +67,7 @@ public final class NodeMain
         try
         {
             context = NodeContext.load(configuration).concludeSettings();
+            FileSwap.finishInterrupted(context.dataDir().toPath());
             // Before the first write, which is the test of whether the directory can be written.
             new NodeFormat(context.dataDir().toPath(), NodeBuild.newestBehaviour()).check();
             context.conclude();

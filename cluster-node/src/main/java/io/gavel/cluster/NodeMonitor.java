@@ -124,7 +124,7 @@ record NodeMonitor(
 
     private void registerStorage(final Meters meters)
     {
-        meters.disk(context.dataDir());
+        meters.disk(context.dataDisk());
         status.retention().register(meters);
         meters.counter("gavel_snapshots_total", "Snapshots taken.",
             counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID));

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeOrder;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.monitoring.LogFormat;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
@@ -106,6 +107,6 @@ final class NodePages implements Monitored
     @Override
     public void register(final Meters meters)
     {
-        meters.disk(runner.dataDir().toFile());
+        meters.disk(NodeFiles.diskOf(runner.dataDir().toFile()));
     }
 }

@@ -31,7 +31,7 @@ public interface VenueCopy extends AutoCloseable
     /** Why it has ended by itself; else null. */
     Throwable failure();
 
-    /** Stops copying, and makes a node's directory beside the data directory. */
+    /** Stops copying, and makes a node's directory on the disk of the data directory. */
     void prepare(boolean beginsEpoch) throws IOException;
 
     /** Puts that directory into place, with its seat. */

@@ -71,6 +71,16 @@ class NodeMainTest
     }
 
     @Test
+    void shouldPutTheFilesOfAKilledRebuildIntoPlaceBeforeItReadsThem() throws IOException
+    {
+        Files.writeString(Files.createDirectories(dir.resolve("data/gavel.rebuilt")).resolve("format"), "999\n");
+        Files.writeString(dir.resolve("data/gavel.moving-in"), "rebuilt\nbroken\n");
+
+        assertEquals(2, run(""));
+        assertTrue(output().contains("found format version '999'"), output());
+    }
+
+    @Test
     void shouldEndWithOneWhenTheHostIsNotOfThisMachine() throws IOException
     {
         assertEquals(1, run("gavel.members=203.0.113.7:" + node.basePort()));

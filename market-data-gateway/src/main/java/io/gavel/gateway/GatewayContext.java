@@ -2,6 +2,7 @@ package io.gavel.gateway;
 
 import io.aeron.CncFileDescriptor;
 import io.gavel.events.EventSource;
+import io.gavel.format.Directories;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.AlertMigration;
@@ -246,7 +247,7 @@ public final class GatewayContext
         dataDir = path(DATA_DIR, "gateway-data");
         try
         {
-            Files.createDirectories(dataDir);
+            Directories.create(dataDir);
             Files.delete(Files.createTempFile(dataDir, "writable", ".tmp"));
         }
         catch (final IOException e)

@@ -1,5 +1,6 @@
 package io.gavel.reporter;
 
+import io.gavel.format.Directories;
 import io.gavel.format.Sha256;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;
@@ -50,7 +51,7 @@ final class DayFiles
     {
         this.checkRoom = checkRoom;
         this.reports = reports.alone();
-        this.directory = Files.createDirectories(directory);
+        this.directory = Directories.create(directory);
         mark = directory.resolve(".written");
         if (Files.exists(mark))
         {

@@ -4,6 +4,7 @@ import io.gavel.events.EventSource;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
 import io.gavel.events.RestorePolicy;
+import io.gavel.format.Directories;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
@@ -169,7 +170,7 @@ public final class Reporter implements Monitored, AutoCloseable
         if (!Files.isDirectory(directory))
         {
             Files.setPosixFilePermissions(
-                Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-x---"));
+                Directories.create(directory), PosixFilePermissions.fromString("rwxr-x---"));
         }
         lock = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (null == lock.tryLock())

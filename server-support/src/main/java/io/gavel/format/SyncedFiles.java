@@ -8,8 +8,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Writes that survive a power cut. */
 public final class SyncedFiles
@@ -55,16 +55,17 @@ public final class SyncedFiles
         sync(to.toAbsolutePath().getParent());
     }
 
-    /** Waits until the disk has a file, or a directory with everything below it. */
+    /** Waits until the disk has a file, or a directory with everything below it. Only the root may be a link. */
     public static void syncTree(final Path root) throws IOException
     {
-        try (Stream<Path> tree = Files.walk(root))
+        for (final Path entry : Files.isDirectory(root) ? Directories.entries(root) : List.<Path>of())
         {
-            for (final Path path : tree.toList())
+            if (!Files.isSymbolicLink(entry))
             {
-                sync(path);
+                syncTree(entry);
             }
         }
+        sync(root);
     }
 
     /** Waits until the disk has a file's content, or the names in a directory. */

@@ -2,6 +2,7 @@ package io.gavel.trading.dropcopy;
 
 import io.aeron.Aeron;
 import io.gavel.events.RestorePolicy;
+import io.gavel.format.Directories;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.feed.Checkpoint;
@@ -41,7 +42,6 @@ import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
@@ -170,7 +170,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             directoryLock = temporary;
             return temporary.path();
         }
-        final Path file = Files.createDirectories(context.directory()).resolve("drop-copy.lock");
+        final Path file = Directories.create(context.directory()).resolve("drop-copy.lock");
         final FileChannel lock = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         directoryLock = lock;
         if (null == lock.tryLock())

@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.format.Directories;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
@@ -31,7 +32,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -126,7 +126,7 @@ public final class FixAcceptor implements AutoCloseable
         final Settings settings, final TradingService service, final MarketGateways marketData) throws IOException
     {
         // Sessions are added to a directory that exists.
-        Files.createDirectories(settings.directory);
+        Directories.create(settings.directory);
         final Logons logons = new Logons(service.keys()::find, settings.clock);
         final Semaphore commands = new Semaphore(COMMANDS_MAX);
         final Upstream upstream = new Upstream("fix-market-data", marketData);

@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.format.VersionFile;
@@ -46,7 +47,7 @@ public final class SessionRegistry
         session.check();
         try
         {
-            Files.createDirectories(directory);
+            Directories.create(directory);
             versionFile.mark();
             // A temporary file is readable by its owner alone.
             final Path draft = Files.createTempFile(directory, null, null);

@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.format.Directories;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
@@ -165,7 +166,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     // A CompID that is given to another participant must not bring the messages of the first along.
     private static Path file(final Path fixDirectory, final SessionDefinition session) throws IOException
     {
-        return Files.createDirectories(fixDirectory.resolve(DIRECTORY).resolve(session.compId))
+        return Directories.create(fixDirectory.resolve(DIRECTORY).resolve(session.compId))
             .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId + SUFFIX);
     }
 
@@ -214,14 +215,11 @@ final class SessionStore implements MessageStore, AutoCloseable
         final Path stores = fixDirectory.resolve(DIRECTORY);
         if (Files.isDirectory(stores))
         {
-            try (DirectoryStream<Path> sessions = Files.newDirectoryStream(stores, Files::isDirectory))
+            for (final Path session : Directories.entries(stores).stream().filter(Files::isDirectory).toList())
             {
-                for (final Path session : sessions)
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(session, "*" + SUFFIX))
                 {
-                    try (DirectoryStream<Path> files = Files.newDirectoryStream(session, "*" + SUFFIX))
-                    {
-                        files.forEach(all::add);
-                    }
+                    files.forEach(all::add);
                 }
             }
         }

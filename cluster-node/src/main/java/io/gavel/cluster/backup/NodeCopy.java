@@ -12,7 +12,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 
-/** A {@link Backup} beside a node's data directory, from which that directory is made when the node gets its seat. */
+/** A {@link Backup} on a node's disk, from which the node's data directory is made when the node gets its seat. */
 public final class NodeCopy implements VenueCopy
 {
     private RebuiltDirectory directory;

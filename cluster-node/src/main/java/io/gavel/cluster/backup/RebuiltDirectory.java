@@ -1,31 +1,34 @@
 package io.gavel.cluster.backup;
 
-import io.gavel.cluster.NodeException;
-import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.BootMark;
-import io.gavel.format.SyncedFiles;
+import io.gavel.cluster.storage.NodeInUseException;
+import io.gavel.cluster.storage.NodeLock;
+import io.gavel.cluster.storage.ReplacedDirectory;
+import io.gavel.format.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
-/** A node's data directory that is made anew: beside its place, and what was there is kept. */
+/** A node's data directory that is made anew, on its own disk. What was there is kept. */
 public final class RebuiltDirectory implements AutoCloseable
 {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final String COPY = "copying";
+    private static final String REBUILT = "rebuilt";
 
-    private final Path dir;
-    private DataDirectory lock;
+    private final ReplacedDirectory place;
+    private final NodeLock lock;
 
-    private RebuiltDirectory(final Path dir)
+    private RebuiltDirectory(final ReplacedDirectory place)
     {
-        this.dir = dir;
+        this.place = place;
+        lock = Files.isDirectory(place.path()) ? NodeLock.exclusive(place.path()) : null;
     }
 
     /**
@@ -37,34 +40,46 @@ public final class RebuiltDirectory implements AutoCloseable
      */
     public static RebuiltDirectory open(final Path dataDir) throws IOException
     {
-        final RebuiltDirectory directory = new RebuiltDirectory(dataDir.toAbsolutePath().normalize());
-        Files.createDirectories(directory.dir.getParent());
-        if (Files.isDirectory(directory.dir))
+        RebuiltDirectory directory = null;
+        try
         {
-            try
-            {
-                directory.lock = DataDirectory.lock(directory.dir.toFile());
-            }
-            catch (final NodeException e)
-            {
-                throw new BackupException(
-                    directory.dir + " is in use by a node that runs: stop it first, if it is to be rebuilt", e);
-            }
+            directory = new RebuiltDirectory(new ReplacedDirectory(dataDir));
+            directory.prepare();
+            return directory;
         }
-        RestoreDirectories.delete(directory.rebuilt());
-        return directory;
+        catch (final NodeInUseException e)
+        {
+            throw new BackupException(
+                dataDir + " is in use by a node that runs: stop it first, if it is to be rebuilt", e);
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            CloseHelper.close(directory);
+            throw e;
+        }
     }
 
-    /** Where what the peers have is copied to; a later run goes on with it: beside the node's directory. */
+    private void prepare() throws IOException
+    {
+        Directories.create(place.path().getParent());
+        place.deleteFolder(REBUILT);
+        if (place.staysInPlace())
+        {
+            place.makeFolder(REBUILT);
+            place.makeFolder(COPY);
+        }
+    }
+
+    /** Where what the peers have is copied to. A later run goes on with it, also with one of release 0.3.0. */
     public Path copy()
     {
-        return dir.resolveSibling(dir.getFileName() + ".copying");
+        return Files.isWritable(place.beside(COPY)) ? place.beside(COPY) : place.folder(COPY);
     }
 
-    /** Where the directory is made: beside the node's directory. */
+    /** Where the directory is made. */
     public Path rebuilt()
     {
-        return dir.resolveSibling(dir.getFileName() + ".rebuilt");
+        return place.folder(REBUILT);
     }
 
     /** Puts what was made into place: where what was there is kept; nothing where it was blank. */
@@ -81,39 +96,24 @@ public final class RebuiltDirectory implements AutoCloseable
             BootMark.doubt(rebuilt());
         }
         Path kept = null;
-        if (Files.isDirectory(dir))
+        if (place.isBlank())
         {
-            close();
-            if (isBlank())
-            {
-                RestoreDirectories.delete(dir);
-            }
-            else
-            {
-                kept = dir.resolveSibling(dir.getFileName() + ".broken-" + TIME.format(Instant.now()));
-                Files.move(dir, kept, StandardCopyOption.ATOMIC_MOVE);
-            }
+            place.replaceBy(REBUILT);
         }
-        SyncedFiles.move(rebuilt(), dir);
-        RestoreDirectories.delete(copy());
+        else
+        {
+            final String name = "broken-" + TIME.format(Instant.now());
+            place.replaceBy(REBUILT, name);
+            kept = place.folder(name);
+        }
+        place.deleteFolder(COPY);
+        close();
         return Optional.ofNullable(kept);
-    }
-
-    private boolean isBlank() throws IOException
-    {
-        try (Stream<Path> files = Files.list(dir))
-        {
-            return files.allMatch((file) -> "node.lock".equals(file.getFileName().toString()));
-        }
     }
 
     @Override
     public void close()
     {
-        if (null != lock)
-        {
-            lock.close();
-            lock = null;
-        }
+        CloseHelper.close(lock);
     }
 }

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Makes the directories of nodes from those of a backup or of a stopped node. Everything is made beside its place,
+ * Makes the directories of nodes from those of a backup or of a stopped node. Everything is made in a work folder,
  * checked there (every frame by its checksum, the snapshot by its end record, the log by executing it), and put into
  * place at the end.
  */
@@ -99,8 +99,7 @@ public final class Restore
         final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check,
         final boolean beginsEpoch) throws IOException
     {
-        final RestoreDirectories directories = new RestoreDirectories(to);
-        try (NodeFiles source = NodeFiles.open(from))
+        try (NodeFiles source = NodeFiles.open(from); RestoreDirectories directories = new RestoreDirectories(to))
         {
             directories.prepare();
             final Restore restore =
@@ -110,11 +109,6 @@ public final class Restore
             directories.publish("# Restored files that no node has started on yet.\nfrom=" + from.toAbsolutePath() +
                 "\nlogPosition=" + result.logPosition() + "\nbusinessHash=" + result.businessHash() + "\n");
             return result;
-        }
-        catch (final IOException | RuntimeException e)
-        {
-            directories.discard();
-            throw e;
         }
     }
 

@@ -1,39 +1,43 @@
 package io.gavel.cluster.backup;
 
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.NodeInUseException;
+import io.gavel.cluster.storage.NodeLock;
 import io.gavel.cluster.storage.ReadingProgress;
-import io.gavel.format.SyncedFiles;
+import io.gavel.cluster.storage.ReplacedDirectory;
+import io.gavel.format.Directories;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
 /**
- * The directories of a restore: each is made beside its place under another name, and takes its place at the end, when
- * all of them are whole.
+ * The directories of a restore: each is made in a work folder on its disk, and takes its place at the end, when all of
+ * them are whole.
  */
-final class RestoreDirectories
+final class RestoreDirectories implements AutoCloseable
 {
     /** In each directory that was restored, until its node starts. */
     static final String MARK = "restored.properties";
 
-    private static final String STAGED = ".restoring";
-    private static final String REPLACED = ".restoring-replaces";
+    private static final String STAGED = "restoring";
     private static final String SEGMENT = ".rec";
     private static final String STARTED = "node-state.dat";
     private static final int BLOCK = 1024 * 1024;
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(BLOCK);
 
     private final List<Path> targets;
+    private final List<ReplacedDirectory> places = new ArrayList<>();
+    private final List<NodeLock> locks = new ArrayList<>();
+    // The places whose work folders are this run's to delete.
+    private final List<ReplacedDirectory> unpublished = new ArrayList<>();
 
     RestoreDirectories(final List<Path> targets)
     {
@@ -47,14 +51,7 @@ final class RestoreDirectories
 
     Path staged(final int index)
     {
-        final Path target = targets.get(index);
-        return target.resolveSibling(target.getFileName() + STAGED);
-    }
-
-    private Path replaced(final int index)
-    {
-        final Path target = targets.get(index);
-        return target.resolveSibling(target.getFileName() + REPLACED);
+        return places.get(index).folder(STAGED);
     }
 
     /**
@@ -64,36 +61,47 @@ final class RestoreDirectories
      */
     void prepare() throws IOException
     {
-        for (int i = 0; i < targets.size(); i++)
+        for (final Path target : targets)
         {
-            final Path target = targets.get(i);
             if (Files.exists(target) && !Files.isDirectory(target))
             {
                 throw new BackupException(target + " is no directory: name one that is blank or does not exist");
             }
-            if (Files.exists(target) && !isReplaceable(target))
-            {
-                throw new BackupException(target +
-                    " is not blank: move it away, or name another directory; nothing in it was touched");
-            }
+            take(target);
         }
-        for (int i = 0; i < targets.size(); i++)
+        for (final ReplacedDirectory place : places)
         {
-            delete(staged(i));
-            delete(replaced(i));
-            Files.createDirectories(NodeFiles.ofLocked(staged(i)).archive());
-            Files.createDirectories(NodeFiles.ofLocked(staged(i)).cluster());
+            place.deleteFolder(STAGED);
+            unpublished.add(place);
+            final NodeFiles files = NodeFiles.ofLocked(place.makeFolder(STAGED));
+            Directories.create(files.archive());
+            Directories.create(files.cluster());
         }
     }
 
-    // Blank, or restored by a run that did not get to its end, and no node has started on it.
-    private static boolean isReplaceable(final Path dir) throws IOException
+    private void take(final Path target) throws IOException
     {
-        try (Stream<Path> files = Files.list(dir))
+        try
         {
-            return files.findAny().isEmpty() ||
-                Files.exists(dir.resolve(MARK)) && !Files.exists(NodeFiles.ofLocked(dir).cluster().resolve(STARTED));
+            final ReplacedDirectory place = new ReplacedDirectory(target);
+            if (!place.isBlank() && !isRestoredAndUnused(target))
+            {
+                throw new BackupException(target + " is not blank: move it away, or its files if it is a disk of its " +
+                    "own, or name another directory; nothing in it was touched");
+            }
+            locks.add(place.lock());
+            places.add(place);
         }
+        catch (final NodeInUseException e)
+        {
+            throw new BackupException(target + " is in use by a node or another tool: stop that first", e);
+        }
+    }
+
+    // As after a run that did not get to its end.
+    private static boolean isRestoredAndUnused(final Path dir)
+    {
+        return Files.exists(dir.resolve(MARK)) && !Files.exists(NodeFiles.ofLocked(dir).cluster().resolve(STARTED));
     }
 
     /**
@@ -116,7 +124,7 @@ final class RestoreDirectories
         {
             total += Files.size(file);
         }
-        final long free = Files.getFileStore(to).getUsableSpace();
+        final long free = Files.getFileStore(NodeFiles.ofLocked(to).archive()).getUsableSpace();
         if (free < total)
         {
             throw new BackupException("the disk of " + to.getParent() + " has " + (free >> 20) + " MiB free, " +
@@ -186,44 +194,28 @@ final class RestoreDirectories
         {
             Files.write(staged(i).resolve(MARK), mark.getBytes(StandardCharsets.UTF_8));
         }
-        for (int i = 0; i < targets.size(); i++)
+        for (final ReplacedDirectory place : places)
         {
-            final Path target = targets.get(i);
-            if (Files.exists(target))
-            {
-                // Away in one step: killed while it is deleted, it would be neither blank nor whole.
-                Files.move(target, replaced(i), StandardCopyOption.ATOMIC_MOVE);
-            }
-            SyncedFiles.move(staged(i), target);
-            delete(replaced(i));
+            // If the replacement fails halfway, whoever finishes it needs the rest.
+            unpublished.remove(place);
+            place.replaceBy(STAGED);
         }
     }
 
-    /** Removes what is half done. */
-    void discard() throws IOException
+    /** Removes what is half done, and gives the directories back. */
+    @Override
+    public void close() throws IOException
     {
-        for (int i = 0; i < targets.size(); i++)
+        try
         {
-            delete(staged(i));
-        }
-    }
-
-    static void delete(final Path dir) throws IOException
-    {
-        if (!Files.exists(dir))
-        {
-            return;
-        }
-        try (Stream<Path> tree = Files.walk(dir))
-        {
-            for (final Path path : tree.sorted(Comparator.reverseOrder()).toList())
+            for (final ReplacedDirectory place : unpublished)
             {
-                Files.delete(path);
+                place.deleteFolder(STAGED);
             }
         }
-        catch (final UncheckedIOException e)
+        finally
         {
-            throw e.getCause();
+            CloseHelper.closeAll(locks);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.gavel.cluster.backup;
 
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.WorkFolders;
+import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +43,8 @@ final class SetAsideCopies
     List<Path> list()
     {
         final String[] names = folder.toFile().list((parent, name) -> !UNFINISHED.equals(name));
-        return null == names ? List.of() : Stream.of(names).sorted().map(folder::resolve).toList();
+        return null == names ? List.of() :
+            Stream.of(names).sorted().map(folder::resolve).filter((copy) -> !Directories.isLostAndFound(copy)).toList();
     }
 
     /**
@@ -73,16 +76,21 @@ final class SetAsideCopies
 
     private Path finish() throws IOException
     {
+        final String time = TIME.format(Instant.now());
         for (final Path part :
             Stream.concat(Stream.of(files.archive(), files.cluster()), MARKS.stream().map(files.dir()::resolve))
             .filter(Files::exists).toList())
         {
-            Files.move(part, unfinished.resolve(part.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+            final Path place = unfinished.resolve(part.getFileName());
+            if (Directories.isOwnDisk(part) && !Directories.isOwnDisk(folder))
+            {
+                WorkFolders.link(place, WorkFolders.in(part, "set-aside-" + time));
+            }
+            WorkFolders.move(part, place);
         }
         SyncedFiles.sync(unfinished);
         SyncedFiles.sync(files.dir());
-        final Path copy =
-            Files.move(unfinished, folder.resolve(TIME.format(Instant.now())), StandardCopyOption.ATOMIC_MOVE);
+        final Path copy = Files.move(unfinished, folder.resolve(time), StandardCopyOption.ATOMIC_MOVE);
         SyncedFiles.sync(folder);
         return copy;
     }

@@ -1,10 +1,12 @@
 package io.gavel.cluster.config;
 
 import io.gavel.cluster.NodeException;
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.NodeLock;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.engine.Lineage;
+import io.gavel.format.Directories;
 import io.gavel.format.VersionFile;
 import java.io.File;
 import java.io.IOException;
@@ -37,7 +39,7 @@ public final class DataDirectory implements AutoCloseable
     {
         final String key = NodeSetting.DATA_DIR.key() + "=" + dir;
         checkWritable(NodeSetting.DATA_DIR, dir);
-        final long space = dir.getUsableSpace();
+        final long space = NodeFiles.diskOf(dir).getUsableSpace();
         if (space < spaceMin)
         {
             throw new ConfigurationException(key + " is on a disk with " + (space >> 20) + " MiB free, " +
@@ -56,7 +58,7 @@ public final class DataDirectory implements AutoCloseable
         }
         try
         {
-            Files.createDirectories(dir.toPath());
+            Directories.create(dir.toPath());
             final Path probe = Files.createTempFile(dir.toPath(), "write", ".probe");
             Files.delete(probe);
         }

@@ -3,6 +3,7 @@ package io.gavel.cluster.config;
 import io.aeron.CncFileDescriptor;
 import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.cluster.logon.FollowerKeys;
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.settings.Settings;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -300,6 +301,12 @@ public final class NodeContext
     public File dataDir()
     {
         return dataDir;
+    }
+
+    /** Where to measure the room for the node's files. */
+    public File dataDisk()
+    {
+        return NodeFiles.diskOf(dataDir);
     }
 
     /** Where the driver's buffers are: an absolute path; empty for a new directory at each start. */

@@ -8,6 +8,7 @@ import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.Recording;
+import io.gavel.format.Directories;
 import io.gavel.process.Threads;
 
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class ColdEvents implements AutoCloseable
 
     private void open() throws IOException
     {
-        Files.createDirectories(context.retention().coldDir());
+        Directories.create(context.retention().coldDir());
         directory.scan();
         isOpen = true;
     }

@@ -1,5 +1,6 @@
 package io.gavel.cluster.storage;
 
+import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
 import io.gavel.process.Threads;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Puts all that a node's archive and cluster have written on the disk, while they go on writing. For any thread. */
 public final class DirectorySync
@@ -47,7 +47,7 @@ public final class DirectorySync
             {
                 if (Files.isDirectory(folder))
                 {
-                    for (final Path file : list(folder))
+                    for (final Path file : Directories.entries(folder))
                     {
                         sync(file, nowSettled);
                     }
@@ -75,14 +75,6 @@ public final class DirectorySync
             }
             return null == failure;
         });
-    }
-
-    static List<Path> list(final Path folder) throws IOException
-    {
-        try (Stream<Path> all = Files.list(folder))
-        {
-            return all.toList();
-        }
     }
 
     private void sync(final Path file, final Map<Path, FileTime> nowSettled) throws IOException

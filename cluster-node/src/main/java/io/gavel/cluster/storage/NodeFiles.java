@@ -6,8 +6,10 @@ import io.aeron.cluster.codecs.mark.MessageHeaderDecoder;
 import io.aeron.cluster.service.ClusterMarkFile;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.format.UnknownFormatException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The directory of one node that does not run: its archive's and its cluster's folders. No node can start on it until
@@ -98,6 +100,19 @@ public final class NodeFiles implements AutoCloseable
     public Path cluster()
     {
         return dir.resolve(CLUSTER);
+    }
+
+    /** Both folders. Each may be a disk of its own. */
+    List<Path> folders()
+    {
+        return List.of(archive(), cluster());
+    }
+
+    /** Where to measure the room of a data directory: only its archive grows, which may be a disk of its own. */
+    public static File diskOf(final File dataDir)
+    {
+        final File archive = new File(dataDir, ARCHIVE);
+        return archive.isDirectory() ? archive : dataDir;
     }
 
     /** The archive's catalog. */

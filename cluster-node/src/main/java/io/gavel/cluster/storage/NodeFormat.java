@@ -45,6 +45,7 @@ public final class NodeFormat
      */
     public int check()
     {
+        FileSwap.requireFinished(files.dir());
         final int marked;
         try
         {

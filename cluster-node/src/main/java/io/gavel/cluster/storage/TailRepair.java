@@ -3,6 +3,7 @@ package io.gavel.cluster.storage;
 import io.aeron.Aeron;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,7 +66,7 @@ public final class TailRepair
         }
         if (!MappedFile.exists(files.recordingLog()))
         {
-            Files.createDirectories(files.cluster());
+            Directories.create(files.cluster());
             Files.createFile(files.recordingLog());
         }
         final TailRepair repair = new TailRepair(files);
@@ -278,7 +279,7 @@ public final class TailRepair
     private void deleteSegments(final Recording recording, final long from) throws IOException
     {
         final String prefix = recording.recordingId() + "-";
-        for (final Path file : DirectorySync.list(files.archive()))
+        for (final Path file : Directories.entries(files.archive()))
         {
             final String name = file.getFileName().toString();
             if (name.matches(prefix + "\\d{1,18}\\.rec") &&

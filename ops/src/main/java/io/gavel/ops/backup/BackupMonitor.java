@@ -1,5 +1,6 @@
 package io.gavel.ops.backup;
 
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 
@@ -36,7 +37,7 @@ record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier
             () -> over(report -> report.backup().setAside().size()).getSum());
         meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
             refusedFrames::getAsLong);
-        meters.disk(dir.toFile());
+        meters.disk(NodeFiles.diskOf(dir.toFile()));
     }
 
     private LongSummaryStatistics over(final ToLongFunction<BackupReport> figure)

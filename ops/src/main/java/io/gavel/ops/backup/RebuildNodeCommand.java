@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
     footer = {
         "",
         "Run on the machine of the dead node. From the peers it takes all that was committed when it began. What the",
-        "node had is kept beside it as DIR.broken-TIME. A venue of one node, or one that has lost most of its",
-        "nodes, needs restore instead."
+        "node had is kept beside it as DIR.broken-TIME, or on a disk of its own as DIR/gavel.broken-TIME.",
+        "A venue of one node, or one that has lost most of its nodes, needs restore instead."
     })
 public final class RebuildNodeCommand extends VenueCommand
 {

@@ -11,6 +11,7 @@ import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -192,14 +193,19 @@ public final class RestoreCommand extends GavelCommand
         {
             targets.add(NodeConfiguration.read(config, output).dataDir());
         }
-        final List<Path> absolute = targets.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+        final List<Path> absolute = new ArrayList<>();
+        for (final Path target : targets)
+        {
+            absolute.add(Directories.real(target));
+        }
         if (new HashSet<>(absolute).size() < absolute.size())
         {
             throw output.wrongArgument("each node needs a directory of its own: one is named twice");
         }
         for (final Path copy : Stream.concat(Stream.of(from), others.stream()).toList())
         {
-            if (absolute.stream().anyMatch(path -> path.startsWith(copy.toAbsolutePath().normalize())))
+            final Path source = Directories.real(copy);
+            if (absolute.stream().anyMatch(path -> path.startsWith(source)))
             {
                 throw output.wrongArgument((copy == from ? "--from " : "--also ") + copy +
                     " cannot hold what is made from it: name other directories");
@@ -222,7 +228,7 @@ public final class RestoreCommand extends GavelCommand
         {
             for (final Path target : targets)
             {
-                Files.createDirectories(target.toAbsolutePath().normalize().getParent());
+                Directories.create(target.toAbsolutePath().normalize().getParent());
             }
             return work.run(progress);
         }

@@ -43,7 +43,7 @@ record NodeChecks(MachineChecks machine, Path file)
             findings.add(Finding.unknown("node", "its ports, disk and CPUs are checked once that is mended"));
             return findings;
         }
-        final Path data = node.dataDir().toPath();
+        final Path data = node.dataDisk().toPath();
         final int bufferBytes = node.network().socketBufferLength();
         findings.addAll(List.of(ports(node), MachineChecks.disk(data, node.dataSpaceMinBytes()),
             MachineChecks.fileSystem(data), machine.sharedMemory(node.aeronDir()),

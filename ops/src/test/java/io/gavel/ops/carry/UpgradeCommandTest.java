@@ -79,6 +79,19 @@ class UpgradeCommandTest
     }
 
     @Test
+    void shouldCarryAVenueOntoADiskOfItsOwn() throws IOException
+    {
+        Files.createDirectories(to.resolve("lost+found"));
+
+        final Run run = FrozenVenues.upgrade(old, to);
+
+        assertEquals(0, run.status(), run.err());
+        assertEquals(0, Run.of("verify", to.resolve("node0").toString()).status());
+        assertTrue(Files.exists(to.resolve("lost+found")));
+        assertEquals(List.of(), List.of(to.toFile().list((parent, name) -> name.startsWith("gavel."))));
+    }
+
+    @Test
     void shouldSayHowToTakeASnapshotWhereThereIsNone() throws IOException
     {
         final Path venue = FrozenVenues.unpack("no-snapshot", dir).toRealPath();

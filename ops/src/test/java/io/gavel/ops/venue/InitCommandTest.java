@@ -38,6 +38,18 @@ class InitCommandTest
     private Path folder;
 
     @Test
+    void shouldWriteOntoAnEmptyDiskThatHasAnotherForTheData(@TempDir final Path disk) throws IOException
+    {
+        Files.createDirectory(folder.resolve("lost+found"));
+        Files.createSymbolicLink(folder.resolve("data"), disk);
+
+        final Run run = Run.of("init", folder.toString(), "--nodes=1");
+
+        assertEquals(0, run.status(), run.err());
+        assertTrue(Files.isSymbolicLink(folder.resolve("data")));
+    }
+
+    @Test
     @Tag("slow")
     void shouldGiveEachMachineAGatewayOfEachGroupThatTheDayNeeds() throws IOException
     {

@@ -2,12 +2,15 @@ package io.gavel.chaos.drill.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.drill.DrillStage;
+import io.gavel.cluster.storage.FileSwap;
+import io.gavel.cluster.storage.NodeLock;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +39,8 @@ final class KillDuringRestore
         final Path source = stage.venue().nodeData(node);
         final Path work = Files.createTempDirectory(stage.venue().directory(), "restores");
         final List<Path> whole = List.of(work.resolve("whole0"), work.resolve("whole1"));
-        final List<Path> targets = List.of(work.resolve("node0"), work.resolve("node1"));
+        final Path link = Files.createSymbolicLink(work.resolve("node1"), Files.createDirectory(work.resolve("disk")));
+        final List<Path> targets = List.of(work.resolve("node0"), link);
         final long startNs = System.nanoTime();
         final JsonNode expected = finish(start(source, whole, work.resolve("whole.json")), work.resolve("whole.json"));
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
@@ -61,6 +65,7 @@ final class KillDuringRestore
             stage.check(areEqual(targets.get(i), whole.get(i)), targets.get(i) + " has other files than " +
                 whole.get(i) + ", which was restored without a kill");
         }
+        stage.check(Files.isSymbolicLink(link), link + " is no longer a link to its disk");
         stage.bringBack(node);
         stage.awaitAnswers(100);
     }
@@ -90,6 +95,8 @@ final class KillDuringRestore
         final List<String> found = new ArrayList<>();
         for (int i = 0; i < targets.size(); i++)
         {
+            // As a starting node would.
+            FileSwap.finishInterrupted(targets.get(i));
             final boolean isBlank = files(targets.get(i)).isEmpty();
             final boolean isWhole = !isBlank && areEqual(targets.get(i), whole.get(i));
             found.add(targets.get(i).getFileName() + (isBlank ? " is blank" : isWhole ? " is whole" : " is half made"));
@@ -105,9 +112,10 @@ final class KillDuringRestore
         {
             return new TreeSet<>();
         }
-        try (Stream<Path> files = Files.walk(dir))
+        try (Stream<Path> files = Files.walk(dir, FileVisitOption.FOLLOW_LINKS))
         {
             return files.filter(Files::isRegularFile).map(file -> dir.relativize(file).toString())
+                .filter(name -> !name.startsWith("gavel.") && !name.equals(NodeLock.FILE))
                 .collect(Collectors.toCollection(TreeSet::new));
         }
     }

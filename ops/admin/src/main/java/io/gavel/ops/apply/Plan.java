@@ -3,6 +3,7 @@ package io.gavel.ops.apply;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
+import io.gavel.format.Directories;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
@@ -213,7 +214,7 @@ public final class Plan
     public void run(final GavelOperator operator) throws IOException, InterruptedException
     {
         refuseMistakes();
-        if (steps.containsKey(Stage.FIX_SESSIONS) && !Files.isWritable(Files.createDirectories(fixDirectory)))
+        if (steps.containsKey(Stage.FIX_SESSIONS) && !Files.isWritable(Directories.create(fixDirectory)))
         {
             throw new CommandFailure("no permission to write to " + fixDirectory + "; nothing was changed");
         }

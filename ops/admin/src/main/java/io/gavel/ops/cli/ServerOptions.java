@@ -1,5 +1,6 @@
 package io.gavel.ops.cli;
 
+import io.gavel.format.Directories;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.GatewayContext;
@@ -10,7 +11,6 @@ import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -89,7 +89,7 @@ public final class ServerOptions
             settings.plainNetworks = new Networks(plainNetworks);
             settings.tls = !isSelfSigned ? tls(certificate, key, output) :
                 Certificates.forJdk(Certificates.selfSigned(
-                    Files.createDirectories(tlsDirectory == null ? directory : tlsDirectory), host));
+                    Directories.create(tlsDirectory == null ? directory : tlsDirectory), host));
         }
         catch (final IllegalArgumentException | GatewayConfigurationException e)
         {

@@ -2,6 +2,7 @@ package io.gavel.ops.carry;
 
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.format.Directories;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The directory to carry over: that of one node, or that of a venue with its nodes and their configuration files. */
 final class OldDirectory
@@ -38,12 +38,9 @@ final class OldDirectory
             nodes.add(dir);
             return;
         }
-        try (Stream<Path> entries = Files.list(dir))
+        for (final Path entry : Directories.entries(dir))
         {
-            for (final Path entry : entries.sorted().toList())
-            {
-                classify(entry);
-            }
+            classify(entry);
         }
         if (nodes.isEmpty())
         {

@@ -2,31 +2,34 @@ package io.gavel.ops.carry;
 
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.NodeLock;
-import io.gavel.format.SyncedFiles;
+import io.gavel.cluster.storage.ReplacedDirectory;
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A locked directory beside the target, in which the target is made. A run removes what a killed run left there. */
+/** Locked work folders on the target's disk, in which it is made. A run removes what a killed run left there. */
 final class Staging implements AutoCloseable
 {
-    private final Path target;
+    private static final String WORK = "upgrading";
+    private static final String RESULT = "upgrading-result";
+
+    private final ReplacedDirectory place;
     private final Path dir;
     private final Path work;
     private final NodeLock lock;
+    private boolean isPublishing;
 
     Staging(final Path target) throws IOException
     {
-        this.target = target;
-        Files.createDirectories(target.getParent());
-        dir = Secrets.directory(of(target));
+        place = new ReplacedDirectory(target);
+        Directories.create(target.getParent());
+        dir = Secrets.directory(place.folder(WORK));
         work = dir.resolve("unfinished");
         try (Stream<Path> entries = Files.list(dir))
         {
@@ -40,13 +43,16 @@ final class Staging implements AutoCloseable
         {
             throw new CommandFailure("another upgrade is making " + target + ": let it end", e);
         }
-        delete(work);
+        Directories.delete(work);
+        place.deleteFolder(RESULT);
         Secrets.directory(result());
+        place.makeFolder(RESULT);
     }
 
-    static Path of(final Path target)
+    /** Whether a directory lies in a folder that the work on a target deletes. */
+    static boolean covers(final ReplacedDirectory target, final Path other)
     {
-        return target.resolveSibling(target.getFileName() + ".upgrading");
+        return Stream.of(target.folder(WORK), target.folder(RESULT), target.beside(RESULT)).anyMatch(other::startsWith);
     }
 
     /** The place of the node that all others are copies of. */
@@ -58,31 +64,21 @@ final class Staging implements AutoCloseable
     /** The directory that becomes the target. */
     Path result()
     {
-        return work.resolve("result");
+        return place.folder(RESULT);
     }
 
-    /** Forces the result to the disk, and renames it in one step. */
+    /** Forces the result to the disk, and puts it into place. */
     void publish() throws IOException
     {
-        SyncedFiles.move(result(), target);
-    }
-
-    private static void delete(final Path tree) throws IOException
-    {
-        if (Files.exists(tree))
+        final NodeLock ofTarget = place.lock();
+        try (ofTarget)
         {
-            for (final Path path : deepestFirst(tree))
+            if (!place.isBlank())
             {
-                Files.delete(path);
+                throw new CommandFailure(place.path() + " is no longer blank: stop what writes to it, and empty it");
             }
-        }
-    }
-
-    private static List<Path> deepestFirst(final Path tree) throws IOException
-    {
-        try (Stream<Path> paths = Files.walk(tree))
-        {
-            return paths.sorted(Comparator.reverseOrder()).toList();
+            isPublishing = true;
+            place.replaceBy(RESULT);
         }
     }
 
@@ -91,7 +87,12 @@ final class Staging implements AutoCloseable
     {
         try (lock)
         {
-            delete(dir);
+            // If the replacement has failed halfway, whoever finishes it needs the rest.
+            if (!isPublishing)
+            {
+                place.deleteFolder(RESULT);
+            }
+            Directories.delete(dir);
         }
     }
 }

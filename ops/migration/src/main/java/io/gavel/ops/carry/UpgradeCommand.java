@@ -2,7 +2,9 @@ package io.gavel.ops.carry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.storage.NodeInUseException;
+import io.gavel.cluster.storage.ReplacedDirectory;
 import io.gavel.engine.Venue;
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -71,22 +73,16 @@ public final class UpgradeCommand extends GavelCommand
             throw output.wrongArgument("--from " + from + ": no such directory");
         }
         from = from.toRealPath();
-        to = withoutLinks(to.toAbsolutePath());
-        if (to.startsWith(from) || from.startsWith(Staging.of(to)))
+        to = Directories.real(to);
+        final ReplacedDirectory place = new ReplacedDirectory(to);
+        if (to.startsWith(from) || Staging.covers(place, from))
         {
             throw output.wrongArgument("--to " + to + " would write into --from: name a directory outside it");
         }
-        final String[] entries = to.toFile().list();
-        if (Files.exists(to) && (null == entries || entries.length > 0))
+        if (!place.isBlank())
         {
             throw output.wrongArgument("--to " + to + " is not a blank directory: move it away, or name another");
         }
-    }
-
-    private static Path withoutLinks(final Path path) throws IOException
-    {
-        return Files.exists(path) ? path.toRealPath() :
-            withoutLinks(path.getParent()).resolve(path.getFileName()).normalize();
     }
 
     private void refuse(final String reason, final List<String> commands)

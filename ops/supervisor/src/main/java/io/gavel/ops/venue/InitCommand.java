@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
 import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -94,7 +96,7 @@ public final class InitCommand extends GavelCommand
         final NewVenue.Settings settings = settings();
         final NewVenue.Ports ports = ports(settings.groups);
         final boolean wasThere = Files.exists(directory);
-        Files.createDirectories(directory);
+        Directories.create(directory);
         try
         {
             final NewVenue venue = new NewVenue(settings, ports, VenueSecrets.random(settings.groups),
@@ -287,12 +289,19 @@ public final class InitCommand extends GavelCommand
         }
     }
 
+    /** Without an empty disk that waits for the venue's data or logs. */
     private List<Path> contents() throws IOException
     {
-        try (Stream<Path> files = Files.list(directory))
+        final VenueFolder folder = new VenueFolder(directory);
+        final List<Path> contents = new ArrayList<>(Directories.entries(directory));
+        for (final Path disk : List.of(folder.data(), folder.logs()))
         {
-            return files.toList();
+            if (Directories.isOwnDisk(disk) && Directories.entries(disk).isEmpty())
+            {
+                contents.remove(disk);
+            }
         }
+        return contents;
     }
 
     private int nodesHere()

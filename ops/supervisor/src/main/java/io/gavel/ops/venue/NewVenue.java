@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.format.Directories;
 import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
@@ -232,7 +233,7 @@ public final class NewVenue
      */
     void write(final VenueFolder folder, final Machine machine, final List<String> region) throws IOException
     {
-        Files.createDirectories(folder.path());
+        Directories.create(folder.path());
         final Path secretFiles = Secrets.directory(folder.secrets());
         for (final Map.Entry<String, String> file : secrets.files().entrySet())
         {
