@@ -69,6 +69,8 @@ final class Unattended
                 .nodeProperty(NodeSetting.SNAPSHOT_LOG_SIZE.key(), "2m")
                 .nodeProperty(NodeSetting.LOG_KEEP_SIZE.key(), "4m")
                 .nodeProperty(NodeSetting.EVENTS_KEEP_SIZE.key(), "12m")
+                // Blank gateways would replay the old events from there.
+                .nodeProperty(NodeSetting.COLD_DIR.key(), "")
                 .gatewayProperty(GatewayContext.HISTORY_SIZE, "1m"))
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()));
     }
