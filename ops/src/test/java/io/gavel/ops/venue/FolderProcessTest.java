@@ -1,7 +1,11 @@
 package io.gavel.ops.venue;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,6 +30,23 @@ class FolderProcessTest
         assertEquals(List.of(), shardCommands("--start-command", START, "--restart-command", "reboot {host}"));
         assertEquals(List.of(), shardCommands("--start-command", START, "--restart-command", RESTART,
             "--shard-start-command", "a", "--shard-restart-command", "b"));
+    }
+
+    @Test
+    void shouldWriteChangedOptionsSoThatUpReadsThem(@TempDir final Path directory) throws IOException
+    {
+        final VenueFolder folder = new VenueFolder(directory);
+        Files.writeString(directory.resolve(VenueFolder.PROCESSES), """
+            processes:
+              - {name: web, heap: 1g, command: console --port 1 --host=a --json --data old, javaOptions: -Da=b}
+            """);
+
+        folder.changeProcesses(each -> each.with(List.of("--port=2", "--data", "bob's, #1: [x]"))
+            .without(List.of("--host")));
+
+        assertEquals(List.of(new FolderProcess("web", "1g",
+            List.of("console", "--json", "--port=2", "--data", "bob's, #1: [x]"), List.of("-Da=b"))),
+            folder.processes());
     }
 
     private static List<String> shardCommands(final String... options)
