@@ -24,6 +24,12 @@ final class EventHashes
         {
             throw new IllegalStateException("expected event " + expected + ", actual=" + eventSeq);
         }
+        hashes.addLong(of(buffer, offset, length));
+    }
+
+    /** The hash of one event. */
+    static long of(final DirectBuffer buffer, final int offset, final int length)
+    {
         long hash = BASIS ^ length;
         int i = 0;
         for (; i + Long.BYTES <= length; i += Long.BYTES)
@@ -35,7 +41,7 @@ final class EventHashes
         {
             hash = (hash ^ buffer.getByte(offset + i)) * PRIME;
         }
-        hashes.addLong(hash);
+        return hash;
     }
 
     /** How many events. */

@@ -14,14 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
 /** Reads what each node recorded, one node at a time and from none other, from where it left off. */
 final class NodeRecordings implements AutoCloseable
 {
-    private static final Logger FEED_LOG = Logger.getLogger("io.gavel.gateway.feed");
     private static final long PARK_NS = 100_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -37,8 +34,6 @@ final class NodeRecordings implements AutoCloseable
     NodeRecordings(final Path directory, final ArchiveCredentials credentials)
     {
         this.credentials = credentials;
-        // That a check follows a node's stream is no news to a person.
-        FEED_LOG.setLevel(Level.WARNING);
         driver = MediaDriver.launchEmbedded(Packets.ofReader(new MediaDriver.Context())
             .aeronDirectoryName(directory.resolve("recordings-driver").toString())
             .threadingMode(ThreadingMode.SHARED)
@@ -62,7 +57,7 @@ final class NodeRecordings implements AutoCloseable
         {
             return from;
         }
-        final Members alone = new Members(List.of(new Members.Node(0, node.host(), node.basePort())));
+        final Members alone = alone(node);
         final EventListener upTo = (templateId, buffer, offset, length, seq) ->
         {
             if (seq <= eventSeq)
@@ -105,6 +100,12 @@ final class NodeRecordings implements AutoCloseable
         {
             feed.onClose();
         }
+    }
+
+    /** The members for a feed that is to read one node only. */
+    static Members alone(final Members.Node node)
+    {
+        return new Members(List.of(new Members.Node(0, node.host(), node.basePort())));
     }
 
     /** Ends the client and the driver. */

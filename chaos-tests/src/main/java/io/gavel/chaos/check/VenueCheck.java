@@ -39,15 +39,17 @@ public final class VenueCheck implements AutoCloseable
     private final LocalVenue venue;
     private final TradingLoad load;
     private final NodeRecordings recordings;
+    private final Witness witness;
     private final GatewayReports gatewayReports = new GatewayReports();
     // A venue without shards has one.
-    private final List<Shard> shards = new ArrayList<>(List.of(new Shard(0)));
+    private final List<Shard> shards = new ArrayList<>();
 
     /** What has been read of one cluster. */
     private final class Shard
     {
         private final int id;
         private final StreamModel model;
+        private final ToldEvents.Reader history;
         // It is the same on all nodes, also on one that has joined since.
         private Checkpoint checkpoint = Checkpoint.BEGINNING;
 
@@ -55,6 +57,7 @@ public final class VenueCheck implements AutoCloseable
         {
             this.id = id;
             model = new StreamModel(id, gatewayReports);
+            history = witness.history(id);
         }
 
         LocalVenue cluster()
@@ -79,6 +82,14 @@ public final class VenueCheck implements AutoCloseable
         this.venue = venue;
         this.load = load;
         recordings = new NodeRecordings(directory, venue.follower());
+        witness = new Witness(venue);
+        shards.add(new Shard(0));
+    }
+
+    /** Once it is started, each check also counts the events that were told and then lost. */
+    public Witness witness()
+    {
+        return witness;
     }
 
     /**
@@ -136,6 +147,7 @@ public final class VenueCheck implements AutoCloseable
             HistoryCheck.check(venue.gatewayUri(), load.operator().instruments(),
                 eventSeq(), shards.get(0).model.trades().matchIds(), violations);
         }
+        violations.addAll(witness.takeLost());
         return new Result(violations, commands, sum(shard -> shard.checkpoint.eventSeq()) - eventsBefore,
             sum(shard -> shard.model.orders().orders()), sum(shard -> shard.model.trades().trades()), eventSeq(), hash);
     }
@@ -172,6 +184,7 @@ public final class VenueCheck implements AutoCloseable
         violations.check(reached.stream().allMatch(seq -> seq == eventSeq), DIVERGED,
             "nodes are not at event " + eventSeq + ": " + reached);
 
+        witness.awaitEvent(shard.id, eventSeq);
         readRecordings(shard, eventSeq, violations);
         shard.model.conclude();
         violations.check(shard.model.lastStateHash() == Long.parseUnsignedLong(hash.hash(), 16), DIVERGED,
@@ -282,7 +295,8 @@ public final class VenueCheck implements AutoCloseable
                     hashes.add(buffer, offset, length, seq);
                     if (isModel)
                     {
-                        shard.model.onEvent(templateId, buffer, offset);
+                        shard.history.onEvent(templateId, buffer, offset, length, seq);
+                    shard.model.onEvent(templateId, buffer, offset);
                     }
                 });
             first = isModel ? hashes : first;
@@ -323,6 +337,7 @@ public final class VenueCheck implements AutoCloseable
     @Override
     public void close()
     {
+        witness.close();
         recordings.close();
     }
 }

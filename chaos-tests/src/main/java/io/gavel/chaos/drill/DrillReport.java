@@ -37,7 +37,7 @@ record DrillReport(long seed, String command, List<DrillResult> drills, List<Ven
     {
         return drills.stream().allMatch(drill -> drill.skipped() != null || drill.isPassed()) &&
             drills.stream().anyMatch(DrillResult::isPassed) &&
-            audits.stream().allMatch(audit -> audit.faults().isEmpty());
+            audits.stream().allMatch(audit -> audit.violations().isEmpty());
     }
 
     /** What was found in all drills. */
@@ -45,7 +45,7 @@ record DrillReport(long seed, String command, List<DrillResult> drills, List<Ven
     {
         final Violations all = new Violations();
         drills.forEach(drill -> all.addAll(drill.violations()));
-        audits.forEach(audit -> audit.faults().forEach(fault -> all.add(Violations.Kind.DIVERGED, fault)));
+        audits.forEach(audit -> all.addAll(audit.violations()));
         return all;
     }
 
@@ -99,6 +99,7 @@ record DrillReport(long seed, String command, List<DrillResult> drills, List<Ven
                 .put("commands", audit.commands()).put("events", audit.events()).put("stateHash", audit.stateHash());
             final ArrayNode faults = node.putArray("faults");
             audit.faults().forEach(faults::add);
+            audit.lost().sentences().forEach(faults::add);
         }
         return document;
     }

@@ -193,7 +193,7 @@ public final class DrillRun implements AutoCloseable
             final VenueAudit audit = audit(venue, isAtRest);
             audits.add(audit);
             settings.progress().done(audit.text());
-            if (!audit.faults().isEmpty())
+            if (!audit.violations().isEmpty())
             {
                 venue.keep();
             }
@@ -223,7 +223,7 @@ public final class DrillRun implements AutoCloseable
 
     private static VenueAudit failedAudit(final DrillVenue venue, final String fault)
     {
-        return new VenueAudit(venue.drills(), 0, 0, "", List.of(fault));
+        return new VenueAudit(venue.drills(), 0, 0, "", List.of(fault), venue.check().witness().takeLost());
     }
 
     /** What the re-executions came to, of the venues that have ended. */

@@ -184,10 +184,17 @@ public final class DrillStage
         load().trade();
     }
 
-    /** Counts what a check of this drill's own has found. It follows {@link #checkVenue}. */
+    /** Counts what a check of this drill's own has found. */
     public void count(final Violations found)
     {
-        checked.violations().addAll(found);
+        if (checked != null)
+        {
+            checked.violations().addAll(found);
+        }
+        else if (!found.isEmpty())
+        {
+            checked = new VenueCheck.Result(found, 0, 0, 0, 0, 0, "");
+        }
     }
 
     /** Counts where an ITCH receiver's books differ from the engine's at the last {@link #checkVenue}. */

@@ -307,13 +307,17 @@ public final class DrillVenue implements AutoCloseable
      */
     public VenueAudit audit(final boolean isAtRest) throws IOException, InterruptedException
     {
+        if (isAtRest)
+        {
+            check.witness().readFinalHistory();
+        }
         VenueAudit audit = LogExecution.run(venue, drills(), isAtRest ? check.eventSeq() : -1);
         for (int id = 1; id < venue.shardCount(); id++)
         {
             audit = audit.withShard(
                 id, LogExecution.run(venue.shard(id), drills(), isAtRest ? check.eventSeq(id) : -1));
         }
-        return audit;
+        return audit.withLost(check.witness().takeLost());
     }
 
     /** The drills that ran on this venue, in a line. */
@@ -326,6 +330,7 @@ public final class DrillVenue implements AutoCloseable
     void runs(final String drill)
     {
         drills.add(drill);
+        check.witness().start();
     }
 
     /** Ends everything. */

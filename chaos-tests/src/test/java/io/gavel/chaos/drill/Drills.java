@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 final class Drills
 {
-    private static final long SEED = Long.getLong("gavel.drill.seed", 20200130L);
+    static final long SEED = Long.getLong("gavel.drill.seed", 20200130L);
     private static final int BOUND_FACTOR = Integer.MAX_VALUE;
 
     private Drills()
@@ -41,13 +41,16 @@ final class Drills
             .nodeProperty("gavel.election.timeout", "500ms").nodeProperty("gavel.startup.canvass.timeout", "4s");
     }
 
+    static DrillSettings oneRound(final long seed)
+    {
+        return new DrillSettings(1, null, seed, false, BOUND_FACTOR, line -> System.out.println("drill: " + line));
+    }
+
     private static void assertPass(final UnaryOperator<VenueContext> venues, final String... names)
         throws InterruptedException
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);
-        final DrillSettings settings =
-            new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line));
-        try (DrillRun run = new DrillRun(settings, venues))
+        try (DrillRun run = new DrillRun(oneRound(SEED), venues))
         {
             for (final String name : names)
             {
@@ -60,7 +63,7 @@ final class Drills
             }
             run.end();
             assertFalse(run.audits().isEmpty(), "no venue was started");
-            run.audits().forEach(audit -> assertEquals(List.of(), audit.faults(), audit::text));
+            run.audits().forEach(audit -> assertEquals(List.of(), audit.violations().sentences(), audit::text));
         }
     }
 }

@@ -53,10 +53,12 @@ final class BackupRestore
             stage.progress("trading goes on: " + after.line());
             stage.check(after.eventSeq() > result.eventSeq(), "events went on from " + result.eventSeq() + " to " +
                 after.eventSeq());
+            stage.count(followed.lostEvents());
             compareWithOriginals(stage, followed, result);
             final long lastEventSeq = lastEventSeq(followed);
             stage.progress("recovery point: the backup lacked " + (lastEventSeq - result.eventSeq()) + " of the " +
                 lastEventSeq + " events that the longest log leads to");
+            followed.discard();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.gavel.chaos.drill.catalog;
 
+import io.gavel.chaos.check.Violations;
+import io.gavel.chaos.check.Witness;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.client.GavelClient;
@@ -33,14 +35,16 @@ final class FollowedVenue implements AutoCloseable
     private static final long POLL_MS = 20;
     private static final String SYMBOL = "AFTER";
 
+    private final VenueContext context = new VenueContext().withGateway(false).startTimeout(PATIENCE).keep(true);
     private final LocalVenue venue;
     private final TradingLoad load;
     private final Backup backup;
+    private final Witness witness;
 
     FollowedVenue(final DrillStage stage) throws Exception
     {
-        venue = LocalVenue.start(
-            new VenueContext().durability(stage.venue().durability()).withGateway(false).startTimeout(PATIENCE));
+        venue = LocalVenue.start(context.durability(stage.venue().durability()));
+        stage.progress("the venue with the backup is in " + venue.directory() + ", and stays if the round breaks off");
         try
         {
             load = new TradingLoad(venue, 2, 200, stage.random().nextLong(1 << 30),
@@ -51,6 +55,8 @@ final class FollowedVenue implements AutoCloseable
             venue.close();
             throw e;
         }
+        witness = new Witness(venue);
+        witness.start();
         load.trade();
         backup = RestoreWithGateways.launchBackup(venue, backupDir());
     }
@@ -58,6 +64,12 @@ final class FollowedVenue implements AutoCloseable
     LocalVenue venue()
     {
         return venue;
+    }
+
+    /** Has its directory removed when it is closed. */
+    void discard()
+    {
+        context.keep(false);
     }
 
     Path backupDir()
@@ -133,6 +145,13 @@ final class FollowedVenue implements AutoCloseable
         }
     }
 
+    /** The events that were told, and that neither the venue has now nor an epoch has voided. */
+    Violations lostEvents() throws InterruptedException
+    {
+        witness.readFinalHistory();
+        return witness.takeLost();
+    }
+
     private static GavelClient connect(
         final String members, final String name, final char[] password, final int connectionId)
     {
@@ -144,6 +163,7 @@ final class FollowedVenue implements AutoCloseable
     public void close()
     {
         backup.close();
+        witness.close();
         load.close();
         venue.close();
     }

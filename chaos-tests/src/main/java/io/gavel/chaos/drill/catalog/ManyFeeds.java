@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.DynamicCompositeAgent;
@@ -47,8 +45,6 @@ final class ManyFeeds
 
     private static void run(final DrillStage stage) throws Exception
     {
-        // Else each feed says that it leaves the node.
-        Logger.getLogger(EventFeed.class.getPackageName()).setLevel(Level.SEVERE);
         final DynamicCompositeAgent feeds = new DynamicCompositeAgent("feeds");
         try (FeedDriver driver = new FeedDriver(DriverDirectory.create(), "feeds");
             AgentRunner runner =
