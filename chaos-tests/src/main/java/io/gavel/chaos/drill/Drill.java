@@ -151,6 +151,13 @@ public final class Drill
         return unavailable(PoweredDisk::unavailable);
     }
 
+    /** Gives the nodes of its own venue traps for their elections. */
+    public Drill withElectionTraps()
+    {
+        equipment = (context, seed) -> FaultMakers.withElectionTraps(context, DrillVenue.NODES, seed);
+        return this;
+    }
+
     /** Places a venue that is not started among the makers of faults that it needs; null for none. */
     FaultMakers equip(final VenueContext context, final long seed) throws IOException
     {

@@ -1,5 +1,6 @@
 package io.gavel.chaos.fault;
 
+import io.gavel.chaos.fault.election.ElectionTraps;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.VenueContext;
 import org.agrona.CloseHelper;
@@ -27,6 +28,7 @@ public final class FaultMakers implements AutoCloseable
     private Perimeter perimeter;
     private TestHosts hosts;
     private PostgresServer database;
+    private ElectionTraps elections;
 
     private FaultMakers(final BridgedNetwork network, final int nodes)
     {
@@ -125,6 +127,34 @@ public final class FaultMakers implements AutoCloseable
             makers.close();
             throw e;
         }
+    }
+
+    /** Gives each node of a venue that is not started a trap for its elections, and endpoints that lose packets. */
+    public static FaultMakers withElectionTraps(final VenueContext context, final int nodes, final long seed)
+        throws IOException
+    {
+        final FaultMakers makers = new FaultMakers(null, nodes);
+        try
+        {
+            makers.elections = new ElectionTraps();
+            for (int nodeId = 0; nodeId < nodes; nodeId++)
+            {
+                makers.elections.place(context.node(nodeId));
+                makers.packets.place(nodeId, context.node(nodeId), seed + nodeId);
+            }
+            return makers;
+        }
+        catch (final IOException e)
+        {
+            makers.close();
+            throw e;
+        }
+    }
+
+    /** The traps of a venue {@linkplain #withElectionTraps that has some}. */
+    public ElectionTraps elections()
+    {
+        return Objects.requireNonNull(elections, "the venue's nodes have no traps");
     }
 
     private void place(final VenueContext context, final int nodes, final long seed)
@@ -235,6 +265,7 @@ public final class FaultMakers implements AutoCloseable
         all.addAll(disks);
         all.addAll(poweredDisks);
         all.add(packets);
+        all.add(elections);
         all.add(hosts);
         all.add(network);
         all.add(database);

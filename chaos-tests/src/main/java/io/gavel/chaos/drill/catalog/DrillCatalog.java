@@ -152,6 +152,7 @@ public final class DrillCatalog
         HostDrills.resize(),
         RegionLoss.drill(),
         PowerCut.drill(),
+        ElectionStates.drill(),
         KafkaExport.drill(),
         Unattended.drill(),
         new Drill("purge-under-load",
