@@ -17,7 +17,7 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Puts {@link MatchedLog}, {@link HeldVote}, {@link DoubtedLogs}, {@link SnapshotListing} and a guard of the ingress
- * into Aeron's consensus module, by changing three classes before they are loaded. The module has no setting or port
+ * into Aeron's consensus module, by changing four classes before they are loaded. The module has no setting or port
  * for how it counts a majority, keeps a vote, chooses a candidate, lists a snapshot, and knows who sent a frame.
  * {@link AnnouncedMembers} and {@link StoredTermHooks} go in the same way.
  *
@@ -37,6 +37,9 @@ public final class ConsensusModulePatch
     // The local variable of updateLeaderPosition(long) that has the leader's recorded position.
     private static final int APPEND_POSITION = 3;
     private static final String MEMBER = "io/aeron/cluster/ClusterMember";
+
+    private static final String SESSIONS = "io/aeron/cluster/SessionManager";
+    private static final long SESSIONS_CRC32 = 4_015_983_969L;
 
     private static final String INGRESS = "io/aeron/cluster/IngressAdapter";
     private static final long INGRESS_CRC32 = 1_711_745_719L;
@@ -64,6 +67,8 @@ public final class ConsensusModulePatch
                 final MethodHandles.Lookup aeron =
                     MethodHandles.privateLookupIn(ClusterMember.class, MethodHandles.lookup());
                 aeron.defineClass(patched(read(INGRESS, INGRESS_CRC32), (name, method) -> new GuardIngress(method)));
+                aeron.defineClass(patched(
+                    read(SESSIONS, SESSIONS_CRC32), (name, method) -> StoredTermPatch.of("Sessions." + name, method)));
                 aeron.defineClass(patched(read(AGENT, AGENT_CRC32), ConsensusModulePatch::patchedAgent));
                 aeron.defineClass(
                     patched(read(HeldVote.ELECTION, ELECTION_CRC32), ConsensusModulePatch::patchedElection));

@@ -107,6 +107,12 @@ final class ElectionFields
         call(agent(), "leadershipTermId", termId);
     }
 
+    /** To all members, which take it as a heartbeat too. */
+    void sendCommitPosition(final long logPosition)
+    {
+        call(agent(), "publishCommitPosition", logPosition, termId());
+    }
+
     void cutLog(final long logPosition)
     {
         call(agent(), "truncateLogEntry", logTermId(), logPosition);

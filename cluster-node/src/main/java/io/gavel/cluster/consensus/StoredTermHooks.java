@@ -11,12 +11,13 @@ import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.gavel.cluster.storage.NodeFiles;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Has a node store each term before it takes an entry of it, or helps its leader to commit. Elections compare logs by
  * their last stored terms, and Aeron stores a term only afterwards. This also connects one consensus module to
- * {@link LeaderRules} and {@link FollowerRules}.
+ * {@link LeaderRules}, {@link FollowerRules} and {@link TakingOffice}.
  *
  * <p>The static methods are for the classes that {@link StoredTermPatch} changes, and find their module by its thread.
  * Without one they change nothing.
@@ -24,11 +25,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class StoredTermHooks
 {
     private static final ThreadLocal<StoredTermHooks> OF_THREAD = new ThreadLocal<>();
+    private static final long COPY_TIMEOUT_MIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ConsensusModule.Context module;
     private final DoubtedLogs doubts;
     private final LeaderRules leader;
     private final FollowerRules follower;
+    // Null unless this member is about to take office.
+    private TakingOffice office;
 
     private StoredTermHooks(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files)
     {
@@ -75,6 +79,11 @@ public final class StoredTermHooks
 
     private void enter(final ElectionFields election)
     {
+        if (null != office && ElectionState.CLOSED == election.state())
+        {
+            office.onDone();
+        }
+        office = ElectionState.LEADER_READY == election.state() ? new TakingOffice(module, election) : null;
         switch (election.state())
         {
             case CANVASS ->
@@ -214,6 +223,22 @@ public final class StoredTermHooks
     {
         final StoredTermHooks hooks = OF_THREAD.get();
         return null == hooks || hooks.follower.mayReplay(new ElectionFields(election), nowNs);
+    }
+
+    /** After a new leader has connected to one of the open sessions. */
+    public static void onSessionConnected()
+    {
+        final StoredTermHooks hooks = OF_THREAD.get();
+        if (null != hooks)
+        {
+            hooks.office.onSessionConnected();
+        }
+    }
+
+    /** How long a copy of the log may stand still. On a busy machine, its logon alone outlasts a heartbeat timeout. */
+    public static long copyTimeoutNs(final long heartbeatTimeoutNs)
+    {
+        return Math.max(heartbeatTimeoutNs, COPY_TIMEOUT_MIN_NS);
     }
 
     /** See {@link LeaderRules#onCanvass}. */

@@ -6,7 +6,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Has one method of Aeron's election or of its consensus agent call {@link StoredTermHooks}. */
+/** Has one method of Aeron's consensus module call {@link StoredTermHooks}. */
 final class StoredTermPatch extends MethodVisitor
 {
     private static final String HOOKS = StoredTermHooks.class.getName().replace('.', '/');
@@ -77,6 +77,8 @@ final class StoredTermPatch extends MethodVisitor
             case "Election.onCanvassPosition updateMemberLogPosition",
                 "Agent.onCanvassPosition updateMemberLogPosition" -> call("onCanvass", "(JII)V", 1, 7, 8);
             case "Election.onAppendPosition updateMemberLogPosition" -> call("onReportInElection", "(JII)V", 1, 5, 6);
+            case "Sessions.prepareSessionsForNewTerm connect" -> call("onSessionConnected", "()V");
+            case "Agent.newLogReplication leaderHeartbeatTimeoutNs" -> call("copyTimeoutNs", "(J)J");
             case "Agent.onAppendPosition updateMemberLogPosition" -> call("onReport", "(JI)V", 1, 5);
             default ->
             {
