@@ -4,10 +4,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.BootMark;
+import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.RecordingLogFile;
 import java.io.IOException;
@@ -144,6 +146,23 @@ class StoredTermTest
 
         await().until(() -> BootMark.read(cluster.dataDir(node)).isInDoubt());
         assertTrue(BootMark.read(cluster.dataDir(node)).hasLostVotes());
+    }
+
+    @Test
+    void shouldBeInDoubtIfAPowerCutCostsItAStoredTerm() throws IOException
+    {
+        StoppedVenue.copy(saved, cluster.dataDir(node));
+        // The term begins after a part of a long message, which the repair cuts off.
+        try (RecordingLog terms = new RecordingLog(cluster.dataDir(node).resolve("cluster").toFile(), false))
+        {
+            terms.appendTerm(terms.findLastTermRecordingId(), lastStoredTermId() + 1,
+                LogEnd.of(NodeFiles.ofLocked(saved)).position() + 1_408, 0);
+        }
+        LostWrites.boot(cluster.dataDir(node), true);
+
+        start();
+
+        assertTrue(BootMark.read(cluster.dataDir(node)).isInDoubt());
     }
 
     private void startWithLog() throws IOException

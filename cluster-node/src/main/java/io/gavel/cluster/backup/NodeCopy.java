@@ -7,6 +7,7 @@ import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.venue.ConsumerPlace;
 import org.agrona.CloseHelper;
 
+import io.gavel.venue.Members;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.List;
 public final class NodeCopy implements VenueCopy
 {
     private RebuiltDirectory directory;
+    private Members source;
     private volatile Backup backup;
     private volatile Figures last = new Figures(0, 0, -1, -1, "it is starting");
 
@@ -29,6 +31,7 @@ public final class NodeCopy implements VenueCopy
     @Override
     public void start(final NodeContext node, final PrintStream out) throws IOException
     {
+        source = node.copiesFrom();
         directory = RebuiltDirectory.open(node.dataDir().toPath());
         backup = Backup.launch(new BackupContext().members(node.copiesFrom()).dir(directory.copy().toFile())
             .nodeKey(node.operatorVerifier()).host(node.node().host()).followsAnyNode(true)
@@ -71,6 +74,12 @@ public final class NodeCopy implements VenueCopy
     @Override
     public void publish(final Seat seat, final boolean isInDoubt) throws IOException
     {
+        final boolean isOfFormerRegion = source.nodes().stream().allMatch((node) -> seat.members().idOf(node) < 0);
+        if (isOfFormerRegion && seat.logFloor() > 0 && last.logPosition() > seat.logFloor())
+        {
+            // It has missed the promotion. The others have gone on from the floor, with the same numbers of terms.
+            Restore.rebuild(directory.copy(), directory.rebuilt(), seat.logFloor(), ReadingProgress.NONE);
+        }
         seat.store(directory.rebuilt());
         directory.publish(isInDoubt);
     }

@@ -92,7 +92,14 @@ public final class Restore
     public static RestoreResult rebuild(final Path from, final Path to, final ReadingProgress progress)
         throws IOException
     {
-        return run(from, List.of(to), END, END, progress, (result) -> {}, false);
+        return rebuild(from, to, END, progress);
+    }
+
+    /** The same with the log up to a position. */
+    static RestoreResult rebuild(final Path from, final Path to, final long positionMax, final ReadingProgress progress)
+        throws IOException
+    {
+        return run(from, List.of(to), positionMax, END, progress, (result) -> {}, false);
     }
 
     private static RestoreResult run(final Path from, final List<Path> to, final long positionMax,

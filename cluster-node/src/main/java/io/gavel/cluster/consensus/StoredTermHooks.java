@@ -167,11 +167,19 @@ public final class StoredTermHooks
         if (null != hooks)
         {
             final TermTable terms = hooks.terms();
+            final boolean lacksNext = terms.lacksTermAfter(logTermId);
+            if (lacksNext && terms.endOf(logTermId) > 0)
+            {
+                hooks.module.countedErrorHandler().onError(new ClusterEvent("a member's log ends in term " + logTermId +
+                    ", which is older than this leader's files: rebuild it by ./gavel rebuild-node --config FILE"));
+                return;
+            }
             // A follower cuts its log where the next term begins, even if the announcement comes late. So the leader's
             // own term has no next one. And an older build may have stored terms that a later one cut short.
-            announcement.nextTermBaseLogPosition(
-                logTermId == termId ? Aeron.NULL_VALUE : Math.min(nextTermBase, terms.baseOf(nextTermId)))
-                .nextLogPosition(Math.min(nextTermEnd, terms.endOf(nextTermId)))
+            final long nextId = lacksNext ? logTermId + 1 : nextTermId;
+            announcement.nextLeadershipTermId(nextId).nextTermBaseLogPosition(
+                logTermId == termId ? Aeron.NULL_VALUE : Math.min(nextTermBase, terms.baseOf(nextId)))
+                .nextLogPosition(lacksNext ? 0 : Math.min(nextTermEnd, terms.endOf(nextId)))
                 .timestamp(new LeaderNote(terms.beginningOf(logTermId), terms.hasEntries(logTermId, logEnd),
                 hooks.leader.epochAfter(logTermId)).encode());
         }

@@ -50,6 +50,12 @@ final class TermTable
         log.force(SYNC_DATA);
     }
 
+    /** Whether it has a later term, but not the next one. A table that was made from a copy begins with its log. */
+    boolean lacksTermAfter(final long termId)
+    {
+        return termId < lastTermId() && log.isUnknown(termId + 1);
+    }
+
     long baseOf(final long termId)
     {
         return endOf(termId - 1);

@@ -213,6 +213,8 @@ public final class TailRepair
         while (!terms.isEmpty() && isBeyondLog(terms.get(terms.size() - 1)))
         {
             droppedOffsets.add(terms.remove(terms.size() - 1).offset());
+            // A leader may have counted on this term being stored.
+            hasHole = true;
         }
 
         final ByteBuffer entries =
