@@ -106,8 +106,9 @@ final class PowerCut
 
     private static void cutAll(final DrillStage stage, final boolean killsGateways) throws Exception
     {
-        stage.fault("power cut of all nodes" + (killsGateways ? ", and kill -9 of the gateways" : ""));
         stage.killAllNodes();
+        // Only now: an answer between two of the kills would stop the clock.
+        stage.fault("power cut of all nodes" + (killsGateways ? ", and kill -9 of the gateways" : ""));
         if (killsGateways)
         {
             stage.venue().killGateway();
