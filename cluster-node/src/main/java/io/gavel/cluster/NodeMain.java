@@ -6,6 +6,7 @@ import io.gavel.cluster.storage.FileSwap;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.format.UnknownFormatException;
+import io.gavel.names.JvmNames;
 import io.gavel.process.Threads;
 import io.gavel.venue.Members;
 import org.agrona.concurrent.ShutdownSignalBarrier;
@@ -63,6 +64,7 @@ public final class NodeMain
     static int run(
         final Path configuration, final Function<ServiceParts, NodeService> services, final PrintStream err)
     {
+        JvmNames.install();
         final NodeContext context;
         try
         {

@@ -219,6 +219,8 @@ final class NodeRunner implements NodeHost
         final Seat asked = seat;
         final GavelNode running = node;
         final VenueCopy copying = copy;
+        asked.members().expectHosts();
+        asked.standby().expectHosts();
         if (null != copying && null != copying.failure())
         {
             tasks.add(() ->

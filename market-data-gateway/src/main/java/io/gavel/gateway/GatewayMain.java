@@ -2,6 +2,7 @@ package io.gavel.gateway;
 
 import io.gavel.format.UnknownFormatException;
 import io.gavel.monitoring.LogFormat;
+import io.gavel.names.JvmNames;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ public final class GatewayMain
     public static void main(final String[] args) throws InterruptedException
     {
         LogFormat.install();
+        JvmNames.install();
         final Gateway gateway;
         try
         {

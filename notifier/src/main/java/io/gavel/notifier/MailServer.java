@@ -1,5 +1,6 @@
 package io.gavel.notifier;
 
+import io.gavel.names.JvmNames;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 import jakarta.mail.internet.AddressException;
@@ -56,6 +57,7 @@ record MailServer(String host, int port, String user, String password, InternetA
             settings.check(!"none".equals(tls), "mail.ca.file", "no such file without TLS");
             properties.put(PREFIX + "ssl.socketFactory", trusting(settings, directory));
         }
+        JvmNames.expect("smtp://" + settings.text("mail.host", ""));
         return new MailServer(settings.text("mail.host", ""),
             settings.number("mail.port", "starttls".equals(tls) ? 587 : "implicit".equals(tls) ? 465 : 25, 1, 65_535),
             user.isEmpty() ? null : user, user.isEmpty() ? null : password(settings, directory), from(settings),

@@ -3,6 +3,7 @@ package io.gavel.ops;
 import io.gavel.broker.web.BrokerCommand;
 import io.gavel.client.GavelClient;
 import io.gavel.monitoring.LogFormat;
+import io.gavel.names.JvmNames;
 import io.gavel.ops.apply.ApplyCommand;
 import io.gavel.ops.apply.ExportCommand;
 import io.gavel.ops.backup.BackupCommand;
@@ -213,6 +214,7 @@ public final class Gavel implements Runnable
     public static void main(final String[] args)
     {
         LogFormat.install();
+        JvmNames.install();
         // Nearly every command needs JSON and a socket, and the JDK opens every jar before the first socket. Both are
         // prepared while picocli reads the arguments, which must not search the jars for Groovy meanwhile.
         System.setProperty("picocli.disable.closures", "true");

@@ -3,9 +3,10 @@ package io.gavel.packet;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.gavel.names.DriverNames;
+import io.gavel.names.HostNames;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.NetworkInterface;
 
 /** How long a packet may be. A length is that of the UDP payload, without the headers of IP and UDP. */
@@ -30,6 +31,7 @@ public final class Packets
      */
     public static MediaDriver.Context ofReader(final MediaDriver.Context driver)
     {
+        DriverNames.useIn(driver);
         return cutting(driver.mtuLength(LENGTH_MIN), new Stalls()).receiveChannelEndpointSupplier(
             (channel, dispatcher, status, context) ->
             new JoiningEndpoint(channel, dispatcher, status, context, new Stalls()));
@@ -48,7 +50,7 @@ public final class Packets
     {
         try
         {
-            final NetworkInterface link = NetworkInterface.getByInetAddress(InetAddress.getByName(localHost));
+            final NetworkInterface link = NetworkInterface.getByInetAddress(HostNames.resolve(localHost));
             final int room = null == link ? length : link.getMTU() - HEADERS_LENGTH;
             return room < LENGTH_MIN ? length : Math.min(length, room & -FrameDescriptor.FRAME_ALIGNMENT);
         }

@@ -1,10 +1,11 @@
 package io.gavel.venue;
 
+import io.gavel.threads.Daemons;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.net.Proxy;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -36,10 +38,11 @@ public final class KnownMembers implements Supplier<Members>
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int TIMEOUT_MS = 1_000;
     private static final int PAGE_BYTES_MAX = 64 * 1024;
-    private static final Executor THREADS = Executors.newCachedThreadPool(KnownMembers::daemon);
+    private static final ThreadFactory DAEMONS = Daemons.named("known-members");
+    private static final Executor THREADS = Executors.newCachedThreadPool(DAEMONS);
     // Less than a replacement takes, so that no two pass unnoticed.
     private static final long WATCH_SECONDS = 5;
-    private static final ScheduledExecutorService WATCHER = Executors.newScheduledThreadPool(1, KnownMembers::daemon);
+    private static final ScheduledExecutorService WATCHER = Executors.newScheduledThreadPool(1, DAEMONS);
 
     private final AtomicBoolean isAsking = new AtomicBoolean();
     private volatile Members members;
@@ -50,6 +53,7 @@ public final class KnownMembers implements Supplier<Members>
     public KnownMembers(final Members configured)
     {
         members = configured;
+        members.expectHosts();
     }
 
     /** The newest list so far, at once. At most every two seconds, it has another thread ask one node. */
@@ -69,14 +73,6 @@ public final class KnownMembers implements Supplier<Members>
         return WATCHER.scheduleWithFixedDelay(this::get, WATCH_SECONDS, WATCH_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static Thread daemon(final Runnable task)
-    {
-        final Thread thread = new Thread(task, "known-members");
-        thread.setDaemon(true);
-
-        return thread;
-    }
-
     // In turn, because a node that is cut off knows of no change.
     private void ask()
     {
@@ -87,6 +83,7 @@ public final class KnownMembers implements Supplier<Members>
             page = page(known.nodes().get(Math.floorMod(turn++, known.nodes().size())));
         }
         page.flatMap((told) -> successor(known, told)).ifPresent((next) -> members = next);
+        members.expectHosts();
         askedNs = System.nanoTime();
         isAsking.set(false);
     }
@@ -96,8 +93,7 @@ public final class KnownMembers implements Supplier<Members>
     {
         try
         {
-            final URLConnection connection = new URI("http", null, node.host(), node.statusPort(), PATH, null, null)
-                .toURL().openConnection(Proxy.NO_PROXY);
+            final URLConnection connection = node.statusPage(PATH).openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
             try (InputStream body = connection.getInputStream())

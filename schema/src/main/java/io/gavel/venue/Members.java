@@ -1,9 +1,14 @@
 package io.gavel.venue;
 
+import io.gavel.names.HostNames;
+
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -99,6 +104,13 @@ public record Members(List<Node> nodes)
         public int statusPort()
         {
             return basePort + 6;
+        }
+
+        /** A page of the status port, by the host's last good address. */
+        URL statusPage(final String path) throws IOException, URISyntaxException
+        {
+            final String address = HostNames.resolve(host).getHostAddress();
+            return new URI("http", null, address, statusPort(), path, null, null).toURL();
         }
 
         /** {@code host:base}, by which people name it. */
@@ -200,6 +212,16 @@ public record Members(List<Node> nodes)
             .orElse(-1);
     }
 
+    /** Looks the nodes' names up in the background, so that even one that was never called is found without DNS. */
+    public void expectHosts()
+    {
+        for (final Node node : nodes)
+        {
+            HostNames.expect(node.host());
+            HostNames.expect(node.ingressHost());
+        }
+    }
+
     /** How many of the nodes are more than half. */
     public int majority()
     {
@@ -234,7 +256,7 @@ public record Members(List<Node> nodes)
         {
             try (DatagramSocket socket = new DatagramSocket())
             {
-                final InetAddress address = InetAddress.getByName(node.host());
+                final InetAddress address = HostNames.resolve(node.host());
                 // Connecting a datagram socket sends nothing: it only asks the routing table.
                 socket.connect(new InetSocketAddress(address, node.basePort()));
                 return address.isLoopbackAddress() ? "127.0.0.1" : socket.getLocalAddress().getHostAddress();

@@ -4,7 +4,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -88,8 +87,7 @@ public final class ShardPage
 
     private static InputStream open(final Members.Node node, final String path) throws IOException, URISyntaxException
     {
-        final URLConnection connection = new URI("http", null, node.host(), node.statusPort(), path, null, null)
-            .toURL().openConnection(Proxy.NO_PROXY);
+        final URLConnection connection = node.statusPage(path).openConnection(Proxy.NO_PROXY);
         connection.setConnectTimeout(TIMEOUT_MS);
         connection.setReadTimeout(TIMEOUT_MS);
         return connection.getInputStream();

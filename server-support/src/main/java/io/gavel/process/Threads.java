@@ -1,5 +1,7 @@
 package io.gavel.process;
 
+import io.gavel.threads.Daemons;
+
 import java.util.concurrent.ThreadFactory;
 
 /** Makes the background threads of a server, and waits for them. */
@@ -18,12 +20,7 @@ public final class Threads
     /** Makes threads of one name that don't keep the JVM alive. */
     public static ThreadFactory daemons(final String name)
     {
-        return task ->
-        {
-            final Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+        return Daemons.named(name);
     }
 
     /** An interrupt ends the wait, and stays set for the caller. */

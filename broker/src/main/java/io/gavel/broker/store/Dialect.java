@@ -1,5 +1,7 @@
 package io.gavel.broker.store;
 
+import io.gavel.names.JvmNames;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -51,6 +53,7 @@ final class Dialect implements AutoCloseable
     Dialect(final String url, final UnaryOperator<Connection> wrapper)
     {
         this.url = url;
+        JvmNames.expect(url);
         this.wrapper = wrapper;
         isSqlite = url.startsWith(SQLITE);
     }

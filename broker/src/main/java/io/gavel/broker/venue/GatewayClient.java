@@ -10,6 +10,7 @@ import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.BookedIds;
 import io.gavel.broker.books.VenueAction;
 import io.gavel.broker.books.VenueAsset;
+import io.gavel.names.JvmNames;
 import io.gavel.schema.ExecType;
 import io.gavel.text.HttpBodies;
 import io.gavel.venue.Asset;
@@ -19,6 +20,7 @@ import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,11 +37,13 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 import static java.lang.System.Logger.Level.WARNING;
 import static java.math.BigDecimal.ZERO;
@@ -78,6 +82,8 @@ public final class GatewayClient
     {
         this.gateway = gateway;
         this.wallClock = wallClock;
+        Stream.of(gateway.url(), gateway.marketData()).filter(Objects::nonNull).map(URI::toString)
+            .forEach(JvmNames::expect);
     }
 
     /** Sends a signed GET. The query is encoded already, and has no question mark. */

@@ -1,5 +1,6 @@
 package io.gavel.trading.groups;
 
+import io.gavel.names.JvmNames;
 import io.gavel.text.TextFile;
 import java.io.IOException;
 import java.net.URI;
@@ -163,6 +164,7 @@ public final class GroupsFile
             final URI address = new URI(text.replaceFirst("/$", ""));
             expect(null != address.getHost() && address.getPort() > 0 && address.getPort() <= PORT_MAX, expected);
             check.accept(address);
+            JvmNames.expect(text);
             return address;
         }
         catch (final URISyntaxException e)

@@ -2,6 +2,7 @@ package io.gavel.trading.marketdata;
 
 import io.gavel.client.Placement;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.names.JvmNames;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
 
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The market data gateways of a venue, one for each shard, and which of them has a symbol. For any thread. */
 public final class MarketGateways
@@ -38,6 +40,7 @@ public final class MarketGateways
         this.placement = placement;
         this.instruments = instruments;
         further.values().forEach(MarketGateways::check);
+        Stream.concat(Stream.ofNullable(first), further.values().stream()).map(URI::toString).forEach(JvmNames::expect);
     }
 
     /** Of a venue without shards. The address is null where no market data is served. */

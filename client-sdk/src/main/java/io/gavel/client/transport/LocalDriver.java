@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.gavel.names.DriverNames;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverSignals;
 import io.gavel.venue.ReceiveBuffers;
@@ -59,6 +60,7 @@ public final class LocalDriver implements AutoCloseable
         {
             final MediaDriver.Context settings = ReceiveBuffers.widen(new MediaDriver.Context());
             signals = signalsOf(settings);
+            keepAddresses(settings);
             launched = MediaDriver.launch(settings
                 .aeronDirectoryName(this.directory.path())
                 .threadingMode(ThreadingMode.INVOKER)
@@ -95,6 +97,19 @@ public final class LocalDriver implements AutoCloseable
             System.getLogger(LocalDriver.class.getName()).log(System.Logger.Level.INFO,
                 "this version of Aeron can't be waited for, so an idle client polls: " + e);
             return null;
+        }
+    }
+
+    private static void keepAddresses(final MediaDriver.Context settings)
+    {
+        try
+        {
+            DriverNames.useIn(settings);
+        }
+        catch (final LinkageError e)
+        {
+            System.getLogger(LocalDriver.class.getName()).log(System.Logger.Level.INFO,
+                "this version of Aeron takes no resolver of ours, so each new session needs DNS: " + e);
         }
     }
 

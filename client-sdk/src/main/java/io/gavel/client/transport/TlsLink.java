@@ -1,5 +1,6 @@
 package io.gavel.client.transport;
 
+import io.gavel.names.HostNames;
 import io.gavel.proof.RelayFrame;
 import io.gavel.venue.Members;
 
@@ -95,7 +96,8 @@ final class TlsLink implements AutoCloseable
     private void connectAndWrite(final Members.Node gateway, final SSLContext tls)
         throws IOException, InterruptedException
     {
-        socket.connect(new InetSocketAddress(gateway.host(), gateway.basePort()), CONNECT_TIMEOUT_MS);
+        socket.connect(
+            new InetSocketAddress(HostNames.resolve(gateway.host()), gateway.basePort()), CONNECT_TIMEOUT_MS);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(SILENCE_MAX_MS);
         secured = (SSLSocket)tls.getSocketFactory().createSocket(socket, gateway.host(), gateway.basePort(), true);

@@ -2,6 +2,7 @@ package io.gavel.client.transport;
 
 import io.gavel.client.DisconnectCause;
 import io.gavel.client.GavelException;
+import io.gavel.names.HostNames;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.RelayFrame;
@@ -42,6 +43,7 @@ public final class TlsTransport implements Transport
     {
         this.gateways = gateways;
         this.logon = logon;
+        gateways.addresses().forEach(gateway -> HostNames.expect(gateway.host()));
         turn = ThreadLocalRandom.current().nextInt(gateways.addresses().size());
         try
         {

@@ -1,7 +1,7 @@
 package io.gavel.cluster.config;
 
-import io.aeron.driver.DefaultNameResolver;
 import io.aeron.driver.NameResolverAgent;
+import io.gavel.names.DriverNames;
 import io.gavel.venue.Members;
 
 import java.net.InetAddress;
@@ -37,6 +37,6 @@ public record MovedNodes(Members atStart, Supplier<Members> now) implements Name
     @Override
     public InetAddress resolve(final String host, final String parameter, final boolean isAgain)
     {
-        return DefaultNameResolver.INSTANCE.resolve(host, parameter, isAgain);
+        return DriverNames.INSTANCE.resolve(host, parameter, isAgain);
     }
 }

@@ -12,6 +12,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
+import io.gavel.names.HostNames;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
@@ -414,7 +415,7 @@ final class ReplayConnector
     {
         try
         {
-            final InetAddress remote = InetAddress.getByName(host);
+            final InetAddress remote = HostNames.resolve(host);
             if (remote.isLoopbackAddress() && remote instanceof Inet4Address)
             {
                 return "127.0.0.1";

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
+import io.gavel.names.JvmNames;
 import org.agrona.CloseHelper;
 
 /**
@@ -32,6 +33,7 @@ public class PostgresDatabase implements Database
     public PostgresDatabase(final String url)
     {
         this.url = url;
+        JvmNames.expect(url);
     }
 
     @Override

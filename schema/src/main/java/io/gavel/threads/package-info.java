@@ -1,0 +1,2 @@
+/** Background threads, for libraries and servers alike. */
+package io.gavel.threads;
