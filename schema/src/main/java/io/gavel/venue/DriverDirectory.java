@@ -102,6 +102,15 @@ public final class DriverDirectory implements AutoCloseable
         return existing.toFile().getTotalSpace();
     }
 
+    /** Makes the private folder around it again, if that was deleted. A chosen directory has none. */
+    void restore() throws IOException
+    {
+        if (directory != null)
+        {
+            directory.restore();
+        }
+    }
+
     /** Removes the directory, unless somebody chose it. */
     @Override
     public void close()

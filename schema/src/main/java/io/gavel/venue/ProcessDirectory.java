@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 public final class ProcessDirectory implements AutoCloseable
 {
     private static final String LOCK = "lock";
+    private static final FileAttribute<?> PRIVATE =
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     // Whoever closes a file gives back all locks that its process has on it, so that this process may not even look at
     // its own ones. It knows them by their names. Containers that share a directory have the same process numbers: the
@@ -34,12 +37,14 @@ public final class ProcessDirectory implements AutoCloseable
         ProcessHandle.current().info().startInstant().map(Instant::toEpochMilli).orElse(0L) + "-";
 
     private final Path path;
-    private final FileChannel lock;
+    private final UserPrincipal owner;
+    private FileChannel lock;
 
-    private ProcessDirectory(final Path path, final FileChannel lock)
+    private ProcessDirectory(final Path path, final FileChannel lock) throws IOException
     {
         this.path = path;
         this.lock = lock;
+        owner = Files.getOwner(path);
     }
 
     /**
@@ -52,14 +57,33 @@ public final class ProcessDirectory implements AutoCloseable
     public static ProcessDirectory create(final Path parent, final String prefix) throws IOException
     {
         // Others look for it by its last name only, and then it is locked.
-        final Path made = Files.createTempDirectory(parent.toAbsolutePath(), ".gavel-",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        final FileChannel lock =
-            FileChannel.open(made.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        lock.lock();
+        final Path made = Files.createTempDirectory(parent.toAbsolutePath(), ".gavel-", PRIVATE);
+        final FileChannel lock = lock(made);
         final Path path = Files.move(made, made.resolveSibling(prefix + PROCESS + UUID.randomUUID()));
         removeAbandoned(path.getParent(), prefix, Files.getOwner(path));
         return new ProcessDirectory(path, lock);
+    }
+
+    private static FileChannel lock(final Path directory) throws IOException
+    {
+        final FileChannel lock =
+            FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        lock.lock();
+        return lock;
+    }
+
+    /** Makes it and its lock again if they were deleted. Fails if another user has taken the name meanwhile. */
+    synchronized void restore() throws IOException
+    {
+        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) || !owner.equals(Files.getOwner(path)))
+        {
+            Files.createDirectory(path, PRIVATE);
+        }
+        if (!Files.exists(path.resolve(LOCK)))
+        {
+            lock.close();
+            lock = lock(path);
+        }
     }
 
     private static void removeAbandoned(final Path parent, final String prefix, final UserPrincipal user)
@@ -111,7 +135,7 @@ public final class ProcessDirectory implements AutoCloseable
             files.filter((file) -> !file.equals(lock) && !file.equals(path)).sorted(Comparator.reverseOrder())
                 .map(Path::toFile).forEach(File::delete);
         }
-        Files.delete(lock);
+        Files.deleteIfExists(lock);
         Files.delete(path);
     }
 
@@ -126,7 +150,7 @@ public final class ProcessDirectory implements AutoCloseable
      *
      * @throws IOException where it cannot be given back.
      */
-    public void keep() throws IOException
+    public synchronized void keep() throws IOException
     {
         Files.delete(path.resolve(LOCK));
         lock.close();
@@ -138,11 +162,18 @@ public final class ProcessDirectory implements AutoCloseable
      * @throws IOException where something cannot be removed; the next one that is made tries again.
      */
     @Override
-    public void close() throws IOException
+    public synchronized void close() throws IOException
     {
-        try (lock)
+        try
         {
-            delete(path);
+            if (Files.exists(path))
+            {
+                delete(path);
+            }
+        }
+        finally
+        {
+            lock.close();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.monitoring;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.process.Threads;
+import io.gavel.venue.DriverFiles;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -78,8 +79,8 @@ public final class MonitorServer implements AutoCloseable
         this.monitored = monitored;
         pages = new TreeMap<>(morePages);
         pages.put("/metrics", this::scrape);
-        pages.put("/health/live", () -> Page.health(monitored.isLive()));
-        pages.put("/health/ready", () -> Page.health(monitored.isReady()));
+        pages.put("/health/live", () -> Page.health(DriverFiles.mendAll() && monitored.isLive()));
+        pages.put("/health/ready", () -> Page.health(DriverFiles.mendAll() && monitored.isReady()));
         // A request that comes too slowly is cut off. The JDK reads this property once, as its server is loaded.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", REQUEST_SECONDS_MAX);
         server = HttpServer.create(address, BACKLOG);

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gavel.names.DriverNames;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.DriverFiles;
 import io.gavel.venue.DriverSignals;
 import io.gavel.venue.ReceiveBuffers;
 import org.agrona.CloseHelper;
@@ -33,6 +34,7 @@ public final class LocalDriver implements AutoCloseable
     private final MediaDriver driver;
     private final Aeron aeron;
     private final DriverDirectory directory;
+    private DriverFiles files;
     private DriverSignals signals;
     private AgentInvoker invoker;
 
@@ -83,6 +85,7 @@ public final class LocalDriver implements AutoCloseable
             throw e;
         }
         driver = launched;
+        files = new DriverFiles(this.directory);
     }
 
     // The signals read fields of one version of Aeron. An application that brings another does without them.
@@ -159,6 +162,6 @@ public final class LocalDriver implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(aeron, driver, directory);
+        CloseHelper.quietCloseAll(files, aeron, driver, directory);
     }
 }

@@ -26,6 +26,7 @@ import io.gavel.engine.Behaviour;
 import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.DriverFiles;
 import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import java.io.File;
@@ -227,6 +228,11 @@ public final class Backup implements AutoCloseable
             if (isLost || null == failure && (guard.hasUnprovenSnapshot() || !members.equals(context.members())))
             {
                 restart(isLost, members);
+            }
+            else if (null == failure && !DriverFiles.areWhole(driverDirectory))
+            {
+                context.out().println("the backup's shared memory was deleted: it goes on with new buffers");
+                restart(false, members);
             }
             return 0;
         }

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.gavel.packet.Packets;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.DriverFiles;
 import io.gavel.venue.DriverSignals;
 import io.gavel.venue.ReceiveBuffers;
 import io.gavel.venue.Sleeper;
@@ -23,6 +24,7 @@ public final class FeedDriver implements AutoCloseable
     private final Sleeper sleeper;
     private MediaDriver driver;
     private Aeron aeron;
+    private DriverFiles files;
 
     /** Starts both in a directory, which is closed with them. */
     public FeedDriver(final DriverDirectory directory, final String clientName)
@@ -50,6 +52,7 @@ public final class FeedDriver implements AutoCloseable
                 .clientName(clientName)
                 .idleStrategy(conductor)
                 .errorHandler((error) -> LOGGER.log(System.Logger.Level.WARNING, "aeron: " + error)));
+            files = new DriverFiles(directory);
         }
         catch (final RuntimeException e)
         {
@@ -73,6 +76,6 @@ public final class FeedDriver implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(aeron, driver, directory);
+        CloseHelper.quietCloseAll(files, aeron, driver, directory);
     }
 }
