@@ -136,6 +136,19 @@ tests:
           - {labels: '{alertname="GavelBackupStalled", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBackupFailed", instance="a"}', value: 1}
           - {labels: '{alertname="GavelStandbyLagging", venue="a"}', value: 1}
+  - name: the clock of machine a is eight hours ahead, and so is the venue's time
+    interval: 1m
+    input_series:
+      - {series: 'gavel_clock_machine_seconds{instance="a"}', values: 28800+60x5}
+      - {series: 'gavel_clock_machine_seconds{instance="b"}', values: 1+60x5}
+      - {series: 'gavel_clock_ahead_seconds{instance="a"}', values: 0+0x5}
+      - {series: 'gavel_clock_ahead_seconds{instance="b"}', values: 28800+0x5}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GavelClockWrong", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelClockAhead", instance="b"}', value: 1}
   - name: the courier of venue v dies after five minutes, and shard 1 is restored after ten
     interval: 1m
     input_series:

@@ -249,6 +249,22 @@ groups:
           summary: Data makes no progress between node {{ $labels.instance }} and another machine.
           action: Run gavel status to see which, and gavel doctor on both.
 
+      - alert: GavelClockAhead
+        expr: gavel_clock_ahead_seconds > 5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The venue's time is {{ $value | humanizeDuration }} ahead of the clock of {{ $labels.instance }}.
+          action: Set the machines' clocks right. Then see docs/operating/runbooks-machines.md.
+
+      - alert: GavelClockWrong
+        expr: abs(gavel_clock_machine_seconds - timestamp(gavel_clock_machine_seconds)) > 15
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock of {{ $labels.instance }} differs from that of Prometheus.
+          action: Set it right and restart the node, before it is elected.
+
       - alert: GavelStandbyLagging
         expr: min by (venue) (gavel_standby_lag_seconds) > 30
         for: 1m

@@ -8,6 +8,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.config.LogClock;
 import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.MovedNodes;
 import io.gavel.cluster.config.NodeContext;
@@ -63,6 +64,7 @@ public final class GavelNode implements AutoCloseable
     private DriverDirectory driverDirectory;
     private ClusteredMediaDriver driver;
     private ClusteredServiceContainer container;
+    private MachineWatch machine;
     private NodeStatus status;
     private Retention retention;
     private SnapshotTaker snapshots;
@@ -188,11 +190,13 @@ public final class GavelNode implements AutoCloseable
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
             room::takeNotice, retention, figures::behaviourVersion));
         powerCuts.onLaunched();
-        figures.timeCommandsBy(contexts.clock());
+        watchMachine(contexts.logClock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
+        status.machine(machine);
         status.network(host, contexts::stalledHosts);
         status.logInDoubt(powerCuts::isInDoubt);
+        retention.timeSnapshotsBy(contexts.logClock()::timeMs);
         retention.start(new Retention.Node(driver.mediaDriver().context(), driver.consensusModule().context(),
             status::isElected, figures::eventRecordedPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs,
@@ -205,6 +209,17 @@ public final class GavelNode implements AutoCloseable
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
             snapshots, powerCuts, files.logTo()));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
+    }
+
+    private void watchMachine(final LogClock clock)
+    {
+        figures.timeCommandsBy(clock);
+        final ClockMark mark = new ClockMark(context.dataDir().toPath(), clock);
+        if (powerCuts.isInDoubt())
+        {
+            mark.passLostEntries();
+        }
+        machine = new MachineWatch(driverDirectory, mark, errors);
     }
 
     private int sessionsFitting(final PrintStream out)
@@ -358,7 +373,7 @@ public final class GavelNode implements AutoCloseable
         final MediaDriver mediaDriver = null == driver ? null : driver.mediaDriver();
         // A service that died of an Error has not closed its client, whose thread reads the driver's memory.
         final Aeron serviceClient = null == container ? null : container.context().aeron();
-        CloseHelper.closeAll(figures.hops(), retention, snapshots, status, statusServer, consensusModule, container,
-            serviceClient, archive, mediaDriver, driverDirectory, powerCuts, directory);
+        CloseHelper.closeAll(machine, figures.hops(), retention, snapshots, status, statusServer, consensusModule,
+            container, serviceClient, archive, mediaDriver, driverDirectory, powerCuts, directory);
     }
 }

@@ -90,6 +90,7 @@ final class MatchingService implements NodeService
             this.cluster = cluster;
             figures.startTimes().end(StartTimes.Phase.PARTS);
             final long eventPosition = load(snapshotImage);
+            noteLogTime();
             matchIdAtStart = exchange.venue().matchId();
             figures.startTimes().end(StartTimes.Phase.STATE);
             for (final ClientSession session : cluster.clientSessions())
@@ -312,6 +313,12 @@ final class MatchingService implements NodeService
         noteBehaviour();
     }
 
+    // Followers do it too, so that the next leader goes on where the last one's clock would be by now.
+    private void noteLogTime()
+    {
+        figures.logClock().onLogTime(exchange.venue().timeNs());
+    }
+
     private void noteBehaviour()
     {
         final int version = exchange.venue().behaviour().version();
@@ -365,6 +372,7 @@ final class MatchingService implements NodeService
     {
         try
         {
+            noteLogTime();
             figures.hops().onRoleChange(Cluster.Role.LEADER == newRole);
             commandTimes.onRoleChange(Cluster.Role.LEADER == newRole);
             if (Cluster.Role.LEADER == newRole)
@@ -400,6 +408,7 @@ final class MatchingService implements NodeService
         lastCheckNs = nowNs;
         try
         {
+            noteLogTime();
             events.checkRecording();
             figures.eventRecordedPosition(events.recordedPosition());
             figures.sessions(cluster.clientSessions().size());

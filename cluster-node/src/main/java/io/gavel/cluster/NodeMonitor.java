@@ -70,7 +70,7 @@ record NodeMonitor(
     @Override
     public boolean isLive()
     {
-        return null == errors.failure();
+        return null == errors.failure() && status.hasBuffers();
     }
 
     @Override
@@ -112,6 +112,10 @@ record NodeMonitor(
             counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID));
         meters.flag("gavel_cluster_log_in_doubt", "1 while a power cut may have taken entries from the node's log.",
             status::isLogInDoubt);
+        meters.gauge("gavel_clock_ahead_seconds", "How far the venue's time is ahead of the machine's clock.",
+            () -> figures.logClock().aheadMs() / 1e3);
+        meters.gauge("gavel_clock_machine_seconds", "The machine's clock, since 1970.",
+            () -> System.currentTimeMillis() / 1e3);
         meters.gauge("gavel_network_stalled_hosts", "Hosts with which a stream makes no progress.",
             () -> status.stalledHosts().size());
         meters.gauge("gavel_standby_lag_seconds", "For how long the standby region has lacked what the node has.",

@@ -1,5 +1,6 @@
 package io.gavel.cluster;
 
+import io.gavel.cluster.config.LogClock;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.metrics.CapacityUse;
 import io.gavel.cluster.metrics.CommandCounts;
@@ -10,7 +11,6 @@ import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.engine.Behaviour;
-import io.gavel.venue.SteadyClock;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,6 +46,7 @@ final class NodeStats
     private volatile int sessions;
     private volatile long trades;
     private volatile CommandTimes commandTimes;
+    private LogClock logClock;
     private volatile StateHash stateHash;
     private volatile boolean hidesOlderHashes;
     private volatile WarmUp.Result warmUp = WarmUp.Result.NONE;
@@ -141,9 +142,16 @@ final class NodeStats
     }
 
     /** Gives the clock of the log, before status and service start. */
-    void timeCommandsBy(final SteadyClock clock)
+    void timeCommandsBy(final LogClock clock)
     {
+        logClock = clock;
+        hops().logLead(clock::leadNs);
         commandTimes = new CommandTimes(clock::timeNs);
+    }
+
+    LogClock logClock()
+    {
+        return logClock;
     }
 
     CommandTimes commandTimes()

@@ -56,6 +56,7 @@ final class NodeStatus implements AutoCloseable
     private Retention retention;
     private BooleanSupplier logInDoubt;
     private NodeHost host;
+    private MachineWatch machine;
     private Supplier<List<String>> stalledHosts;
 
     NodeStatus(
@@ -99,6 +100,17 @@ final class NodeStatus implements AutoCloseable
     {
         host = ofNode;
         stalledHosts = stalled;
+    }
+
+    /** Once, before anybody asks. */
+    void machine(final MachineWatch watch)
+    {
+        machine = watch;
+    }
+
+    boolean hasBuffers()
+    {
+        return machine.hasBuffers();
     }
 
     List<String> stalledHosts()
@@ -197,8 +209,10 @@ final class NodeStatus implements AutoCloseable
         json.append(",\"electionState\":\"")
             .append(ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0))).append('"')
             .append(",\"logInDoubt\":").append(isLogInDoubt())
+            .append(",\"machineTimeMs\":").append(System.currentTimeMillis())
+            .append(",\"clockAheadMs\":").append(figures.logClock().aheadMs())
             .append(",\"elections\":").append(counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0))
-            .append(",\"snapshotAgeMs\":").append(snapshots.ageMs())
+            .append(",\"snapshotAgeMs\":").append(snapshots.ageMs(figures.logClock().timeMs()))
             .append(",\"diskFreeBytes\":").append(context.dataDisk().getUsableSpace())
             .append(",\"diskTotalBytes\":").append(context.dataDisk().getTotalSpace())
             .append(",\"capacity\":")
@@ -225,7 +239,7 @@ final class NodeStatus implements AutoCloseable
     synchronized long snapshotAgeMs()
     {
         readRecordingLog(counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, 0));
-        return snapshots.ageMs();
+        return snapshots.ageMs(figures.logClock().timeMs());
     }
 
     private String logon()

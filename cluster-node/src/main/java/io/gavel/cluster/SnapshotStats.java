@@ -61,9 +61,9 @@ final class SnapshotStats
     }
 
     /** Of the newest one; -1 where there is none. */
-    long ageMs()
+    long ageMs(final long logTimeMs)
     {
-        return 0 == newestMs ? -1 : Math.max(0, System.currentTimeMillis() - newestMs);
+        return 0 == newestMs ? -1 : Math.max(0, logTimeMs - newestMs);
     }
 
     /** The newest ones: a JSON array, newest first. Hashes that cover secrets may be left empty. */

@@ -8,6 +8,8 @@ import io.gavel.venue.ScramSha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
@@ -21,6 +23,9 @@ public final class ProcessCluster implements AutoCloseable
     private final Members members;
     private final StatusClient statusClient;
     private final Process[] processes;
+    private String configuredMembers;
+    private List<String> flags = List.of();
+    private Map<String, String> environment = Map.of();
     private IntFunction<String> settings = (nodeId) -> "";
 
     /**
@@ -33,6 +38,7 @@ public final class ProcessCluster implements AutoCloseable
     {
         this.dir = dir;
         members = TestCluster.freeMembers(size);
+        configuredMembers = members.toString();
         statusClient = new StatusClient(members);
         processes = new Process[size];
     }
@@ -81,7 +87,8 @@ public final class ProcessCluster implements AutoCloseable
             Files.writeString(file, configuration(nodeId));
             // It lives for seconds, so a warm-up would not pay.
             processes[nodeId] = new Jvm(NodeMain.class, "-Xmx1g", "-D" + NodeSetting.WARM_UP.key() + "=0ms").cached()
-                .process(file).log(output(nodeId)).start().process();
+                .flags(flags.toArray(String[]::new)).process(file).environment(environment)
+                .log(output(nodeId)).start().process();
         }
         catch (final IOException e)
         {
@@ -92,7 +99,7 @@ public final class ProcessCluster implements AutoCloseable
     private String configuration(final int nodeId)
     {
         return NodeSetting.NODE_ID.key() + "=" + nodeId + "\n" +
-            NodeSetting.MEMBERS.key() + "=" + members + "\n" +
+            NodeSetting.MEMBERS.key() + "=" + configuredMembers + "\n" +
             NodeSetting.DATA_DIR.key() + "=" + dataDir(nodeId) + "\n" +
             NodeSetting.OPERATOR_VERIFIER.key() + "=" + ScramSha256.verifier(
                 TestCluster.OPERATOR_PASSWORD.toCharArray(), new byte[ScramSha256.SALT_LENGTH],
@@ -103,6 +110,27 @@ public final class ProcessCluster implements AutoCloseable
     public ProcessCluster settings(final IntFunction<String> linesOfNode)
     {
         settings = linesOfNode;
+        return this;
+    }
+
+    /** Has the nodes know each other by other names for the same ports. */
+    public ProcessCluster members(final String named)
+    {
+        configuredMembers = named;
+        return this;
+    }
+
+    /** For the JVMs that start from now on. */
+    public ProcessCluster flags(final String... jvmFlags)
+    {
+        flags = List.of(jvmFlags);
+        return this;
+    }
+
+    /** For the processes that start from now on. */
+    public ProcessCluster environment(final Map<String, String> variables)
+    {
+        environment = variables;
         return this;
     }
 
@@ -159,7 +187,8 @@ public final class ProcessCluster implements AutoCloseable
         return awaitExit(nodeId);
     }
 
-    private int awaitExit(final int nodeId)
+    /** Returns its exit status. */
+    public int awaitExit(final int nodeId)
     {
         try
         {

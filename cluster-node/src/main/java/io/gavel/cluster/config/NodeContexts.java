@@ -9,6 +9,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
@@ -80,6 +81,7 @@ public final class NodeContexts
     private final NodeErrors errors;
     private final Runnable onTermination;
     private final SteadyClock clock;
+    private final LogClock logClock;
     private final Stalls sendStalls = new Stalls();
     private final Stalls receiveStalls = new Stalls();
     private NameResolverAgent addresses = DriverNames.INSTANCE;
@@ -104,12 +106,18 @@ public final class NodeContexts
         this.errors = errors;
         this.onTermination = onTermination;
         clock = new SteadyClock(errors::warn);
+        logClock = new LogClock(clock::timeNs);
         archiveIdle = context.threads().idleSupplier();
         consensusIdle = archiveIdle;
         serviceIdle = archiveIdle;
     }
 
-    /** The clock of all parts, and of the log. */
+    public LogClock logClock()
+    {
+        return logClock;
+    }
+
+    /** The clock of all parts. */
     public SteadyClock clock()
     {
         return clock;
@@ -273,7 +281,9 @@ public final class NodeContexts
             .logChannel("aeron:udp?term-length=" + context.sizes().logTermLength() + "|alias=log")
             .snapshotChannel(snapshotChannel())
             .replicationChannel(UDP + node.host() + ":0")
-            .clusterClock(new SteadyClusterClock(clock))
+            .clusterClock(new SteadyClusterClock(clock, logClock))
+            // The default, a wheel, would turn tick by tick through all the time that the log is ahead.
+            .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
             .fileSyncLevel(RARE_WRITES.syncLevel())
             // The authenticator counts the sessions; logons under way must not take their places.
             .maxConcurrentSessions(context.sizes().sessionsMax() + 2 * VenueAuthenticator.LOGONS_MAX)

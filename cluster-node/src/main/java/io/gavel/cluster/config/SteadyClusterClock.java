@@ -5,15 +5,20 @@ import io.gavel.venue.SteadyClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The cluster's time in nanoseconds, from a clock that does not jump: elections and client sessions are timed by it.
+ * The consensus module's two times. It stamps entries and fires timers by {@link #time()}, which is the log's. It times
+ * elections and sessions by the other methods, whose clock never jumps.
  */
 final class SteadyClusterClock implements ClusterClock
 {
     private final SteadyClock clock;
+    private final LogClock log;
+    // At the last call of time(), on the thread of the consensus module, which converts that time right afterwards.
+    private long leadNs;
 
-    SteadyClusterClock(final SteadyClock clock)
+    SteadyClusterClock(final SteadyClock clock, final LogClock log)
     {
         this.clock = clock;
+        this.log = log;
     }
 
     @Override
@@ -25,30 +30,32 @@ final class SteadyClusterClock implements ClusterClock
     @Override
     public long time()
     {
-        return clock.timeNs();
+        final long nowNs = clock.timeNs();
+        leadNs = log.at(nowNs) - nowNs;
+        return nowNs + leadNs;
     }
 
     @Override
     public long timeMillis()
     {
-        return TimeUnit.NANOSECONDS.toMillis(time());
+        return TimeUnit.NANOSECONDS.toMillis(timeNanos());
     }
 
     @Override
     public long timeMicros()
     {
-        return TimeUnit.NANOSECONDS.toMicros(time());
+        return TimeUnit.NANOSECONDS.toMicros(timeNanos());
     }
 
     @Override
     public long timeNanos()
     {
-        return time();
+        return clock.timeNs();
     }
 
     @Override
     public long convertToNanos(final long time)
     {
-        return time;
+        return time - leadNs;
     }
 }

@@ -149,6 +149,7 @@ public final class ConsensusModulePatch
             case "quorumPositionBoundedByLeaderLog" -> new CountMatchedLogs(method);
             case "updateLeaderPosition" -> new CountOwnLogAtOnce(method);
             case "onAppendPosition" -> new CountFollowersThatCatchUp(method);
+            case "appendNewLeadershipTermEvent" -> new TermStamp(method);
             case "takeSnapshot" -> new SnapshotListing.HoldEntries(method);
             case "slowTickWork" -> new SnapshotListing.ListEntries(method);
             default -> method;

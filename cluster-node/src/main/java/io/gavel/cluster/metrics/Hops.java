@@ -23,6 +23,8 @@ public final class Hops implements FlightRecorderListener, AutoCloseable
 {
     private final Runnable sampler = this::sample;
     private LongSupplier clockNs;
+    private LongSupplier logLeadNs = () -> 0;
+    private long entryTimeNs;
     private LongSupplier commitPosition;
     private Supplier<LongSupplier> logRecordings;
     // Null until it is found; each term has another.
@@ -66,6 +68,12 @@ public final class Hops implements FlightRecorderListener, AutoCloseable
         long eventStreamNs;
         long commands;
         long lastEventSeq;
+    }
+
+    /** Before the start: gives how far the log's times are ahead of the node's clock. */
+    public void logLead(final LongSupplier leadNs)
+    {
+        logLeadNs = leadNs;
     }
 
     /** Begins to listen for a recorder. {@code logRecordings} finds the position of the log's present recording. */
@@ -156,11 +164,12 @@ public final class Hops implements FlightRecorderListener, AutoCloseable
         if (isWanted())
         {
             final Executed executed = events.executed;
-            if (0 == executed.commands || appendedNs != executed.appendedNs)
+            if (0 == executed.commands || appendedNs != entryTimeNs)
             {
                 onServiceCycle(stream);
                 executed.begin();
-                executed.appendedNs = appendedNs;
+                entryTimeNs = appendedNs;
+                executed.appendedNs = appendedNs - logLeadNs.getAsLong();
                 executed.begunNs = clockNs.getAsLong();
                 executed.eventStreamNs = -stream.waitedNs();
             }

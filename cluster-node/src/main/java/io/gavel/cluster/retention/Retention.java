@@ -72,6 +72,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Set<String> warned = new HashSet<>();
     private final long startMs = System.currentTimeMillis();
+    private LongSupplier logTimeMs = System::currentTimeMillis;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3, Threads.daemons("retention"));
     private AtomicCounter commitPosition;
     private AtomicCounter controlToggle;
@@ -102,6 +103,12 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         purge = new ArchivePurge(context.dataDir().toPath(), settings.limits(), this::aeron, warnings);
         snapshots = new SnapshotTrigger(settings.snapshots(), startMs);
         cold = null == settings.coldDir() ? null : new ColdEvents(context, this::aeron, warnings);
+    }
+
+    /** Before the start: gives the clock that stamps snapshots, in milliseconds. */
+    public void timeSnapshotsBy(final LongSupplier clockMs)
+    {
+        logTimeMs = clockMs;
     }
 
     /** Begins the duties. */
@@ -170,8 +177,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     {
         if (null != storage && (isOn() || settings.namesSnapshots()))
         {
-            snapshots.poll(controlToggle, commitPosition.get(),
-                System.currentTimeMillis());
+            snapshots.poll(controlToggle, commitPosition.get(), logTimeMs.getAsLong());
         }
     }
 

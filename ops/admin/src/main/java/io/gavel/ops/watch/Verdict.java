@@ -92,7 +92,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
             leadership(sample),
             CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
-            FundingFindings.of(sample),
+            FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
             NetworkFindings.standby(sample),

@@ -1,0 +1,62 @@
+package io.gavel.cluster;
+
+import io.gavel.process.Threads;
+import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.DriverFiles;
+
+import java.io.IOException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Ends a node whose shared memory was deleted, so that it is started again. Also keeps its {@link ClockMark}. */
+final class MachineWatch implements AutoCloseable
+{
+    private static final long INTERVAL_MS = 250;
+    private static final long CLOSE_SECONDS = 5;
+
+    private final ScheduledExecutorService thread =
+        Executors.newScheduledThreadPool(1, Threads.daemons("machine-watch"));
+    private final DriverDirectory buffers;
+    private final ClockMark clockMark;
+    private final NodeErrors errors;
+
+    /** Begins after the driver's launch. */
+    MachineWatch(final DriverDirectory buffers, final ClockMark clockMark, final NodeErrors errors)
+    {
+        this.buffers = buffers;
+        this.clockMark = clockMark;
+        this.errors = errors;
+        thread.scheduleWithFixedDelay(this::look, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Looks now, on any thread. */
+    boolean hasBuffers()
+    {
+        return DriverFiles.areWhole(buffers);
+    }
+
+    private void look()
+    {
+        if (!hasBuffers())
+        {
+            errors.fail(new NodeException("its shared memory in " + buffers.path() + " was deleted, which loses " +
+                "nothing: start the node again, and keep cleaners such as systemd's RemoveIPC away from there"));
+        }
+        try
+        {
+            clockMark.renew();
+        }
+        catch (final IOException e)
+        {
+            errors.onError(e);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        thread.shutdown();
+        Threads.await(() -> thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
+    }
+}
