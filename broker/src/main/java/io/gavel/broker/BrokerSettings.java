@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  *
  * @param database a JDBC URL: {@code jdbc:sqlite:FILE}, or {@code jdbc:postgresql:...} for several instances.
  * @param venues   the first is the home, whose instruments customers may trade.
- * @param clock    must agree with the venues' clocks within seconds, as orders carry deadlines.
+ * @param clock    must not be ahead of the venues' clocks by more than seconds, as orders carry deadlines.
  */
 public record BrokerSettings(String database, List<Venue> venues, Router router, Clock clock)
 {

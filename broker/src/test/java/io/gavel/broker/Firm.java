@@ -17,6 +17,7 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ final class Firm implements AutoCloseable
     final Trader street;
     final List<BrokerSettings.Venue> otherVenues = new ArrayList<>();
     Router router = Router.DIRECT;
+    Duration venueAhead = Duration.ZERO;
     BrokerSettings.Gateway gateway;
     Supplier<GavelClient.Context> logon;
     Broker broker;
@@ -151,7 +153,7 @@ final class Firm implements AutoCloseable
     BrokerSettings settings()
     {
         return new BrokerSettings(database, Stream.concat(Stream.of(venue(HOME)), otherVenues.stream()).toList(),
-            router, sandbox.clock().withZone(ZoneOffset.UTC));
+            router, Clock.offset(sandbox.clock().withZone(ZoneOffset.UTC), venueAhead.negated()));
     }
 
     Broker launch(final UnaryOperator<Connection> connections)

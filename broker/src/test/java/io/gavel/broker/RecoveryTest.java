@@ -79,6 +79,13 @@ class RecoveryTest
     }
 
     @Test
+    void shouldCountDeadlinesByTheClockOfAVenueThatIsAhead()
+    {
+        firm.venueAhead = Duration.ofHours(8);
+        shouldSendAStoredChildOnceAndNeverLate();
+    }
+
+    @Test
     void shouldSendAStoredChildOnceAndNeverLate()
     {
         firm.street.sell("AAPL", 100, "100.00").join();

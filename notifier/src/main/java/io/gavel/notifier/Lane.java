@@ -45,6 +45,8 @@ final class Lane
     private static final long PAUSE_MAX_MS = TimeUnit.HOURS.toMillis(6);
     private static final long OUTAGE_PAUSE_MAX_MS = 30_000;
     private static final long LEASE_MS = 5_000;
+    // A stored time that is later than it can be, by more than this, came from a clock that was ahead.
+    private static final long SKEW_MS = 60_000;
 
     final Channel channel;
     final AtomicLong delivered = new AtomicLong();
@@ -64,6 +66,7 @@ final class Lane
     private long nextSweepMs;
     private long outagePauseMs;
     private long outageUntilMs;
+    private long timesCheckedMs;
 
     private record Ended(Message message, Carrier.Result result)
     {
@@ -89,6 +92,10 @@ final class Lane
     /** Stores the answers that have come, and begins the attempts that are due. Returns how many both were. */
     int doWork(final Store store, final long nowMs, final boolean mayBegin)
     {
+        if (mayBegin && Math.abs(nowMs - timesCheckedMs) > SKEW_MS)
+        {
+            endWaitsOfWrongClocks(store, nowMs);
+        }
         final List<Ended> ended = List.copyOf(answers);
         if (ended.isEmpty() && !(mayBegin && isDue(store, nowMs)))
         {
@@ -118,6 +125,32 @@ final class Lane
         }
         Objects.requireNonNullElse(attempts, List.<Attempt>of()).forEach(this::begin);
         return ended.size() + (null == attempts ? 0 : attempts.size());
+    }
+
+    /** Ends the leases and pauses that a process began while its clock was ahead. */
+    private void endWaitsOfWrongClocks(final Store store, final long nowMs)
+    {
+        final long latestMs = nowMs + SKEW_MS;
+        store.transactUnsynced(sql ->
+        {
+            for (int attempts = 0; attempts <= ATTEMPTS_MAX; attempts++)
+            {
+                sql.update("UPDATE notifier_messages SET due_ms = ? WHERE channel = ? AND state IN (?, ?) AND " +
+                    "attempts = ? AND due_ms > ?", nowMs, channel.name(), Message.WAITING, Message.SENDING, attempts,
+                    latestMs + (0 == attempts ? settings.digestMs() : pauseMs(attempts)));
+            }
+            sql.update("DELETE FROM notifier_paces WHERE channel = ? AND until_ms > ?",
+                channel.name(), latestMs + settings.digestMs());
+            return sql.update(
+                "DELETE FROM notifier_senders WHERE channel = ? AND until_ms > ?", channel.name(), latestMs);
+        });
+        if (nowMs < timesCheckedMs)
+        {
+            leaseUntilMs = 0;
+            othersUntilMs = 0;
+            outageUntilMs = 0;
+        }
+        timesCheckedMs = nowMs;
     }
 
     /** Asks without a write, as most of the time there is nothing to do. */

@@ -94,6 +94,28 @@ class QueuesTest
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "postgres"})
+    void shouldNotWaitForTimesThatAClockStoredWhileItWasAhead(final String kind) throws Exception
+    {
+        try (NotifierRig rig = new NotifierRig(database(kind), "retry.ms", "60000"))
+        {
+            final Store store = rig.notifier.outbox().store();
+            rig.hook("ann");
+            rig.advance(Duration.ofHours(8));
+            rig.receiver = post -> completedFuture(503);
+            rig.tell("ann", Topic.FILL, "Fill");
+            await(() -> store.run(sql -> sql.number("SELECT 1 FROM notifier_messages WHERE error <> ''").isPresent()));
+            store.run(sql -> sql.update("UPDATE notifier_senders SET sender = 'killed'"));
+
+            rig.receiver = post -> completedFuture(200);
+            rig.advance(Duration.ofHours(-8));
+
+            rig.awaitEmpty(Channel.WEBHOOK);
+            assertEquals(2, rig.posts.size());
+        }
+    }
+
     @Test
     void shouldSendAgainAMessageWhoseAttemptTheDatabaseHasLostTheEndOf() throws Exception
     {

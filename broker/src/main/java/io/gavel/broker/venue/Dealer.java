@@ -156,7 +156,7 @@ public final class Dealer implements AutoCloseable
             {
                 // Connecting fences the venue's other session, so an instance that only thinks that it leads must not.
                 database.writeAsLeader(term, sql -> null).join();
-                try (Link link = new Link(venue, ids, () -> LockSupport.unpark(thread));
+                try (Link link = new Link(venue, ids, settings.clock(), () -> LockSupport.unpark(thread));
                     Session session = new Session(this, venue, term, link, ids))
                 {
                     session.run();

@@ -37,6 +37,8 @@ import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
 
 import java.math.BigDecimal;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +78,7 @@ final class Link implements AutoCloseable
 
     private final BrokerSettings.Venue venue;
     private final ClientOrderIds ids;
+    private final Clock clock;
     private final Runnable wake;
     private final Map<Integer, Shard> shards = new ConcurrentHashMap<>();
     private final AtomicInteger unanswered = new AtomicInteger();
@@ -107,6 +110,8 @@ final class Link implements AutoCloseable
         private volatile boolean hasLostReports;
         private volatile long oldestExecId = Long.MAX_VALUE;
         private volatile int epoch = -1;
+        // How far its clock, which judges deadlines, is at least ahead of the broker's.
+        private Duration lead = Duration.ZERO;
 
         Shard(final int shardId)
         {
@@ -150,6 +155,15 @@ final class Link implements AutoCloseable
                 broken = "the venue no longer has reports " + firstReportSeq + " to " + lastReportSeq;
             }
             hasLostReports = true;
+        }
+
+        /** Asks for its newest event, and learns its time from the answer. */
+        private long askEventSeq()
+        {
+            final Identity self = await(client.shard(shardId).self());
+            final Duration ahead = Duration.between(clock.instant(), Instant.EPOCH.plusNanos(self.timeNs()));
+            lead = ahead.isNegative() ? Duration.ZERO : ahead;
+            return self.eventSeq();
         }
 
         private void onReport(final ExecutionReport report)
@@ -208,8 +222,9 @@ final class Link implements AutoCloseable
     }
 
     /** Begins to take the connection over, which fences every earlier session. {@link #resume} must follow. */
-    Link(final BrokerSettings.Venue venue, final ClientOrderIds ids, final Runnable wake)
+    Link(final BrokerSettings.Venue venue, final ClientOrderIds ids, final Clock clock, final Runnable wake)
     {
+        this.clock = clock;
         this.venue = venue;
         this.ids = ids;
         this.wake = wake;
@@ -280,7 +295,8 @@ final class Link implements AutoCloseable
         final GavelClient shard = client.shard(place.shardId());
         final Epochs epochs = await(shard.epochs());
         shards.get(place.shardId()).checkEpoch(epochs.current());
-        return place.resumedIn(epochs, await(shard.self()).eventSeq(), venue.accountId()).epoch() == place.epoch() &&
+        final long eventSeq = shards.get(place.shardId()).askEventSeq();
+        return place.resumedIn(epochs, eventSeq, venue.accountId()).epoch() == place.epoch() &&
             place.followsLog() && !mayHaveGapAfter(place.execId()) && !hasActionAfter(place);
     }
 
@@ -357,7 +373,9 @@ final class Link implements AutoCloseable
     /** The newest event of each shard. */
     NavigableMap<Integer, Long> eventSeqs()
     {
-        return byShard(shard -> shard.self().thenApply(Identity::eventSeq));
+        final NavigableMap<Integer, Long> eventSeqs = new TreeMap<>();
+        inUse().forEach(shard -> eventSeqs.put(shard.shardId, shard.askEventSeq()));
+        return eventSeqs;
     }
 
     /** An asset may be listed once for each shard. Its balance is the sum. */
@@ -442,7 +460,7 @@ final class Link implements AutoCloseable
             final NewOrder order =
                 NewOrder.limit(listing.instrument().symbol(), parent.terms().side(), slice.quantity(), slice.price())
                 .timeInForce(slice.timeInForce()).account(venue.accountId()).clOrdId(ids.of(child.childId()));
-            watch(child.childId(), shard.withDeadline(deadline)
+            watch(child.childId(), shard.withDeadline(deadline.plus(shards.get(shardId).lead))
                 .placeOrder(books.followsLog() ? order.knownActionId(books.actionId()) : order));
         }
         catch (final InvalidOrderException | UnknownSymbolException e)

@@ -4,6 +4,7 @@ import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +20,8 @@ final class Throttle
     private final Bandwidth allowance;
     private final TimeMeter time;
     private final String what;
+    private long lastMs;
+    private long setBackMs;
 
     /** Allows a burst, and then one more in each interval. */
     Throttle(final String what, final long burst, final Duration interval, final ServerSettings settings)
@@ -30,7 +33,7 @@ final class Throttle
             @Override
             public long currentTimeNanos()
             {
-                return TimeUnit.MILLISECONDS.toNanos(settings.clock.millis());
+                return TimeUnit.MILLISECONDS.toNanos(runningMs(settings.clock));
             }
 
             @Override
@@ -62,6 +65,15 @@ final class Throttle
     void giveBack(final String name)
     {
         bucket(name).addTokens(1);
+    }
+
+    // A bucket would not refill until a clock that was set back has caught up.
+    private synchronized long runningMs(final Clock clock)
+    {
+        final long nowMs = clock.millis();
+        setBackMs += Math.max(0, lastMs - nowMs);
+        lastMs = nowMs;
+        return nowMs + setBackMs;
     }
 
     private synchronized Bucket bucket(final String name)

@@ -56,7 +56,8 @@ final class Logons
     Proof check(final Link link, final Message logon)
     {
         final long nowMs = clock.millis();
-        paidMs.values().removeIf(each -> each.get() < nowMs - FREE_GUESSES * GUESS_MS);
+        // Forgets old debts, and those that lie far ahead because the clock was set back.
+        paidMs.values().removeIf(each -> Math.abs(each.get() - nowMs) > 2 * FREE_GUESSES * GUESS_MS);
         final AtomicLong paid = paidMs.computeIfAbsent(
             link.definition().compId + " " + ClientLimits.client(link.transport().address()),
             guesser -> new AtomicLong(nowMs));

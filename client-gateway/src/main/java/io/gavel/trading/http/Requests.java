@@ -63,6 +63,7 @@ public final class Requests
     private final LongAdder badMessages = new LongAdder();
     private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private final long startedMs;
+    private final long startedNs = System.nanoTime();
     private final BooleanSupplier isGroupsFileWrong;
     private volatile long notServedUntilNs = System.nanoTime();
 
@@ -257,7 +258,7 @@ public final class Requests
     public void once(final Key key, final byte[] signedText, final long timeMs, final long windowMs)
     {
         // What an earlier process has seen is not known.
-        if (timeMs < startedMs)
+        if (timeMs < startMs())
         {
             throw Errors.unavailable("NOT_READY", "the gateway has just started: sign the request again");
         }
@@ -372,5 +373,12 @@ public final class Requests
     {
         final long nowNs = System.nanoTime();
         peers.values().forEach(peer -> peer.watch(nowNs, keys));
+    }
+
+    // By the clock as it is now. One that was set back would refuse every request until it has caught up.
+    private long startMs()
+    {
+        final long nowMs = clock().millis();
+        return nowMs >= startedMs ? startedMs : nowMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs);
     }
 }

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class VenueClock
 {
     private static final Instant LONG_AGO = Instant.ofEpochSecond(1);
+    private static final long LEAD_MIN_MS = 2_000;
     private static final Instant NEVER = Instant.parse("2262-01-01T00:00:00Z");
 
     private final Clock own;
@@ -41,6 +43,13 @@ final class VenueClock
         {
             offsetNs.updateAndGet(offset -> Math.max(timeNs - answeredNs, Math.min(offset, timeNs - askedNs)));
         }
+    }
+
+    /** Whether the log is ahead of this machine. It may then run slow, and the estimate needs fresh answers. */
+    boolean mayDrift()
+    {
+        return isLogSteady &&
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() + offsetNs.get()) - own.millis() > LEAD_MIN_MS;
     }
 
     /** The log's time at a time of this machine. */

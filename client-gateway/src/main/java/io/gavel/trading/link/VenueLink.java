@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -32,6 +33,7 @@ public final class VenueLink
     // With the participant of each.
     private final Map<CompletableFuture<?>, Integer> unanswered = new ConcurrentHashMap<>();
     private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
+    private final AtomicBoolean willAskTime = new AtomicBoolean();
     private final VenueClock clock;
     private final Clock timeOfDay;
     private final Delivery embedded;
@@ -158,7 +160,7 @@ public final class VenueLink
             {
                 if (answer instanceof Report report)
                 {
-                    clock.onAnswer(report.timeNs(), askedNs, System.nanoTime());
+                    onLogTime(report.timeNs(), askedNs);
                 }
                 return answer;
             }));
@@ -224,7 +226,7 @@ public final class VenueLink
         final long askedNs = System.nanoTime();
         return client.self().thenCompose(self ->
         {
-            clock.onAnswer(self.timeNs(), askedNs, System.nanoTime());
+            onLogTime(self.timeNs(), askedNs);
             final boolean hasId = SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.EPOCHS;
             return self.epoch() <= epochs.current() && (epochs.venueId() != 0 || !hasId) ?
                 CompletableFuture.completedFuture(self) : client.epochs().thenCompose(told ->
@@ -239,6 +241,22 @@ public final class VenueLink
                         });
                 });
         });
+    }
+
+    private void onLogTime(final long timeNs, final long askedNs)
+    {
+        clock.onAnswer(timeNs, askedNs, System.nanoTime());
+        if (clock.mayDrift() && willAskTime.compareAndSet(false, true))
+        {
+            CompletableFuture.runAsync(this::askTime, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+        }
+    }
+
+    // If this fails, the next answer to anything else has it ask again.
+    private void askTime()
+    {
+        willAskTime.set(false);
+        self();
     }
 
     /** As of the last {@link #newestSeq()} at least. */

@@ -2,7 +2,11 @@ package io.gavel.trading.http;
 
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.KeyRights;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.Networks;
+import io.gavel.trading.keys.NewKey;
 import io.javalin.config.RoutesConfig;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
@@ -21,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -383,5 +388,19 @@ class WebServerTest
         start();
         assertEquals("NOT_READY",
             assertThrows(ApiException.class, () -> requests.once(null, new byte[1], beforeMs, 5_000)).code());
+    }
+
+    @Test
+    void shouldTakeSignaturesAfterTheClockOfItsStartWasSetBack() throws IOException
+    {
+        final MasterKey master = new MasterKey("m".repeat(32));
+        final Key key = new Key(NewKey.hmac(master.sealingKey(), 7, KeyRights.TRADE, null, List.of()).key(), master);
+        final long beforeMs = System.currentTimeMillis() - 1_000;
+        settings.clock = Clock.offset(Clock.systemUTC(), Duration.ofHours(8));
+        start();
+        settings.clock = Clock.systemUTC();
+
+        requests.once(key, new byte[1], System.currentTimeMillis() + 1_000, 5_000);
+        assertThrows(ApiException.class, () -> requests.once(key, new byte[2], beforeMs, 5_000));
     }
 }

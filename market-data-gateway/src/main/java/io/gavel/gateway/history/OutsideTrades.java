@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.agrona.DirectBuffer;
 
@@ -57,6 +58,7 @@ final class OutsideTrades
         private final EventListener listener;
         private long position = Math.max(0, count - CAPACITY);
         private long reachedId;
+        private boolean hasWarned;
 
         Reader(final Checkpoint from, final EventListener listener)
         {
@@ -86,10 +88,26 @@ final class OutsideTrades
                     listener.onEvent(0, null, 0, 0, entry.id());
                     reachedId = entry.id();
                 }
+                else if (entry.position() == count - 1)
+                {
+                    warnOfClock(entry.id());
+                }
                 isBehindGap = false;
                 position++;
             }
             return work;
+        }
+
+        // Ids are times, and must rise.
+        private void warnOfClock(final long newestId)
+        {
+            final long aheadMinutes = TimeUnit.MICROSECONDS.toMinutes(reachedId - newestId);
+            if (aheadMinutes > 0 && !hasWarned)
+            {
+                hasWarned = true;
+                LOGGER.log(Level.WARNING, "the history of other venues ends " + aheadMinutes + " min ahead of this " +
+                    "machine's clock: it leaves trades out until then");
+            }
         }
 
         @Override

@@ -251,6 +251,10 @@ class ConsoleTest
                 assertEquals(200, victim.get(PAGE).statusCode());
             }
             assertEquals(401, victim.get(PAGE).statusCode());
+
+            final Visitor whileAhead = new Visitor(console).logOn("olga");
+            minutes.addAndGet(-8 * 60);
+            assertEquals(401, whileAhead.get(PAGE).statusCode());
         }
     }
 

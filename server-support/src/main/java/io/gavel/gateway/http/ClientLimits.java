@@ -124,7 +124,7 @@ public final class ClientLimits
 
     private Bucket bucket(final String client, final int perSecond)
     {
-        return requests.computeIfAbsent(client, name -> Bucket.builder()
+        return requests.computeIfAbsent(client, name -> Bucket.builder().withNanosecondPrecision()
             .addLimit(bandwidth -> bandwidth.capacity((long)BURST_SECONDS * perSecond)
                 .refillGreedy(perSecond, Duration.ofSeconds(1))).build());
     }

@@ -167,7 +167,9 @@ final class Sessions implements AutoCloseable
     private boolean isOver(final Session session)
     {
         final Instant now = settings.clock.instant();
-        return session.person.isEnded() || now.isAfter(session.used.get().plus(settings.sessionIdle)) ||
+        // After the clock was set back, nobody knows for how long the session has been idle.
+        final boolean isSetBack = now.plusSeconds(60).isBefore(session.used.get());
+        return isSetBack || session.person.isEnded() || now.isAfter(session.used.get().plus(settings.sessionIdle)) ||
             now.isAfter(session.begun.plus(settings.sessionMax));
     }
 
