@@ -29,8 +29,10 @@ class MachineMishapsTest
         final Path hosts = Files.writeString(dir.resolve("hosts"), "127.0.0.1 node0.test node1.test node2.test\n");
         try (ProcessCluster cluster = new ProcessCluster(dir, 3))
         {
+            // This JVM does not know the names, so its client is sent to addresses.
             final String named = cluster.members().nodes().stream()
-                .map((node) -> "node" + node.nodeId() + ".test:" + node.basePort()).collect(Collectors.joining(","));
+                .map((node) -> "node" + node.nodeId() + ".test:" + node.basePort() + "/127.0.0.1")
+                .collect(Collectors.joining(","));
             cluster.settings((nodeId) -> "gavel.leader.heartbeat.timeout=1s\ngavel.election.timeout=1s");
             cluster.members(named).flags("-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=0").startAll();
             await().untilAsserted(() ->

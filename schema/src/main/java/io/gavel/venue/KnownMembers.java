@@ -1,5 +1,6 @@
 package io.gavel.venue;
 
+import io.gavel.names.HostNames;
 import io.gavel.threads.Daemons;
 
 import java.io.IOException;
@@ -84,6 +85,9 @@ public final class KnownMembers implements Supplier<Members>
         }
         page.flatMap((told) -> successor(known, told)).ifPresent((next) -> members = next);
         members.expectHosts();
+        // A client is sent to a new leader by the nodes' own name for it, which may not be the configured one.
+        page.ifPresent((told) -> Members.parse(told.getProperty(MEMBERS)).nodes()
+            .forEach((node) -> HostNames.expect(node.ingressHost())));
         askedNs = System.nanoTime();
         isAsking.set(false);
     }
