@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.NodeStateFile;
 import io.gavel.cluster.backup.NodeCopy;
@@ -9,6 +10,7 @@ import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
@@ -16,7 +18,9 @@ import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.cluster.storage.RecordingLogFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,6 +76,43 @@ class CopiedTermsTest
             copy.publish(Seat.of(late).withLogFloor(promotedAt), true);
 
             assertEquals(promotedAt, LogEnd.of(NodeFiles.ofLocked(standby.dataDir(2))).position());
+        }
+    }
+
+    @Test
+    void shouldBringANodeOfANewerTermBackToAMajorityThatWasRebuiltFromAnOldCopy() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch())
+        {
+            final Path copy = cluster.dir().resolve("copy");
+            for (final String symbol : List.of("AAPL", "MSFT", "NVDA"))
+            {
+                cluster.startAll();
+                list(cluster, symbol);
+                await().until(() -> cluster.statusLong(2, "eventRecordedPosition") >=
+                    cluster.statusLong(cluster.awaitLeader(), "eventPosition"));
+                cluster.stopAll();
+                if (!Files.exists(copy))
+                {
+                    StoppedVenue.copy(cluster.dataDir(2), copy);
+                }
+            }
+            for (int nodeId = 0; nodeId < 2; nodeId++)
+            {
+                IoUtil.delete(cluster.dataDir(nodeId).toFile(), false);
+                Restore.rebuild(copy, cluster.dataDir(nodeId), ReadingProgress.NONE);
+                BootMark.doubt(cluster.dataDir(nodeId));
+                cluster.start(cluster.context(nodeId).set(NodeSetting.POWER_CUT_WAIT, "100ms").conclude());
+            }
+            final long position = list(cluster, "TSLA");
+
+            cluster.start(2);
+
+            await().until(cluster.node(2)::isTerminated);
+            assertTrue(cluster.node(2).failure().getMessage().contains("has begun an epoch without this node"));
+            cluster.stop(2);
+            cluster.start(2);
+            await().until(() -> cluster.statusLong(2, "commitPosition") >= position);
         }
     }
 

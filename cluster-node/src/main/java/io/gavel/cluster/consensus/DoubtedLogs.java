@@ -21,10 +21,14 @@ import java.util.function.LongSupplier;
  *
  * <p>A node that is blank, or was made from a copy, has lost its votes too. It could elect a second leader of a term,
  * or help a deposed one to commit. So it takes part only in a ballot of all members, and follows only a leader that
- * the others have put in office. For the consensus module's thread.
+ * the others have put in office. That is given up if a majority has lost its votes. For the
+ * consensus module's thread.
  */
 public final class DoubtedLogs
 {
+    /** If a majority has lost its votes, a candidate skips so many terms, which an absent member may have been in. */
+    static final int SKIPPED_TERMS = 1_000;
+
     private static final long NEVER = Long.MIN_VALUE;
 
     private final BootMark mark;
@@ -117,15 +121,18 @@ public final class DoubtedLogs
 
     boolean mayTakePart(final boolean isBallotOfAll)
     {
-        return isBallotOfAll || !hasLostVotes();
+        return isBallotOfAll || !hasLostVotes() || hasMajorityLostVotes();
     }
 
     boolean mayFollow(final boolean isLeaderInOffice)
     {
+        return isLeaderInOffice || !hasLostVotes() || hasMajorityLostVotes();
+    }
+
+    boolean hasMajorityLostVotes()
+    {
         membersWithLostVotes.set(memberId, hasLostVotes());
-        final boolean canOthersElect =
-            heardNs.length - membersWithLostVotes.cardinality() >= ClusterMember.quorumThreshold(heardNs.length);
-        return isLeaderInOffice || !hasLostVotes() || !canOthersElect;
+        return heardNs.length - membersWithLostVotes.cardinality() < ClusterMember.quorumThreshold(heardNs.length);
     }
 
     void onCanvass(final int otherId, final boolean isOtherInDoubt)
@@ -218,7 +225,7 @@ public final class DoubtedLogs
             final Candidacy ifBest = 0 == withLostVotes ? Candidacy.WITH_EPOCH : Candidacy.WITH_EPOCH_BY_ALL;
             return ClusterMember.isUnanimousCandidate(members, self, Aeron.NULL_VALUE) ? ifBest : Candidacy.NONE;
         }
-        if (hasLostVotes() || present - withLostVotes < quorum)
+        if (!hasMajorityLostVotes() && (hasLostVotes() || present - withLostVotes < quorum))
         {
             waitForAll();
             return Candidacy.NONE;

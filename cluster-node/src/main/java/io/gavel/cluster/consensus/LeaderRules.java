@@ -1,6 +1,5 @@
 package io.gavel.cluster.consensus;
 
-import io.aeron.Aeron;
 import io.aeron.cluster.ClusterMember;
 import java.util.BitSet;
 import java.util.function.LongFunction;
@@ -96,7 +95,7 @@ final class LeaderRules
     {
         if (!olderBuilds.get(memberId))
         {
-            members[memberId].leadershipTermId(Aeron.NULL_VALUE).logPosition(0);
+            members[memberId].leadershipTermId(termId - 1).logPosition(0);
         }
     }
 }

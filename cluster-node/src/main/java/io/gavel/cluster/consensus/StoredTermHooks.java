@@ -93,6 +93,14 @@ public final class StoredTermHooks
                 nameLastStoredTerm(election);
                 election.self().leadershipTermId(election.logTermId());
             }
+            case NOMINATE ->
+            {
+                if (doubts.hasMajorityLostVotes())
+                {
+                    module.nodeStateFile().proposeMaxCandidateTermId(election.logTermId() + DoubtedLogs.SKIPPED_TERMS,
+                        election.appendPosition(), module.epochClock().time());
+                }
+            }
             case LEADER_LOG_REPLICATION ->
             {
                 store(election, election.termId());
@@ -167,20 +175,25 @@ public final class StoredTermHooks
         if (null != hooks)
         {
             final TermTable terms = hooks.terms();
-            final boolean lacksNext = terms.lacksTermAfter(logTermId);
-            if (lacksNext && terms.endOf(logTermId) > 0)
+            if (terms.lacksTermAfter(logTermId) && terms.endOf(logTermId) > 0)
             {
                 hooks.module.countedErrorHandler().onError(new ClusterEvent("a member's log ends in term " + logTermId +
                     ", which is older than this leader's files: rebuild it by ./gavel rebuild-node --config FILE"));
                 return;
             }
-            // A follower cuts its log where the next term begins, even if the announcement comes late. So the leader's
-            // own term has no next one. And an older build may have stored terms that a later one cut short.
-            final long nextId = lacksNext ? logTermId + 1 : nextTermId;
-            announcement.nextLeadershipTermId(nextId).nextTermBaseLogPosition(
-                logTermId == termId ? Aeron.NULL_VALUE : Math.min(nextTermBase, terms.baseOf(nextId)))
-                .nextLogPosition(lacksNext ? 0 : Math.min(nextTermEnd, terms.endOf(nextId)))
-                .timestamp(new LeaderNote(terms.beginningOf(logTermId), terms.hasEntries(logTermId, logEnd),
+            if (logTermId == termId)
+            {
+                // A follower cuts its log where the next term begins, even if the announcement comes late.
+                announcement.nextTermBaseLogPosition(Aeron.NULL_VALUE);
+            }
+            else if (logTermId < terms.lastTermId())
+            {
+                // Aeron would name each term without entries too, and where it began before a later one cut it short.
+                final long nextId = terms.nextWithEntries(logTermId);
+                announcement.nextLeadershipTermId(nextId).nextTermBaseLogPosition(terms.baseOf(nextId))
+                    .nextLogPosition(Math.min(termBase, terms.endOf(nextId)));
+            }
+            announcement.timestamp(new LeaderNote(terms.beginningOf(logTermId), terms.hasEntries(logTermId, logEnd),
                 hooks.leader.epochAfter(logTermId)).encode());
         }
         MemberMessages.send(publication, message);

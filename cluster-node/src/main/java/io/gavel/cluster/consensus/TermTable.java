@@ -56,6 +56,18 @@ final class TermTable
         return termId < lastTermId() && log.isUnknown(termId + 1);
     }
 
+    /** The next term that has entries, or else the last term. */
+    long nextWithEntries(final long termId)
+    {
+        final long end = endOf(termId);
+        long next = lastTermId();
+        while (log.isUnknown(next) || log.getTermEntry(next).termBaseLogPosition > end)
+        {
+            next--;
+        }
+        return next;
+    }
+
     long baseOf(final long termId)
     {
         return endOf(termId - 1);

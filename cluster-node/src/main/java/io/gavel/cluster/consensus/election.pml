@@ -241,7 +241,11 @@ inline beginCopy(id)
 {
     me.role = COPYING;
     me.leader = id;
-    me.term = me.lastTerm + (me.length == termEnd);
+    me.term = me.lastTerm;
+    do
+    :: endOfTerm(id, me.term) <= me.length -> me.term++
+    :: else -> break
+    od;
     me.goal = endOfTerm(id, me.term);
     if
     :: has(TERM_BEFORE_COPY) -> storeTerm(me.term, me.length)
