@@ -11,7 +11,7 @@ final class ClockFindings
 {
     // More than the nodes' answers to one look can lie apart.
     private static final long DIFFERENCE_MS_MAX = 5_000;
-    private static final String MEND = "Set the machines' clocks right. Then see docs/operating/runbooks-machines.md.";
+    private static final String MEND = "Check the machines' clocks. Then see docs/operating/runbooks-machines.md.";
 
     private ClockFindings()
     {
@@ -41,7 +41,7 @@ final class ClockFindings
         final long aheadMs = node.status().document().path("clockAheadMs").asLong();
         return Math.abs(aheadMs) <= DIFFERENCE_MS_MAX ? Stream.empty() : Stream.of(warning(
             "The venue's clock is " + (aheadMs > 0 ? "ahead" : "behind") + ", and trading hours go by it.",
-            "On node " + node.nodeId() + " it is " + text(aheadMs) + " the machine's clock"));
+            "On node " + node.nodeId() + " the venue's clock is " + text(aheadMs) + " the machine's clock"));
     }
 
     private static long machineTimeMs(final Sample.Node node)

@@ -166,7 +166,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         return critical("No node leads after a power cut or a rebuild, which may have lost the newest commands.", count,
             areAllThere ? "Give the election a few seconds. If it goes on, check the network between the nodes." :
             "Start " + dead(sample) + " now. After gavel.power.cut.wait the others begin a new epoch, " +
-            "without what only the absent have.");
+            "without what only the absent have. If one of them is blank or rebuilt, they may wait for good.");
     }
 
     private static Stream<Verdict> deadNodes(final Sample sample)
