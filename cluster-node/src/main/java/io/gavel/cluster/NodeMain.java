@@ -111,7 +111,8 @@ public final class NodeMain
             // A full disk shows as an InternalError of a mapped file: without this, the threads that run already would
             // keep a process alive that serves nobody.
             out.println("node " + context.node().nodeId() + " cannot run: " + firstLine(e));
-            return e instanceof CorruptFilesException ? STATUS_CORRUPT : STATUS_FAILED;
+            return e instanceof CorruptFilesException || e instanceof LostHistoryException ?
+                STATUS_CORRUPT : STATUS_FAILED;
         }
     }
 

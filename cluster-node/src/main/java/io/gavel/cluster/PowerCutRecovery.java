@@ -9,11 +9,13 @@ import io.gavel.cluster.consensus.StoredTermHooks;
 import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.DirectorySync;
 import io.gavel.cluster.storage.FaultException;
+import io.gavel.cluster.storage.LostHistoryMark;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
 import org.agrona.concurrent.AgentTerminationException;
 
 /** What a node does about power cuts, from its start to its stop. It needs the directory's lock. */
@@ -41,6 +43,11 @@ final class PowerCutRecovery implements AutoCloseable
     {
         try
         {
+            final Optional<String> finding = LostHistoryMark.read(files.dir());
+            if (finding.isPresent())
+            {
+                throw new LostHistoryException(finding.get());
+            }
             if (mark.isAfterPowerCut())
             {
                 repairAfterPowerCut();
@@ -95,7 +102,7 @@ final class PowerCutRecovery implements AutoCloseable
         final DoubtedLogs doubts = new DoubtedLogs(
             mark, context.node().nodeId(), context.members().nodes().size(), timeouts, System::nanoTime, errors::tell);
         PowerCutHooks.install(module, doubts.logFloor(logFloor), sync, this::endBeforeCut);
-        StoredTermHooks.install(module, doubts, files);
+        StoredTermHooks.install(module, doubts, files, (finding) -> end(new LostHistoryException(finding)));
     }
 
     /** Before the node takes part in an election: puts the names of the files that Aeron has made on the disk. */
@@ -154,8 +161,21 @@ final class PowerCutRecovery implements AutoCloseable
     {
         if (hasBegun)
         {
+            LostHistoryException.findingOf(errors.failure()).ifPresent(this::markLostHistory);
             sync.now();
             mark.end();
+        }
+    }
+
+    private void markLostHistory(final String finding)
+    {
+        try
+        {
+            LostHistoryMark.write(files.dir(), finding);
+        }
+        catch (final IOException e)
+        {
+            errors.warn("must not be started again, and can't note that in its directory: " + e.getMessage());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.RecordingLog;
@@ -163,6 +164,27 @@ class StoredTermTest
         start();
 
         assertTrue(BootMark.read(cluster.dataDir(node)).isInDoubt());
+    }
+
+    @Test
+    void shouldEndForGoodWithItsLogIfTheOthersGoOnInAnOlderTerm() throws IOException
+    {
+        StoppedVenue.copy(saved, cluster.dataDir(node));
+        cluster.start(node);
+        final long olderTermId = lastStoredTermId() - 1;
+        peer = new PlayedMember(cluster, node, (node + 1) % 3);
+
+        await().atMost(BOUND).pollInterval(Duration.ofMillis(50)).until(() ->
+        {
+            peer.commit(olderTermId, 640);
+            return cluster.node(node).isTerminated();
+        });
+        peer.close();
+        cluster.stop(node);
+
+        assertTrue(assertThrows(LostHistoryException.class, () -> cluster.start(node)).getMessage()
+            .contains("the other nodes go on in term " + olderTermId));
+        assertEquals(LogEnd.of(NodeFiles.ofLocked(saved)), LogEnd.of(NodeFiles.ofLocked(cluster.dataDir(node))));
     }
 
     private void startWithLog() throws IOException

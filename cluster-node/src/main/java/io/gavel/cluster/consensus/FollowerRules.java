@@ -5,19 +5,27 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What a member checks before it follows a leader, and what it waits for before it executes its log. */
 final class FollowerRules
 {
+    // A deposed leader finds out within one heartbeat timeout that it has no majority.
+    private static final int OLDER_LEADER_TIMEOUTS_MAX = 10;
+
     private final ConsensusModule.Context module;
+    private final Function<String, RuntimeException> endForGood;
     private LaterEpoch laterEpoch = LaterEpoch.UNKNOWN;
     private boolean isAskingForEpoch;
     private long reportedNs;
+    private long olderLeaderSinceNs;
+    private long olderLeaderHeardNs;
 
-    FollowerRules(final ConsensusModule.Context module)
+    FollowerRules(final ConsensusModule.Context module, final Function<String, RuntimeException> endForGood)
     {
         this.module = module;
+        this.endForGood = endForGood;
     }
 
     int canvassFlags()
@@ -72,6 +80,25 @@ final class FollowerRules
     private static boolean differ(final long beginning, final long other)
     {
         return beginning != other && TermTable.UNKNOWN != beginning && TermTable.UNKNOWN != other;
+    }
+
+    /**
+     * A majority has voted in each term that this member has stored. If a leader of an older term keeps a majority, the
+     * others have forgotten that. This member could never follow them, and would win their next election.
+     */
+    void onCommitOfOlderTerm(final long termId, final long storedTermId)
+    {
+        final long nowNs = module.clusterClock().timeNanos();
+        if (nowNs - olderLeaderHeardNs > module.leaderHeartbeatTimeoutNs())
+        {
+            olderLeaderSinceNs = nowNs;
+        }
+        olderLeaderHeardNs = nowNs;
+        if (nowNs - olderLeaderSinceNs > OLDER_LEADER_TIMEOUTS_MAX * module.leaderHeartbeatTimeoutNs())
+        {
+            throw endForGood.apply("it has been in term " + storedTermId + ", but the other nodes go on in term " +
+                termId + ", so their files are from an earlier time");
+        }
     }
 
     /** Tells the leader that this member has stored its term. */

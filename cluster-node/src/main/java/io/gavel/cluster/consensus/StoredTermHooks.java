@@ -12,6 +12,7 @@ import io.gavel.cluster.storage.NodeFiles;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -34,19 +35,25 @@ public final class StoredTermHooks
     // Null unless this member is about to take office.
     private TakingOffice office;
 
-    private StoredTermHooks(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files)
+    private StoredTermHooks(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files,
+        final Function<String, RuntimeException> endForGood)
     {
         this.module = module;
         this.doubts = doubts;
         leader = new LeaderRules((termId) ->
             EpochSearch.after(termId, terms(), files, PowerCutHooks.termAppVersion(module.appVersion())));
-        follower = new FollowerRules(module);
+        follower = new FollowerRules(module, endForGood);
     }
 
-    /** Sets a module up that is not launched yet. */
-    public static void install(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files)
+    /**
+     * Sets a module up that is not launched yet.
+     *
+     * @param endForGood takes how the venue's history differs from this node's, and gives what ends the module.
+     */
+    public static void install(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files,
+        final Function<String, RuntimeException> endForGood)
     {
-        final StoredTermHooks hooks = new StoredTermHooks(module, doubts, files);
+        final StoredTermHooks hooks = new StoredTermHooks(module, doubts, files, endForGood);
         final ThreadFactory threads = Objects.requireNonNullElse(module.threadFactory(), Thread::new);
         module.threadFactory((agent) -> threads.newThread(() ->
         {
@@ -229,12 +236,19 @@ public final class StoredTermHooks
      *
      * @throws ClusterEvent if a winner that waits for followers hears of a newer leader, and so gives up.
      */
-    public static boolean mayTakeCommit(final Object running, final long termId, final int leaderId)
+    public static boolean mayTakeCommit(
+        final Object running, final long termId, final long logPosition, final int leaderId)
     {
         final ElectionFields election = new ElectionFields(running);
         if (ElectionState.LEADER_LOG_REPLICATION == election.state() && termId > election.termId())
         {
             throw new ClusterEvent("gave up to lead, as term " + termId + " has a leader");
+        }
+        final StoredTermHooks hooks = OF_THREAD.get();
+        // A leader without a majority sends 0.
+        if (null != hooks && termId < election.logTermId() && logPosition > 0)
+        {
+            hooks.follower.onCommitOfOlderTerm(termId, election.logTermId());
         }
         return termId == election.termId() || null == election.leader() || leaderId != election.leader().id();
     }

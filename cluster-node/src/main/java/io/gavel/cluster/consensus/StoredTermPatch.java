@@ -36,7 +36,7 @@ final class StoredTermPatch extends MethodVisitor
         }
         else if ("Election.onCommitPosition".equals(method))
         {
-            call("mayTakeCommit", "(Ljava/lang/Object;JI)Z", 0, 1, 5);
+            call("mayTakeCommit", "(Ljava/lang/Object;JJI)Z", 0, 1, 3, 5);
             ifFalse(Opcodes.RETURN);
         }
         else if ("Election.followerReplay".equals(method))

@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.storage.LostHistoryMark;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.ops.Run;
 import io.gavel.venue.Members;
@@ -45,6 +46,23 @@ class VenueKeeperTest
 
             Files.delete(data.resolve("members"));
             await().atMost(Duration.ofMinutes(1)).until(() -> said.toString().contains("starting it again"));
+        }
+    }
+
+    @Test
+    void shouldLeaveANodeDownThatHasFoundExecutedEntriesCutOff(@TempDir final Path folder) throws IOException
+    {
+        Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(10)));
+        LostHistoryMark.write(Files.createDirectories(folder.resolve("data/node0")), "its leader lacks entries");
+        final List<String> said = new CopyOnWriteArrayList<>();
+
+        try (FolderVenue venue = new FolderVenue(new VenueFolder(folder), said::add))
+        {
+            venue.startNodes();
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> said.toString().contains("its leader lacks entries"));
+            assertTrue(said.toString().contains("stays down until that is mended"), said::toString);
+            assertEquals(1, venue.process("node0").starts());
         }
     }
 

@@ -123,7 +123,7 @@ class VenueWatchTest
         assertEquals(List.of("The clock of node 1 is 8 h 0 min ahead of that of node 0."),
             assertVerdict(1, Level.WARNING, "The clocks of the nodes' machines differ.").reasons());
         nodes[1].put("machineTimeMs", 1_000).put("clockAheadMs", 90_000);
-        assertEquals(List.of("On node 1 it is 90 s ahead of the machine's clock."),
+        assertEquals(List.of("On node 1 the venue's clock is 90 s ahead of the machine's clock."),
             assertVerdict(2, Level.WARNING, "The venue's clock is ahead, and trading hours go by it.").reasons());
     }
 

@@ -4,10 +4,13 @@ import io.gavel.cluster.NodeMain;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.storage.LostHistoryMark;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
+import io.gavel.text.TextFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -99,8 +102,8 @@ final class ChildProcess
     }
 
     /**
-     * Why a node that has refused to start would do so again, for its settings or its members. Other causes, such as a
-     * full disk, show only by a start.
+     * Why a node that has refused to start would do so again, for its settings, its members or its history. Other
+     * causes, such as a full disk, show only by a start.
      */
     Optional<String> lastingRefusal()
     {
@@ -110,9 +113,15 @@ final class ChildProcess
             {
                 Membership.check(NodeContext.load(config).concludeSettings(), directory());
             }
+            if (isNode() && process.status() == NodeMain.STATUS_CORRUPT)
+            {
+                final String data = TextFile.properties(config).getProperty(NodeSetting.DATA_DIR.key(), "").strip();
+                return LostHistoryMark.read(directory().resolve(data))
+                    .map(finding -> finding + ": follow the runbook \"Executed entries were cut off\"");
+            }
             return Optional.empty();
         }
-        catch (final ConfigurationException e)
+        catch (final ConfigurationException | IOException e)
         {
             return Optional.of(e.getMessage());
         }
