@@ -65,6 +65,7 @@ public final class AeronTransport implements Transport, EgressListener
     private final Consumer<Throwable> errorHandler;
     private NodeProbes probes;
     private final IpcLink ipc;
+    private final SilentNodes silentNodes = new SilentNodes();
     private volatile boolean isOverIpc;
     private LocalDriver driver;
     private AeronCluster.AsyncConnect attempt;
@@ -183,6 +184,7 @@ public final class AeronTransport implements Transport, EgressListener
         else
         {
             abandonAttempt(nowNs);
+            silentNodes.onAttemptFailed(failure);
             listener.onAttemptFailed(failure);
         }
     }
@@ -292,6 +294,7 @@ public final class AeronTransport implements Transport, EgressListener
             attempt = null;
             cluster = connected;
             failedAttempts = 0;
+            silentNodes.forget();
             sessionEvent = "";
             session.open(connected, logon.keys());
             listener.onSessionOpened(connected.leaderMemberId());
@@ -312,7 +315,7 @@ public final class AeronTransport implements Transport, EgressListener
     {
         return context(members, egressHost, attemptTimeoutNs)
             .ingressChannel(ingressChannel(mtuLength))
-            .ingressEndpoints(ingressEndpoints)
+            .ingressEndpoints(silentNodes.leaveOut(ingressEndpoints))
             .aeron(driver.aeron())
             .agentInvoker(driver.invoker())
             .errorHandler(errorHandler::accept)
