@@ -115,16 +115,21 @@ class VenueWatchTest
     @Test
     void shouldWarnOfAWrongClockBeforeAndAfterItHasLed()
     {
+        final long nowMs = System.currentTimeMillis();
         // Node 2 is of a release that does not tell its time.
-        nodes[0].put("machineTimeMs", 1_000);
-        nodes[1].put("machineTimeMs", 3_000);
+        nodes[0].put("machineTimeMs", nowMs + 1_000);
+        nodes[1].put("machineTimeMs", nowMs + 3_000);
         assertVerdict(0, Level.OK, HEALTHY);
-        nodes[1].put("machineTimeMs", 28_801_000);
+        nodes[1].put("machineTimeMs", nowMs + 28_801_000);
         assertEquals(List.of("The clock of node 1 is 8 h 0 min ahead of that of node 0."),
             assertVerdict(1, Level.WARNING, "The clocks of the nodes' machines differ.").reasons());
-        nodes[1].put("machineTimeMs", 1_000).put("clockAheadMs", 90_000);
+        nodes[1].put("machineTimeMs", nowMs + 1_000).put("clockAheadMs", 90_000);
         assertEquals(List.of("On node 1 the venue's clock is 90 s ahead of the machine's clock."),
             assertVerdict(2, Level.WARNING, "The venue's clock is ahead, and trading hours go by it.").reasons());
+        nodes[0].put("machineTimeMs", nowMs + 28_830_000);
+        nodes[1].put("machineTimeMs", nowMs + 28_830_000).put("clockAheadMs", 0);
+        assertEquals(List.of("The nearest of them is 8 h 0 min ahead of this machine's clock."),
+            assertVerdict(3, Level.WARNING, "The nodes' clocks differ from this machine's.").reasons());
     }
 
     @Test

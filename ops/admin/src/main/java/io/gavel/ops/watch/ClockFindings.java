@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What is wrong with the clocks of a venue's nodes. */
@@ -11,6 +12,8 @@ final class ClockFindings
 {
     // More than the nodes' answers to one look can lie apart.
     private static final long DIFFERENCE_MS_MAX = 5_000;
+    // An operator's own machine is often kept less exact than a server.
+    private static final long OWN_DIFFERENCE_MS_MAX = 60_000;
     private static final String MEND = "Check the machines' clocks. Then see docs/operating/runbooks-machines.md.";
 
     private ClockFindings()
@@ -21,7 +24,18 @@ final class ClockFindings
     {
         final List<Sample.Node> nodes = sample.nodes().stream()
             .filter(node -> node.isReachable() && machineTimeMs(node) > 0).toList();
-        return Stream.concat(machines(nodes), nodes.stream().flatMap(ClockFindings::venueTime));
+        return Stream.of(machines(nodes), nodes.stream().flatMap(ClockFindings::venueTime), allAlike(nodes))
+            .flatMap(Function.identity());
+    }
+
+    // Nodes whose clocks are wrong alike find nothing wrong with each other.
+    private static Stream<Verdict> allAlike(final List<Sample.Node> nodes)
+    {
+        return nodes.stream().map(node -> machineTimeMs(node) - System.currentTimeMillis())
+            .min(Comparator.comparingLong(Math::abs))
+            .filter(aheadMs -> Math.abs(aheadMs) > OWN_DIFFERENCE_MS_MAX).stream()
+            .map(aheadMs -> warning("The nodes' clocks differ from this machine's.",
+                "The nearest of them is " + text(aheadMs) + " this machine's clock"));
     }
 
     private static Stream<Verdict> machines(final List<Sample.Node> nodes)
