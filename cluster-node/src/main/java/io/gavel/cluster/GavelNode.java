@@ -190,7 +190,7 @@ public final class GavelNode implements AutoCloseable
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
             room::takeNotice, retention, figures::behaviourVersion));
         powerCuts.onLaunched();
-        watchMachine(contexts.logClock());
+        watchMachine(contexts.logClock(), state);
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
         status.machine(machine);
@@ -211,11 +211,12 @@ public final class GavelNode implements AutoCloseable
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 
-    private void watchMachine(final LogClock clock)
+    private void watchMachine(final LogClock clock, final VenueState loaded)
     {
         figures.timeCommandsBy(clock);
         final ClockMark mark = new ClockMark(context.dataDir().toPath(), clock);
-        if (powerCuts.isInDoubt())
+        final int epochsBegun = loaded.exchange().venue().lineage().events().restores().size();
+        if (powerCuts.isInDoubt() || directory.restores() > epochsBegun)
         {
             mark.passLostEntries();
         }

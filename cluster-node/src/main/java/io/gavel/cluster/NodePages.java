@@ -78,7 +78,7 @@ final class NodePages implements Monitored
             "\nelected=" + runner.isElected() + "\nlogPosition=" + figures.logPosition() +
             "\neventPosition=" + figures.eventPosition() + "\nsnapshotPosition=" + figures.snapshotPosition() +
             "\neventSeq=" + figures.eventSeq() + "\nexecutedPosition=" + runner.executedPosition() +
-            "\nstartedWith=" + runner.startedWith() +
+            "\nstartedWith=" + runner.startedWith() + "\n" + ClockMark.PAGE_KEY + "=" + runner.venueTimeNs() +
             "\nterm=" + runner.termAtStop() + "\nproblem=" + line(figures.problem()) + "\nticket=" + given +
             "\nfailure=" + line(failure) + "\n");
     }

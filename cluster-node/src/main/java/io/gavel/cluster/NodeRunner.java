@@ -425,6 +425,13 @@ final class NodeRunner implements NodeHost
         return null != running && running.isElected();
     }
 
+    /** 0 while the node does not run. */
+    long venueTimeNs()
+    {
+        final GavelNode running = node;
+        return null == running ? 0 : running.figures().logClock().timeNs();
+    }
+
     /** The list that the node was last started with. */
     Members startedWith()
     {

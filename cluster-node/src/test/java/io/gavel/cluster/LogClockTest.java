@@ -55,4 +55,35 @@ class LogClockTest
             assertTrue(afterCut.timeNs() > clock.timeNs());
         }
     }
+
+    @Test
+    void shouldBeginEachRestoreOfOneCopyAfterAllThatCameBefore(@TempDir final Path dir) throws IOException
+    {
+        clock.onLogTime(START_NS + 8 * HOUR_NS);
+        new ClockMark(dir, clock).renew();
+
+        LogClock lost = clock;
+        for (int restore = 0; restore < 3; restore++)
+        {
+            ownNs += HOUR_NS;
+            final Path restored = Files.createDirectory(dir.resolve("restored" + restore));
+            ClockMark.carryOver(dir, restored, ownNs);
+            ownNs += TimeUnit.SECONDS.toNanos(1);
+            final LogClock next = new LogClock(() -> ownNs);
+            new ClockMark(restored, next).passLostEntries();
+
+            assertTrue(next.timeNs() >= lost.timeNs() && next.timeNs() < lost.timeNs() + HOUR_NS / 60);
+            lost = next;
+        }
+    }
+
+    @Test
+    void shouldReadAMarkWithoutTheWallClocksTime(@TempDir final Path dir) throws IOException
+    {
+        Files.writeString(dir.resolve("clock"), START_NS + HOUR_NS + "\n");
+
+        new ClockMark(dir, clock).passLostEntries();
+
+        assertEquals(START_NS + HOUR_NS, clock.timeNs());
+    }
 }

@@ -8,6 +8,10 @@ import io.gavel.client.NewOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.cluster.ProcessCluster;
 import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.backup.Backup;
+import io.gavel.cluster.backup.BackupContext;
+import io.gavel.cluster.backup.Restore;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.VenueWatch;
 import io.gavel.schema.RejectReason;
@@ -15,10 +19,12 @@ import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.suite.Prerequisites;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import static java.math.BigDecimal.ONE;
@@ -39,6 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ClockOnceAheadTest
 {
     private static final Duration AHEAD = Duration.ofHours(8);
+    private static final Duration BOUND = Duration.ofSeconds(60);
     private static final String PASSWORD = TestCluster.OPERATOR_PASSWORD;
 
     @TempDir
@@ -50,12 +58,7 @@ class ClockOnceAheadTest
         Prerequisites.require(WallClock.unavailable().isEmpty(), WallClock.unavailable().orElse(""));
         try (WallClock clock = new WallClock(); ProcessCluster cluster = new ProcessCluster(dir, 1))
         {
-            clock.shift(AHEAD);
-            cluster.environment(clock.environment()).startAll();
-            final long accountId = openMarket(cluster);
-            cluster.killAll();
-            clock.shift(Duration.ZERO);
-            cluster.startAll();
+            final long accountId = openMarketAhead(cluster, clock);
 
             try (GavelClient alice = connect(cluster, "alice"))
             {
@@ -76,6 +79,58 @@ class ClockOnceAheadTest
             assertTrue(reasons.toString().matches(".*7 h 5\\d min ahead of the machine's clock.*"), reasons::toString);
             await().until(() -> Files.exists(cluster.dataDir(0).resolve("clock")));
         }
+    }
+
+    @Test
+    void shouldBeginARestoredVenueAfterAllThatItHasLost() throws InterruptedException, IOException
+    {
+        Prerequisites.require(WallClock.unavailable().isEmpty(), WallClock.unavailable().orElse(""));
+        try (WallClock clock = new WallClock(); ProcessCluster cluster = new ProcessCluster(dir, 1))
+        {
+            openMarketAhead(cluster, clock);
+            final Path copy = dir.resolve("copy");
+            try (Backup backup = Backup.launch(new BackupContext().members(cluster.members()).dir(copy.toFile())
+                .operatorPassword(PASSWORD.toCharArray()).followsAnyNode(true)))
+            {
+                await().atMost(BOUND).until(() -> backup.status().logPosition() > 0 &&
+                    backup.status().eventPosition() > 0 && Files.exists(copy.resolve("clock")));
+            }
+            final long copiedNs = venueTimeNs(cluster);
+            // Longer than a node takes to start.
+            long lostNs = await().atMost(BOUND).pollInterval(Duration.ofSeconds(1))
+                .until(() -> venueTimeNs(cluster), (timeNs) -> timeNs > copiedNs + TimeUnit.SECONDS.toNanos(5));
+
+            for (int restore = 0; restore < 2; restore++)
+            {
+                cluster.killAll();
+                IoUtil.delete(cluster.dataDir(0).toFile(), false);
+                Restore.run(copy, List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+                cluster.startAll();
+
+                final long nowNs = venueTimeNs(cluster);
+                assertTrue(nowNs > lostNs, "restore " + restore + " went back by " + (lostNs - nowNs) + " ns");
+                lostNs = nowNs;
+            }
+        }
+    }
+
+    private static long venueTimeNs(final ProcessCluster cluster)
+    {
+        try (GavelClient operator = connect(cluster, "operator"))
+        {
+            return operator.deadMansTimer(Duration.ofMinutes(1)).join().timeNs();
+        }
+    }
+
+    private static long openMarketAhead(final ProcessCluster cluster, final WallClock clock) throws InterruptedException
+    {
+        clock.shift(AHEAD);
+        cluster.environment(clock.environment()).startAll();
+        final long accountId = openMarket(cluster);
+        cluster.killAll();
+        clock.shift(Duration.ZERO);
+        cluster.startAll();
+        return accountId;
     }
 
     private static long openMarket(final ProcessCluster cluster)
@@ -104,6 +159,6 @@ class ClockOnceAheadTest
     {
         cluster.status().awaitLeader();
         return GavelClient.connect(new GavelClient.Context().members(cluster.members().toString()).participant(name)
-            .password(PASSWORD.toCharArray()).connectTimeout(Duration.ofSeconds(60)));
+            .password(PASSWORD.toCharArray()).connectTimeout(BOUND));
     }
 }

@@ -217,9 +217,11 @@ public final class Backup implements AutoCloseable
         }
     }
 
-    /** Ends the run if its copy can't go on as it is, and starts the next one. */
+    /** Ends the run if its copy can't go on as it is, and starts the next one. Also notes the venue's time. */
     private final class Watch implements Agent
     {
+        private final BackupClock clock = new BackupClock(files.dir());
+
         @Override
         public int doWork() throws IOException
         {
@@ -234,6 +236,7 @@ public final class Backup implements AutoCloseable
                 context.out().println("the backup's shared memory was deleted: it goes on with new buffers");
                 restart(false, members);
             }
+            clock.poll(members, progress.followedNode());
             return 0;
         }
 

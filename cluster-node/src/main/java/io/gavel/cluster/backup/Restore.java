@@ -3,6 +3,7 @@ package io.gavel.cluster.backup;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import io.gavel.cluster.ClockMark;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.BootMark;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -46,6 +48,7 @@ public final class Restore
     private final ReadingProgress progress;
     private long logRecordingId;
     private long logPosition;
+    private long logTimeNs;
     private int behaviourVersion;
     // With this one; 0 where it begins no epoch.
     private int restores;
@@ -136,6 +139,7 @@ public final class Restore
             RestoreDirectories.copy(
                 staged, directories.staged(i), progress, "copying to " + directories.targets().get(i));
         }
+        final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         for (int i = 0; i < directories.targets().size(); i++)
         {
             // A node has to know before it has replayed its log that the venue may be strict.
@@ -150,6 +154,11 @@ public final class Restore
                 format.openOrigin();
             }
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
+            // A copy has a mark too if its own machine's clock was behind, or if the log was cut before the jump.
+            if (beginsEpoch && logTimeNs > nowNs)
+            {
+                ClockMark.carryOver(from, directories.staged(i), nowNs);
+            }
         }
         return result;
     }
@@ -283,6 +292,7 @@ public final class Restore
             throw new BackupException("the events of log position " + logPosition + " are purged from " + from +
                 ": restore to a later position, or from another copy");
         }
+        logTimeNs = replay.exchange().venue().timeNs();
         behaviourVersion = replay.exchange().venue().behaviour().version();
         final Epochs epochs = replay.exchange().venue().lineage().events();
         final int before = epochs.restores().size();

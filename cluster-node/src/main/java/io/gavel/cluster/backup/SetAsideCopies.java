@@ -24,7 +24,7 @@ final class SetAsideCopies
     static final int COPIES_MAX = 8;
 
     private static final String UNFINISHED = ".moving";
-    private static final List<String> MARKS = List.of("format", "new-venue", "origin-open");
+    private static final List<String> MARKS = List.of("format", "new-venue", "origin-open", "clock");
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 

@@ -112,7 +112,7 @@ public final class DataDirectory implements AutoCloseable
     }
 
     /** That count; 0 where no restore made this directory. As a leader, the node writes it into the log. */
-    int restores()
+    public int restores()
     {
         try
         {

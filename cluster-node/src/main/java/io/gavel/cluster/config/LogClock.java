@@ -52,7 +52,8 @@ public final class LogClock
         return timeMs() - System.currentTimeMillis();
     }
 
-    long at(final long ownTimeNs)
+    /** What it would show at another time of the node's own clock. */
+    public long at(final long ownTimeNs)
     {
         return Math.max(ownTimeNs, originNs + slowed(ownTimeNs));
     }
