@@ -16,6 +16,7 @@ import io.gavel.cluster.config.NodeContexts;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.consensus.AnnouncedMembers;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
+import io.gavel.cluster.consensus.LogJoin;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.OpenSessions;
@@ -54,6 +55,7 @@ public final class GavelNode implements AutoCloseable
     private static final long SNAPSHOT_THAT_IS_WAITED_FOR = 16L << 20;
 
     private final CountDownLatch terminated = new CountDownLatch(1);
+    private final LogJoin logJoin = new LogJoin();
     private final NodeStats figures;
     private final NodeContext context;
     private final NodeBuild build;
@@ -182,6 +184,7 @@ public final class GavelNode implements AutoCloseable
         contexts.setUpModuleBy((module) ->
         {
             powerCuts.install(module, host.seat().logFloor());
+            logJoin.install(module);
             AnnouncedMembers.install(module, () -> host.seat().members());
         });
         contexts.resolveBy(new MovedNodes(context.members(), () -> host.seat().members()));
@@ -208,7 +211,7 @@ public final class GavelNode implements AutoCloseable
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
             snapshots, powerCuts, files.logTo()));
-        container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
+        container = ClusteredServiceContainer.launch(logJoin.install(contexts.service(service, service::afterWork)));
     }
 
     private void watchMachine(final LogClock clock, final VenueState loaded)
@@ -220,7 +223,7 @@ public final class GavelNode implements AutoCloseable
         {
             mark.passLostEntries();
         }
-        machine = new MachineWatch(driverDirectory, mark, errors);
+        machine = new MachineWatch(driverDirectory, driver.consensusModule().context(), mark, errors);
     }
 
     private int sessionsFitting(final PrintStream out)

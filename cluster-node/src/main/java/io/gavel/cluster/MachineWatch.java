@@ -1,5 +1,6 @@
 package io.gavel.cluster;
 
+import io.aeron.cluster.ConsensusModule;
 import io.gavel.process.Threads;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
@@ -9,21 +10,29 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Ends a node whose shared memory was deleted, so that it is started again. Also keeps its {@link ClockMark}. */
+/**
+ * Ends a node whose shared memory was deleted or whose election stands still, so that it is started again. Also keeps
+ * its {@link ClockMark}.
+ */
 final class MachineWatch implements AutoCloseable
 {
     private static final long INTERVAL_MS = 250;
     private static final long CLOSE_SECONDS = 5;
+    // A step of an election may wait for the service to execute what is left of one term buffer of the log.
+    private static final int STILL_SECONDS_MAX = 40;
 
     private final ScheduledExecutorService thread =
         Executors.newScheduledThreadPool(1, Threads.daemons("machine-watch"));
     private final DriverDirectory buffers;
+    private final ElectionWatch election;
     private final ClockMark clockMark;
     private final NodeErrors errors;
 
     /** Begins after the driver's launch. */
-    MachineWatch(final DriverDirectory buffers, final ClockMark clockMark, final NodeErrors errors)
+    MachineWatch(final DriverDirectory buffers, final ConsensusModule.Context module, final ClockMark clockMark,
+        final NodeErrors errors)
     {
+        election = ElectionWatch.of(module, (int)(TimeUnit.SECONDS.toMillis(STILL_SECONDS_MAX) / INTERVAL_MS));
         this.buffers = buffers;
         this.clockMark = clockMark;
         this.errors = errors;
@@ -43,6 +52,8 @@ final class MachineWatch implements AutoCloseable
             errors.fail(new NodeException("its shared memory in " + buffers.path() + " was deleted, which loses " +
                 "nothing: start the node again, and keep cleaners such as systemd's RemoveIPC away from there"));
         }
+        election.look().ifPresent((state) -> errors.fail(new NodeException("its election has stood still in " + state +
+            " for " + STILL_SECONDS_MAX + " s, which loses nothing: start the node again")));
         try
         {
             clockMark.renew();

@@ -98,6 +98,7 @@ final class MatchingService implements NodeService
                 sessions.onOpened(session.id(), VenueAuthenticator.participantId(session.encodedPrincipal()));
             }
             events = openEvents(eventPosition);
+            powerCuts.onRecordedEvents(events.timeAtStartNs());
             output.start(cluster, events);
             noteBehaviour();
             figures.eventStream(events.eventSeq(), events.position());

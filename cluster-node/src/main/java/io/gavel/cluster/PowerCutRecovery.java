@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.consensus.DoubtedLogs;
+import io.gavel.cluster.consensus.LaterEpoch;
 import io.gavel.cluster.consensus.PowerCutHooks;
 import io.gavel.cluster.consensus.StoredTermHooks;
 import io.gavel.cluster.storage.BootMark;
@@ -16,6 +17,7 @@ import io.gavel.cluster.storage.TailRepair;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.AgentTerminationException;
 
 /** What a node does about power cuts, from its start to its stop. It needs the directory's lock. */
@@ -28,6 +30,7 @@ final class PowerCutRecovery implements AutoCloseable
     private final DirectorySync sync;
     private boolean isBlank;
     private boolean hasBegun;
+    private volatile long lastEventTimeNs;
 
     PowerCutRecovery(final NodeContext context, final NodeErrors errors)
     {
@@ -82,14 +85,13 @@ final class PowerCutRecovery implements AutoCloseable
     /** Before anything is launched that writes. */
     void begin()
     {
-        final boolean syncsEachWrite = Durability.SYNC == context.sizes().durability();
-        if (syncsEachWrite)
+        if (syncsEachWrite())
         {
             // The process before may have had another setting.
             sync.now();
         }
         isBlank = !Files.exists(files.catalog());
-        mark.begin(syncsEachWrite);
+        mark.begin(syncsEachWrite());
         hasBegun = true;
     }
 
@@ -102,7 +104,20 @@ final class PowerCutRecovery implements AutoCloseable
         final DoubtedLogs doubts = new DoubtedLogs(
             mark, context.node().nodeId(), context.members().nodes().size(), timeouts, System::nanoTime, errors::tell);
         PowerCutHooks.install(module, doubts.logFloor(logFloor), sync, this::endBeforeCut);
-        StoredTermHooks.install(module, doubts, files, (finding) -> end(new LostHistoryException(finding)));
+        StoredTermHooks.install(module, doubts, files,
+            syncsEachWrite() ? (recordingId) -> CompletableFuture.completedFuture(true) : sync::recordingInBackground,
+            () -> lastEventTimeNs, (finding) -> end(new LostHistoryException(finding)));
+    }
+
+    private boolean syncsEachWrite()
+    {
+        return Durability.SYNC == context.sizes().durability();
+    }
+
+    /** Before the first election: the time of the last event that earlier processes of this node have recorded. */
+    void onRecordedEvents(final long timeNs)
+    {
+        lastEventTimeNs = timeNs;
     }
 
     /** Before the node takes part in an election: puts the names of the files that Aeron has made on the disk. */
@@ -133,13 +148,8 @@ final class PowerCutRecovery implements AutoCloseable
     // The leader wants entries cut off that this node has executed.
     private RuntimeException endBeforeCut(final long logPosition)
     {
-        return switch (StoredTermHooks.laterEpoch())
-        {
-            case BEGUN -> goBack(logPosition);
-            case NONE -> end(new LostHistoryException("its leader lacks the entries from log position " +
-                logPosition + " on, which this node has executed, and no epoch has begun"));
-            case NOT_ASKED, UNKNOWN -> goBack(logPosition, "the venue does not say whether it has begun an epoch");
-        };
+        return LaterEpoch.BEGUN == StoredTermHooks.laterEpoch() ? goBack(logPosition) :
+            goBack(logPosition, "the venue does not say whether it has begun an epoch");
     }
 
     private RuntimeException goBack(final long logPosition, final String cause)

@@ -3,8 +3,10 @@ package io.gavel.cluster;
 import static org.awaitility.Awaitility.await;
 
 import io.aeron.Aeron;
+import io.aeron.ChannelUriStringBuilder;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
@@ -18,8 +20,12 @@ import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
+import io.gavel.cluster.storage.Recording;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.awaitility.core.ConditionFactory;
 
 /** Takes the place of a stopped member, so that a test can lead one real node through an election step by step. */
@@ -76,6 +82,32 @@ final class PlayedMember implements AutoCloseable
             .leadershipTermId(termId).termBaseLogPosition(termBase).logPosition(termBase).leaderRecordingId(0)
             .timestamp(0).leaderMemberId(id).logSessionId(1).appVersion(TestCluster.BUILD.appVersion())
             .isStartup(BooleanType.FALSE).commitPosition(0).limit());
+    }
+
+    /** The log of the leader that {@link #announce} plays, from the end of the node's own on. */
+    ExclusivePublication openLog(final String endpoint, final Recording recorded)
+    {
+        return aeron.addExclusivePublication(new ChannelUriStringBuilder().media("udp").endpoint(endpoint).sessionId(1)
+            .initialPosition(recorded.stopPosition(), recorded.initialTermId(), recorded.termBufferLength())
+            .mtu(recorded.mtuLength()).build(), recorded.streamId());
+    }
+
+    /** Waits until the node records that log, and then reads the same stream as the node. */
+    Subscription awaitJoinedLog()
+    {
+        final CountersReader counters = aeron.countersReader();
+        soon().until(() -> RecordingPos.findCounterIdBySession(counters, 1, Aeron.NULL_VALUE) >= 0);
+        final List<String> channels = new ArrayList<>();
+        counters.forEach((counterId, label) ->
+        {
+            if (label.startsWith("sub-pos") && label.contains("alias=log-cm"))
+            {
+                channels.add(label.replaceAll(".* (aeron:\\S+).*", "$1"));
+            }
+        });
+        final Subscription log = aeron.addSubscription(channels.get(0), ConsensusModule.Configuration.logStreamId());
+        soon().until(log::isConnected);
+        return log;
     }
 
     void commit(final long termId, final long logPosition)

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.LogEnd;
@@ -170,7 +171,6 @@ class PowerCutTest
     }
 
     @Test
-    @Tag("long")
     void shouldEndForGoodIfOrdersThatItPublishedWereLostWithoutAnEpoch() throws IOException
     {
         endALateNode(false);
@@ -239,6 +239,9 @@ class PowerCutTest
             assertTrue(told.toString().contains("and no epoch has begun"), told::toString);
         }
         assertEquals(publishedBytes, recordedEventBytes(2));
+        assertEquals(List.of(), LogAudit.runOn(List.of(cluster.dataDir(2)), ReadingProgress.NONE).faults());
+        assertEquals(publishedBytes, Restore.run(cluster.dataDir(2), List.of(cluster.dir().resolve("restored")),
+            Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE).eventPosition());
     }
 
     private long recordedEventBytes(final int nodeId)

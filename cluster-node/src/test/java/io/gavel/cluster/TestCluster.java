@@ -2,9 +2,11 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.config.Seat;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
+import java.lang.reflect.Proxy;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
@@ -276,6 +278,22 @@ public final class TestCluster implements AutoCloseable
             throw new IllegalStateException("node " + nodeId + " is running");
         }
         nodes[nodeId] = GavelNode.launch(context, BUILD, 0, out);
+    }
+
+    /** The same with a service that runs something of the test's in each of its cycles. */
+    void start(final NodeContext context, final Runnable inEachCycle)
+    {
+        final Seat seat = Seat.of(context);
+        nodes[context.node().nodeId()] = GavelNode.launch(context, BUILD, (parts) ->
+        {
+            final NodeService service = new MatchingService(parts);
+            return (NodeService)Proxy.newProxyInstance(NodeService.class.getClassLoader(),
+                new Class<?>[]{ NodeService.class }, (proxy, method, arguments) ->
+                {
+                    inEachCycle.run();
+                    return method.invoke(service, arguments);
+                });
+        }, () -> seat, 0, out);
     }
 
     /**

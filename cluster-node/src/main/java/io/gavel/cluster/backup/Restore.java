@@ -8,6 +8,8 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.Fault;
+import io.gavel.cluster.storage.LogAudit;
+import io.gavel.cluster.storage.LostHistoryMark;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.NodeStorage;
@@ -111,6 +113,7 @@ public final class Restore
     {
         try (NodeFiles source = NodeFiles.open(from); RestoreDirectories directories = new RestoreDirectories(to))
         {
+            refuseMixedHistories(source, progress);
             directories.prepare();
             final Restore restore =
                 new Restore(source.dir(), positionMax, snapshotPositionMax, progress);
@@ -119,6 +122,16 @@ public final class Restore
             directories.publish("# Restored files that no node has started on yet.\nfrom=" + from.toAbsolutePath() +
                 "\nlogPosition=" + result.logPosition() + "\nbusinessHash=" + result.businessHash() + "\n");
             return result;
+        }
+    }
+
+    /** A node that had to cut its log before it could notice lost history has only the events of that history. */
+    private static void refuseMixedHistories(final NodeFiles source, final ReadingProgress progress) throws IOException
+    {
+        if (LostHistoryMark.read(source.dir()).isPresent() && !LogAudit.run(List.of(source), progress).isClean())
+        {
+            throw new BackupException(source.dir() + " has events that its log does not make, so a restore would not " +
+                "give the history that this node has published: restore from a copy that ./gavel verify finds right");
         }
     }
 

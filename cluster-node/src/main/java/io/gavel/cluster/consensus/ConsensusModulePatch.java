@@ -1,6 +1,7 @@
 package io.gavel.cluster.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,9 +18,9 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Puts {@link MatchedLog}, {@link HeldVote}, {@link DoubtedLogs}, {@link SnapshotListing} and a guard of the ingress
- * into Aeron's consensus module, by changing four classes before they are loaded. The module has no setting or port
+ * into Aeron's consensus module, by changing five classes before they are loaded. The module has no setting or port
  * for how it counts a majority, keeps a vote, chooses a candidate, lists a snapshot, and knows who sent a frame.
- * {@link AnnouncedMembers} and {@link StoredTermHooks} go in the same way.
+ * {@link AnnouncedMembers}, {@link StoredTermHooks} and {@link ProgressPatch} go in the same way.
  *
  * <p>The classes must be the very ones that the change was written for. Another version of Aeron is refused until
  * somebody has looked whether it still needs the change, and whether the change still fits.
@@ -40,6 +41,9 @@ public final class ConsensusModulePatch
 
     private static final String SESSIONS = "io/aeron/cluster/SessionManager";
     private static final long SESSIONS_CRC32 = 4_015_983_969L;
+
+    private static final String SERVICE = "io/aeron/cluster/service/ClusteredServiceAgent";
+    private static final long SERVICE_CRC32 = 2_924_357_019L;
 
     private static final String INGRESS = "io/aeron/cluster/IngressAdapter";
     private static final long INGRESS_CRC32 = 1_711_745_719L;
@@ -68,10 +72,12 @@ public final class ConsensusModulePatch
                     MethodHandles.privateLookupIn(ClusterMember.class, MethodHandles.lookup());
                 aeron.defineClass(patched(read(INGRESS, INGRESS_CRC32), (name, method) -> new GuardIngress(method)));
                 aeron.defineClass(patched(
-                    read(SESSIONS, SESSIONS_CRC32), (name, method) -> StoredTermPatch.of("Sessions." + name, method)));
+                    read(SESSIONS, SESSIONS_CRC32), (name, method) -> new ProgressPatch("Sessions." + name, method)));
                 aeron.defineClass(patched(read(AGENT, AGENT_CRC32), ConsensusModulePatch::patchedAgent));
                 aeron.defineClass(
                     patched(read(HeldVote.ELECTION, ELECTION_CRC32), ConsensusModulePatch::patchedElection));
+                MethodHandles.privateLookupIn(Cluster.class, MethodHandles.lookup()).defineClass(patched(
+                    read(SERVICE, SERVICE_CRC32), (name, method) -> new ProgressPatch("Service." + name, method)));
             }
             catch (final LinkageError | IllegalAccessException e)
             {
@@ -142,7 +148,8 @@ public final class ConsensusModulePatch
 
     private static MethodVisitor patchedAgent(final String name, final MethodVisitor original)
     {
-        final MethodVisitor method = StoredTermPatch.of("Agent." + name, new AnnouncedMembers.ReadEndpoints(original));
+        final MethodVisitor method = StoredTermPatch.of(
+            "Agent." + name, new ProgressPatch("Agent." + name, new AnnouncedMembers.ReadEndpoints(original)));
 
         return new PowerCutPatch("Agent." + name, switch (name)
         {
@@ -158,7 +165,8 @@ public final class ConsensusModulePatch
 
     private static MethodVisitor patchedElection(final String name, final MethodVisitor original)
     {
-        final MethodVisitor method = StoredTermPatch.of("Election." + name, original);
+        final MethodVisitor method =
+            StoredTermPatch.of("Election." + name, new ProgressPatch("Election." + name, original));
 
         return new PowerCutPatch("Election." + name, switch (name)
         {

@@ -1,6 +1,7 @@
 package io.gavel.cluster.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -19,6 +20,11 @@ final class ElectionFields
     ElectionFields(final Object election)
     {
         this.election = election;
+    }
+
+    ConsensusModule.Context module()
+    {
+        return (ConsensusModule.Context)get(election, "ctx");
     }
 
     ElectionState state()
@@ -123,7 +129,7 @@ final class ElectionFields
         return get(election, "consensusModuleAgent");
     }
 
-    private static Object get(final Object owner, final String name)
+    static Object get(final Object owner, final String name)
     {
         try
         {
@@ -135,7 +141,7 @@ final class ElectionFields
         }
     }
 
-    private static void set(final Object owner, final String name, final long value)
+    static void set(final Object owner, final String name, final long value)
     {
         try
         {
@@ -155,18 +161,19 @@ final class ElectionFields
     }
 
     /** Calls a method of Aeron whose parameters are each a long or an int, and throws what that throws. */
-    static void call(final Object owner, final String name, final Object... arguments)
+    static Object call(final Object owner, final String name, final Object... arguments)
     {
         try
         {
             final Method method = owner.getClass().getDeclaredMethod(name, Arrays.stream(arguments)
                 .map((argument) -> argument instanceof Long ? long.class : int.class).toArray(Class<?>[]::new));
             method.setAccessible(true);
-            method.invoke(owner, arguments);
+            return method.invoke(owner, arguments);
         }
         catch (final InvocationTargetException e)
         {
             LangUtil.rethrowUnchecked(e.getCause());
+            throw new IllegalStateException(e);
         }
         catch (final ReflectiveOperationException e)
         {

@@ -6,6 +6,7 @@ import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What a member checks before it follows a leader, and what it waits for before it executes its log. */
@@ -15,6 +16,7 @@ final class FollowerRules
     private static final int OLDER_LEADER_TIMEOUTS_MAX = 10;
 
     private final ConsensusModule.Context module;
+    private final LongPredicate hasPublishedFrom;
     private final Function<String, RuntimeException> endForGood;
     private LaterEpoch laterEpoch = LaterEpoch.UNKNOWN;
     private boolean isAskingForEpoch;
@@ -22,9 +24,12 @@ final class FollowerRules
     private long olderLeaderSinceNs;
     private long olderLeaderHeardNs;
 
-    FollowerRules(final ConsensusModule.Context module, final Function<String, RuntimeException> endForGood)
+    /** The predicate says whether an earlier process of this node has executed an entry from a log position on. */
+    FollowerRules(final ConsensusModule.Context module, final LongPredicate hasPublishedFrom,
+        final Function<String, RuntimeException> endForGood)
     {
         this.module = module;
+        this.hasPublishedFrom = hasPublishedFrom;
         this.endForGood = endForGood;
     }
 
@@ -56,10 +61,16 @@ final class FollowerRules
         final boolean isMatch = shareEntries || !differ(note.beginning(), terms.beginningOf(termId));
         final long keptEnd = isMatch ? termEnd : terms.baseOf(termId);
         laterEpoch = note.laterEpoch();
-        isAskingForEpoch = Aeron.NULL_VALUE != keptEnd && keptEnd < module.commitPositionCounter().get();
+        isAskingForEpoch = Aeron.NULL_VALUE != keptEnd &&
+            (keptEnd < module.commitPositionCounter().get() || keptEnd < logEnd && hasPublishedFrom.test(keptEnd));
         if (isAskingForEpoch && LaterEpoch.NOT_ASKED == laterEpoch)
         {
             return false;
+        }
+        if (isAskingForEpoch && LaterEpoch.NONE == laterEpoch)
+        {
+            throw endForGood.apply("its leader lacks the entries from log position " + keptEnd +
+                " on, which this node has executed, and no epoch has begun");
         }
         if (isMatch)
         {

@@ -141,7 +141,7 @@ public final class PowerCutHooks
     /** Narrows Aeron's verdict on whether this member has won. */
     public static boolean mayLead(final boolean hasWon)
     {
-        return hasWon && doubts().map(DoubtedLogs::mayLead).orElse(true);
+        return hasWon && doubts().map(DoubtedLogs::mayLead).orElse(true) && StoredTermHooks.mayStoreTerm();
     }
 
     /** What a new leader writes into the first entry of its term. */

@@ -9,16 +9,19 @@ import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.PublishedEntries;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Has a node store each term before it takes an entry of it, or helps its leader to commit. Elections compare logs by
  * their last stored terms, and Aeron stores a term only afterwards. This also connects one consensus module to
- * {@link LeaderRules}, {@link FollowerRules} and {@link TakingOffice}.
+ * {@link LeaderRules} and {@link FollowerRules}.
  *
  * <p>The static methods are for the classes that {@link StoredTermPatch} changes, and find their module by its thread.
  * Without one they change nothing.
@@ -26,34 +29,38 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class StoredTermHooks
 {
     private static final ThreadLocal<StoredTermHooks> OF_THREAD = new ThreadLocal<>();
-    private static final long COPY_TIMEOUT_MIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ConsensusModule.Context module;
     private final DoubtedLogs doubts;
     private final LeaderRules leader;
     private final FollowerRules follower;
-    // Null unless this member is about to take office.
-    private TakingOffice office;
+    private final SyncedLog log;
 
     private StoredTermHooks(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files,
-        final Function<String, RuntimeException> endForGood)
+        final SyncedLog log, final FollowerRules follower)
     {
         this.module = module;
         this.doubts = doubts;
+        this.log = log;
+        this.follower = follower;
         leader = new LeaderRules((termId) ->
             EpochSearch.after(termId, terms(), files, PowerCutHooks.termAppVersion(module.appVersion())));
-        follower = new FollowerRules(module, endForGood);
     }
 
     /**
      * Sets a module up that is not launched yet.
      *
-     * @param endForGood takes how the venue's history differs from this node's, and gives what ends the module.
+     * @param syncLog         syncs the log's recording by its id, on another thread, and gives false if that fails.
+     * @param lastEventTimeNs gives the time of the last event that the node had recorded when it started.
+     * @param endForGood      takes how the venue's history differs from this node's, and gives what ends the module.
      */
     public static void install(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files,
+        final LongFunction<CompletableFuture<Boolean>> syncLog, final LongSupplier lastEventTimeNs,
         final Function<String, RuntimeException> endForGood)
     {
-        final StoredTermHooks hooks = new StoredTermHooks(module, doubts, files, endForGood);
+        final FollowerRules follower = new FollowerRules(module,
+            (logPosition) -> PublishedEntries.anyFrom(files, logPosition, lastEventTimeNs.getAsLong()), endForGood);
+        final StoredTermHooks hooks = new StoredTermHooks(module, doubts, files, new SyncedLog(syncLog), follower);
         final ThreadFactory threads = Objects.requireNonNullElse(module.threadFactory(), Thread::new);
         module.threadFactory((agent) -> threads.newThread(() ->
         {
@@ -74,6 +81,13 @@ public final class StoredTermHooks
         return null == hooks ? 0 : hooks.follower.canvassFlags();
     }
 
+    /** Whether the log is on the disk, as it must be before this member stores a new term. */
+    static boolean mayStoreTerm()
+    {
+        final StoredTermHooks hooks = OF_THREAD.get();
+        return null == hooks || hooks.log.isOnDisk();
+    }
+
     /** When the election has entered a state, before it does that state's work. */
     public static void onState(final Object election)
     {
@@ -86,16 +100,12 @@ public final class StoredTermHooks
 
     private void enter(final ElectionFields election)
     {
-        if (null != office && ElectionState.CLOSED == election.state())
-        {
-            office.onDone();
-        }
-        office = ElectionState.LEADER_READY == election.state() ? new TakingOffice(module, election) : null;
         switch (election.state())
         {
             case CANVASS ->
             {
                 leader.onNewElection();
+                log.onCanvass(election.logRecordingId());
                 // While Aeron executes its log, it sets the term that it names back to each one that it passes.
                 nameLastStoredTerm(election);
                 election.self().leadershipTermId(election.logTermId());
@@ -217,7 +227,7 @@ public final class StoredTermHooks
             return true;
         }
         PowerCutHooks.onOtherLog(logEnd);
-        return hooks.doubts.mayFollow(logEnd > termBase) &&
+        return hooks.doubts.mayFollow(logEnd > termBase) && (termId == logTermId || mayStoreTerm()) &&
             hooks.follower.matchLastTerm(election, nextTermBase, LeaderNote.decode(timestamp));
     }
 
@@ -258,22 +268,6 @@ public final class StoredTermHooks
     {
         final StoredTermHooks hooks = OF_THREAD.get();
         return null == hooks || hooks.follower.mayReplay(new ElectionFields(election), nowNs);
-    }
-
-    /** After a new leader has connected to one of the open sessions. */
-    public static void onSessionConnected()
-    {
-        final StoredTermHooks hooks = OF_THREAD.get();
-        if (null != hooks)
-        {
-            hooks.office.onSessionConnected();
-        }
-    }
-
-    /** How long a copy of the log may stand still. On a busy machine, its logon alone outlasts a heartbeat timeout. */
-    public static long copyTimeoutNs(final long heartbeatTimeoutNs)
-    {
-        return Math.max(heartbeatTimeoutNs, COPY_TIMEOUT_MIN_NS);
     }
 
     /** See {@link LeaderRules#onCanvass}. */

@@ -77,8 +77,6 @@ final class StoredTermPatch extends MethodVisitor
             case "Election.onCanvassPosition updateMemberLogPosition",
                 "Agent.onCanvassPosition updateMemberLogPosition" -> call("onCanvass", "(JII)V", 1, 7, 8);
             case "Election.onAppendPosition updateMemberLogPosition" -> call("onReportInElection", "(JII)V", 1, 5, 6);
-            case "Sessions.prepareSessionsForNewTerm connect" -> call("onSessionConnected", "()V");
-            case "Agent.newLogReplication leaderHeartbeatTimeoutNs" -> call("copyTimeoutNs", "(J)J");
             case "Agent.onAppendPosition updateMemberLogPosition" -> call("onReport", "(JI)V", 1, 5);
             default ->
             {

@@ -25,6 +25,7 @@
 #define LOST_VOTES_NEED_ALL   14  /* A node that has lost its votes takes part only in a ballot of all. */
 #define LOST_VOTES_FOLLOW     15  /* It follows only a leader that is in office. */
 #define LOG_FLOOR             16  /* A new member leads only with all that the former members executed. */
+#define LOG_BEFORE_TERM       17  /* A node's disk has its log before the node stores a new term. */
 #ifndef WITHOUT
 #define WITHOUT 0
 #endif
@@ -83,21 +84,26 @@ hidden byte eachNode, eachTerm, place, termEnd, mine, theirs, isKept;
 #define endOfTerm(n, termId) (termId < node[n].lastTerm -> base(n, termId + 1) : node[n].length)
 #define namedTerm(n) (n.lastTerm - n.namesOlderTerm)
 #define hasBetterLog(a, b) (namedTerm(a) > namedTerm(b) || namedTerm(a) == namedTerm(b) && a.length > b.length)
-#define hasAllOf(n, id) (n.length >= executedLength[id] && prefix(n.log, executedLength[id]) == executed[id])
 
-/* Each leader that executes has all that was executed in older terms, or an epoch begins after them. */
+/*
+ * Each leader that executes has all that was executed in older terms. Otherwise a later epoch begins just where its log
+ * parts from that, so that nothing else is executed under the ids of what was lost.
+ */
 inline checkNothingIsLost()
 {
     for (eachNode : 0 .. 2)
     {
         for (eachTerm : 0 .. TERMS)
         {
+            place = 0;
+            do
+            :: place < node[eachNode].length &&
+                entryAt(node[eachNode].log, place) == entryAt(executed[eachTerm], place) -> place++
+            :: else -> break
+            od;
             isKept = node[eachNode].commit == 0 || eachTerm >= node[eachNode].term ||
-                hasAllOf(node[eachNode], eachTerm) || node[eachNode].isInDoubt && !isInOffice(eachNode);
-            for (place : 0 .. ENTRIES - 1)
-            {
-                isKept = isKept || entryAt(node[eachNode].log, place) > EPOCH + eachTerm
-            }
+                place >= executedLength[eachTerm] || entryAt(node[eachNode].log, place) > EPOCH + eachTerm ||
+                place == node[eachNode].length && node[eachNode].isInDoubt && !isInOffice(eachNode);
             assert(isKept)
         }
     }
@@ -316,7 +322,8 @@ inline execute()
 
 inline losePower(kept)
 {
-    powerCuts < POWER_CUTS && kept <= me.length && isNobodyCopying;
+    powerCuts < POWER_CUTS && kept <= me.length && isNobodyCopying &&
+        (kept >= base(_pid, me.lastTerm) || !has(LOG_BEFORE_TERM));
     powerCuts++;
     canvass();
     dropEntriesFrom(kept);

@@ -273,6 +273,12 @@ public final class EventPublisher implements AutoCloseable
         return eventSeq < recorded.eventSeq() && recorded.timeNs() < entryTimeNs;
     }
 
+    /** The time of the last event that was recorded before this start; 0 if there is none. */
+    public long timeAtStartNs()
+    {
+        return recorded.timeNs();
+    }
+
     /** Whether a call has failed because the log makes other events than the recording has. */
     public boolean isOfAnotherLog()
     {

@@ -24,7 +24,7 @@ public final class DirectorySync
     private final NodeFiles files;
     private final Consumer<Throwable> errors;
     // An archive can have thousands of finished segments, and each sync costs a flush of the disk's cache.
-    private Map<Path, FileTime> settled = Map.of();
+    private volatile Map<Path, FileTime> settled = Map.of();
 
     /** A sync that tells the failures of {@link #inBackground()} to a handler. */
     public DirectorySync(final Path dataDir, final Consumer<Throwable> errors)
@@ -40,6 +40,12 @@ public final class DirectorySync
      */
     public synchronized void now()
     {
+        settled = sync("");
+    }
+
+    /** Syncs the files whose names begin with a prefix, and gives those that need no further sync. */
+    private Map<Path, FileTime> sync(final String prefix)
+    {
         try
         {
             final Map<Path, FileTime> nowSettled = new HashMap<>();
@@ -49,13 +55,16 @@ public final class DirectorySync
                 {
                     for (final Path file : Directories.entries(folder))
                     {
-                        sync(file, nowSettled);
+                        if (file.getFileName().toString().startsWith(prefix))
+                        {
+                            sync(file, nowSettled);
+                        }
                     }
                     SyncedFiles.sync(folder);
                 }
             }
             SyncedFiles.sync(files.dir());
-            settled = nowSettled;
+            return nowSettled;
         }
         catch (final IOException e)
         {
@@ -66,8 +75,19 @@ public final class DirectorySync
     /** The same on a thread of its own. The result is false if it failed. */
     public CompletableFuture<Boolean> inBackground()
     {
+        return inBackground(this::now);
+    }
+
+    /** The same for the files of one recording. It does not wait for a sync of the others that is under way. */
+    public CompletableFuture<Boolean> recordingInBackground(final long recordingId)
+    {
+        return inBackground(() -> sync(recordingId + "-"));
+    }
+
+    private CompletableFuture<Boolean> inBackground(final Runnable sync)
+    {
         final Executor ownThread = (task) -> Threads.daemons("directory-sync").newThread(task).start();
-        return CompletableFuture.runAsync(this::now, ownThread).handle((nothing, failure) ->
+        return CompletableFuture.runAsync(sync, ownThread).handle((nothing, failure) ->
         {
             if (null != failure)
             {

@@ -18,6 +18,7 @@ public final class MessageReader implements AutoCloseable
     private long startPosition;
     private boolean isOpen;
     private boolean isAfterCut;
+    private boolean mayEndInAPart;
 
     /**
      * A reader.
@@ -36,6 +37,13 @@ public final class MessageReader implements AutoCloseable
         this.recording = recording;
         this.faults = faults;
         frames = new FrameReader(files.archive(), recording, from, to, faults);
+    }
+
+    /** For a recording whose sender may have died amid its last message. */
+    MessageReader mayEndInAPart()
+    {
+        mayEndInAPart = true;
+        return this;
     }
 
     /** Goes on to the next message: false at the end. */
@@ -65,7 +73,7 @@ public final class MessageReader implements AutoCloseable
                 return true;
             }
         }
-        if (isOpen && recording.isStopped())
+        if (isOpen && recording.isStopped() && !mayEndInAPart)
         {
             faults.accept(frames.faultHere("the last part of a message", "the end of the recording"));
         }

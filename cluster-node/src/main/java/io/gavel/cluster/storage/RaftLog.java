@@ -31,7 +31,7 @@ public final class RaftLog implements AutoCloseable
         adapter = new LogAdapter(termId ->
             termId >= recordingLog.lastTermId() || null != recordingLog.term(termId) || recordingLog.isOfBackup());
         this.faults = faults;
-        messages = new MessageReader(files, recording, from, to, faults);
+        messages = new MessageReader(files, recording, from, to, faults).mayEndInAPart();
     }
 
     /** Hands the next entry over: false at the end. */

@@ -72,6 +72,7 @@ public final class TailRepair
         final TailRepair repair = new TailRepair(files);
         repair.beginAtSnapshot();
         repair.readWholeEntries();
+        repair.keepPartBeforeLastTerm();
         return repair.cut();
     }
 
@@ -103,7 +104,8 @@ public final class TailRepair
         {
             if (!recording.isStopped())
             {
-                repair.truncate(recording, repair.firstHole(recording));
+                repair.truncate(recording,
+                    repair.firstHole(recording, NodeStorage.lastFileOf(files, recording), Long.MAX_VALUE));
             }
         }
         SyncedFiles.sync(files.archive());
@@ -117,11 +119,10 @@ public final class TailRepair
         repair.writeRecordingLog(Files.readAllBytes(files.recordingLog()), repair.unreachedSnapshots());
     }
 
-    private long firstHole(final Recording recording)
+    private long firstHole(final Recording recording, final long from, final long to)
     {
-        long end = NodeStorage.lastFileOf(files, recording);
-        try (FrameReader frames =
-            new FrameReader(files.archive(), recording, end, Long.MAX_VALUE, FaultException::raise))
+        long end = from;
+        try (FrameReader frames = new FrameReader(files.archive(), recording, from, to, FaultException::raise))
         {
             while (frames.next())
             {
@@ -171,6 +172,17 @@ public final class TailRepair
         catch (final FaultException e)
         {
             hasHole = true;
+        }
+    }
+
+    // A term begins after a part of a long message if the leader before it died amid that message.
+    private void keepPartBeforeLastTerm()
+    {
+        final RecordingLogFile.Entry term = storage.recordingLog().term(storage.recordingLog().lastTermId());
+        if (null != term && term.leadershipTermId() > lastTermId && term.termBaseLogPosition() > logEnd &&
+            term.termBaseLogPosition() == firstHole(storage.log(), logEnd, term.termBaseLogPosition()))
+        {
+            logEnd = term.termBaseLogPosition();
         }
     }
 

@@ -94,7 +94,7 @@ class ElectionModelTest
         {
             case "STORED_TERM" -> new Size(3, 2, 0, 0, false);
             case "DOUBT_DOES_NOT_VOTE", "DOUBT_DOES_NOT_LEAD", "PROMISE_SPREADS" -> POWER_CUT;
-            case "SAME_BEGINNING", "COMMIT_OF_OWN_TERM" -> new Size(2, 3, 1, 0, false);
+            case "SAME_BEGINNING", "COMMIT_OF_OWN_TERM", "LOG_BEFORE_TERM" -> new Size(2, 3, 1, 0, false);
             case "TERM_BEFORE_COPY" -> LARGE_POWER_CUT;
             case "BLANK_IS_IN_DOUBT", "LOST_VOTES_NEED_ALL", "LOST_VOTES_FOLLOW" -> LOST_DISK;
             case "LOG_FLOOR" -> RESIZED;

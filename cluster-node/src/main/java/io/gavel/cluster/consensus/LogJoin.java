@@ -1,0 +1,88 @@
+package io.gavel.cluster.consensus;
+
+import io.aeron.Aeron;
+import io.aeron.Image;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import java.util.Objects;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets a follower go on if its leader's log ends while it joins that log. The consensus module joins the stream first,
+ * and then waits for the service to join it too. A stream that has ended takes no new reader, so both would wait for
+ * ever. Here the service gives up instead, and the module begins the election anew.
+ *
+ * <p>The static methods are for the classes that {@link ProgressPatch} changes, and find their node by its threads.
+ */
+public final class LogJoin
+{
+    private static final ThreadLocal<LogJoin> OF_THREAD = new ThreadLocal<>();
+    private static final long COPY_TIMEOUT_MIN_NS = TimeUnit.SECONDS.toNanos(2);
+
+    // The stream that the module has joined last.
+    private volatile Image joined;
+
+    /** Sets a module up that is not launched yet. */
+    public void install(final ConsensusModule.Context module)
+    {
+        module.threadFactory(knowingThis(module.threadFactory()));
+    }
+
+    /** Sets the same node's service up, which is not launched yet. */
+    public ClusteredServiceContainer.Context install(final ClusteredServiceContainer.Context service)
+    {
+        return service.threadFactory(knowingThis(service.threadFactory()));
+    }
+
+    private ThreadFactory knowingThis(final ThreadFactory given)
+    {
+        final ThreadFactory threads = Objects.requireNonNullElse(given, Thread::new);
+        return (agent) -> threads.newThread(() ->
+        {
+            OF_THREAD.set(this);
+            agent.run();
+        });
+    }
+
+    /** How long a copy of the log may stand still. On a busy machine, its logon alone outlasts a heartbeat timeout. */
+    public static long copyTimeoutNs(final long heartbeatTimeoutNs)
+    {
+        return Math.max(heartbeatTimeoutNs, COPY_TIMEOUT_MIN_NS);
+    }
+
+    /** Before the module tells the service to join its leader's log. */
+    public static void onModuleJoins(final Image log)
+    {
+        final LogJoin join = OF_THREAD.get();
+        if (null != join)
+        {
+            join.joined = log;
+        }
+    }
+
+    /**
+     * In each cycle of a service that waits for a stream of the log.
+     *
+     * @throws ClusterEvent if that stream has ended. The module has read nothing of it, and has got its answer.
+     */
+    public static void onServiceWaits(final Object service, final int sessionId)
+    {
+        final Image log = null == OF_THREAD.get() ? null : OF_THREAD.get().joined;
+        if (null != log && log.sessionId() == sessionId && log.isClosed() && acknowledge(service, log.joinPosition()))
+        {
+            throw new ClusterEvent("the leader's log ended while this node joined it");
+        }
+    }
+
+    private static boolean acknowledge(final Object service, final long logPosition)
+    {
+        final long ackId = (long)ElectionFields.get(service, "ackId");
+        final boolean isSent = (boolean)ElectionFields.call(ElectionFields.get(service, "consensusModuleProxy"), "ack",
+            logPosition, ElectionFields.get(service, "clusterTime"), ackId, (long)Aeron.NULL_VALUE,
+            ElectionFields.get(service, "serviceId"));
+        ElectionFields.set(service, "ackId", isSent ? ackId + 1 : ackId);
+        return isSent;
+    }
+}
