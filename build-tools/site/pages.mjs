@@ -100,7 +100,7 @@ function navigation() {
     topic, entries: [...links.matchAll(/\[([^\]]+)\]\(([^)]+)\)/g)].map(([, title, page]) => ({ title, page })),
   }));
   const listed = new Set(['README.md', ...topics.flatMap(({ entries }) => entries.map(({ page }) => page))]);
-  const others = manual.filter(file => file.endsWith('.md') && !listed.has(file));
+  const others = manual.filter(file => file.endsWith('.md') && !listed.has(file) && !read(file).startsWith('<!-- Moved'));
   /** @param {string} file */
   const topicOf = file => topics.find(({ entries }) => entries.some(({ page }) => dirname(page) === dirname(file)));
   const folders = new Set(others.filter(file => !topicOf(file)).map(file => dirname(file)));

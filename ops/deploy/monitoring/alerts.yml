@@ -255,7 +255,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The venue's time is {{ $value | humanizeDuration }} ahead of the clock of {{ $labels.instance }}.
-          action: Set the machines' clocks right. Then see docs/operating/runbooks-machines.md.
+          action: Set the machines' clocks right. Then see docs/operating/runbooks.md#clocks.
 
       - alert: GavelClockWrong
         expr: abs(gavel_clock_machine_seconds - timestamp(gavel_clock_machine_seconds)) > 15

@@ -21,6 +21,10 @@ class RunbooksTest
 {
     // Breaks no venue: it is the simulation of one.
     private static final Set<String> WITHOUT_A_RUNBOOK = Set.of("simulation");
+    private static final Set<String> WITHOUT_A_DRILL = Set.of(
+        "DNS is down", "A machine's clock is wrong", "The venue's clock is ahead", "Another server's clock was ahead",
+        "Shared memory was deleted", "Messages are given up", "Messages are late", "The notifier's database is away",
+        "No gateway watches some price alerts");
     private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
     private static final List<String> PARTS = List.of("Seen", "safe", "type", "over");
 
@@ -89,28 +93,15 @@ class RunbooksTest
         return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    /** The lines of each, its name first. */
+    /** The lines of each that has a drill, its name first. */
     private static List<List<String>> runbooks() throws IOException
     {
-        final List<List<String>> runbooks = new ArrayList<>();
-        for (final String line : (Files.readString(Path.of("../docs/operating/runbooks-hosts.md")) +
-            Files.readString(Path.of("../docs/operating/runbooks-shards.md")) +
-            Files.readString(Path.of("../docs/operating/runbooks.md")).replaceFirst("(?s).*?\n## ", "## ")).lines()
-            .toList())
-        {
-            if (line.startsWith("## Messages"))
-            {
-                break;
-            }
-            if (line.startsWith("## "))
-            {
-                runbooks.add(new ArrayList<>(List.of(line.substring(3))));
-            }
-            else if (!runbooks.isEmpty())
-            {
-                runbooks.get(runbooks.size() - 1).add(line);
-            }
-        }
-        return runbooks;
+        final String text = Files.readString(Path.of("../docs/operating/runbooks.md")) +
+            Files.readString(Path.of("../docs/operating/runbooks-shards.md")).replace("\n## ", "\n### ");
+
+        return found("(?ms)^### (.*?)(?=^#|\\z)", text).stream()
+            .map(runbook -> runbook.lines().toList())
+            .filter(lines -> !WITHOUT_A_DRILL.contains(lines.get(0)))
+            .toList();
     }
 }

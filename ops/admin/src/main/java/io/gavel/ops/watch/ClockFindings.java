@@ -14,7 +14,7 @@ final class ClockFindings
     private static final long DIFFERENCE_MS_MAX = 5_000;
     // An operator's own machine is often kept less exact than a server.
     private static final long OWN_DIFFERENCE_MS_MAX = 60_000;
-    private static final String MEND = "Check the machines' clocks. Then see docs/operating/runbooks-machines.md.";
+    private static final String MEND = "Check the machines' clocks. Then see docs/operating/runbooks.md#clocks.";
 
     private ClockFindings()
     {

@@ -33,7 +33,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         "Run ./gavel certificate show on the venue's folder, then ./gavel certificate renew.";
 
     /** What to do about a notifier that can't send in time. */
-    public static final String NOTIFIER_MEND = "The gateways' logs say why. See docs/operating/runbooks-notifier.md.";
+    public static final String NOTIFIER_MEND =
+        "The gateways' logs say why. See docs/operating/runbooks.md#the-notifier-and-price-alerts.";
 
     /** What to do about a follower key that a node refuses. */
     public static final String FOLLOWER_KEY_MEND = "Restart the process there with the key that ./gavel credential " +
