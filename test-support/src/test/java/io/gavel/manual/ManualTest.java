@@ -28,6 +28,8 @@ class ManualTest
     private static final Set<Path> SEARCHED = Set.of(
         Path.of("docs/operating/runbooks.md"), Path.of("docs/internals/benchmarks.md"),
         Path.of("docs/internals/testing.md"));
+    private static final List<String> MAY_EXPLAIN_SHARDS =
+        List.of("docs/shards", "docs/reference", "docs/internals", "docs/concepts/glossary.md");
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     // Built, downloaded or released: not ours to mend.
     private static final Set<String> SKIPPED = Set.of("target", "node_modules", "vendor", "frozen");
@@ -97,6 +99,23 @@ class ManualTest
         }
         words.values().removeIf(count -> count <= PAGE_WORDS_MAX);
         assertEquals(Map.of(), words, "pages of more than " + PAGE_WORDS_MAX + " words");
+    }
+
+    @Test
+    void shouldOnlyPointToShardsOnThePagesForOneCluster() throws IOException
+    {
+        final List<String> mentions = new ArrayList<>();
+        for (final Path page : pages())
+        {
+            final Path name = ROOT.relativize(page);
+            if (name.startsWith("docs") && MAY_EXPLAIN_SHARDS.stream().noneMatch(name::startsWith))
+            {
+                CODE.matcher(prose(page)).replaceAll("code").lines()
+                    .filter(line -> line.toLowerCase(Locale.ROOT).contains("shard") && !line.contains("shards/"))
+                    .forEach(line -> mentions.add(name + ": " + line));
+            }
+        }
+        assertEquals("", String.join("\n", mentions), "lines that belong in docs/shards");
     }
 
     private static boolean exists(final Path base, final String link) throws IOException

@@ -97,7 +97,7 @@ class RunbooksTest
     private static List<List<String>> runbooks() throws IOException
     {
         final String text = Files.readString(Path.of("../docs/operating/runbooks.md")) +
-            Files.readString(Path.of("../docs/operating/runbooks-shards.md")).replace("\n## ", "\n### ");
+            Files.readString(Path.of("../docs/shards/failures.md"));
 
         return found("(?ms)^### (.*?)(?=^#|\\z)", text).stream()
             .map(runbook -> runbook.lines().toList())
