@@ -8,6 +8,7 @@ import { changeLinks, forMkDocs } from './markdown.mjs';
 
 const [root, work, out] = process.argv.slice(2);
 const pages = join(work, 'pages');
+const INDEX = 'docs/index.md';
 const manual = [
   ...readdirSync(root).filter(name => name.endsWith('.md')),
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).map(name => join('docs', name)),
@@ -93,19 +94,20 @@ function withDiagrams(file, text) {
     "<script>mermaid.initialize({ startOnLoad: false }); mermaid.run({ querySelector: '.diagram' });</script>\n";
 }
 
-/** The README's table of pages, each topic followed by the other pages of its folder, and then the decisions. */
+/** The index's table of pages, each topic followed by the other pages of its folder, and then the decisions. */
 function navigation() {
-  const table = linked('README.md', page => page).split('\n## The manual\n')[1].split('\n## ')[0];
+  const table = changeLinks(linked(INDEX, page => page), link => join(dirname(INDEX), link));
   const topics = [...table.matchAll(/^\| ([^|]+) \| (\[.*) \|$/gm)].map(([, topic, links]) => ({
     topic, entries: [...links.matchAll(/\[([^\]]+)\]\(([^)]+)\)/g)].map(([, title, page]) => ({ title, page })),
   }));
-  const listed = new Set(['README.md', ...topics.flatMap(({ entries }) => entries.map(({ page }) => page))]);
+  const listed = new Set(['README.md', INDEX, ...topics.flatMap(({ entries }) => entries.map(({ page }) => page))]);
   const others = manual.filter(file => file.endsWith('.md') && !listed.has(file) && !read(file).startsWith('<!-- Moved'));
   /** @param {string} file */
   const topicOf = file => topics.find(({ entries }) => entries.some(({ page }) => dirname(page) === dirname(file)));
   const folders = new Set(others.filter(file => !topicOf(file)).map(file => dirname(file)));
   return [
     { Overview: 'README.md' },
+    { 'All pages': INDEX },
     ...topics.map(each => ({
       [capital(each.topic)]: [
         ...each.entries.map(({ title, page }) => ({ [capital(title)]: page })),

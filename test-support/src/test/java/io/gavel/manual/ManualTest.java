@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ManualTest
 {
     private static final int PAGE_WORDS_MAX = 2_500;
+    private static final int README_WORDS_MAX = 800;
     // People search these, and nobody reads them from the top.
     private static final Set<Path> SEARCHED = Set.of(
         Path.of("docs/operating/runbooks.md"), Path.of("docs/internals/benchmarks.md"),
@@ -99,6 +100,13 @@ class ManualTest
         }
         words.values().removeIf(count -> count <= PAGE_WORDS_MAX);
         assertEquals(Map.of(), words, "pages of more than " + PAGE_WORDS_MAX + " words");
+    }
+
+    @Test
+    void shouldKeepTheReadmeShort() throws IOException
+    {
+        final int words = Files.readString(ROOT.resolve("README.md")).strip().split("\\s+").length;
+        assertTrue(words <= README_WORDS_MAX, "expected at most " + README_WORDS_MAX + " words, actual=" + words);
     }
 
     @Test

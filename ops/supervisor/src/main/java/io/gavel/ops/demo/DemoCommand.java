@@ -195,7 +195,7 @@ public final class DemoCommand extends GavelCommand
             demo.deposits() + "\n" +
             "Or paste into node, after npm install ccxt (scripts find address and key in .gavel/demo.json):\n" +
             access.ccxt().indent(2) +
-            "Or the README's example of the SDK, whose arguments are:\n" +
+            "Or the SDK's example in docs/trading/sdk.md, whose arguments are:\n" +
             "  " + demo.venue().members() + " " + demo.person().name() + " " + new String(demo.person().password()) +
             " " + demo.person().accountId() + "\n" +
             (duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s.");
