@@ -1,6 +1,7 @@
 package io.gavel.gateway;
 
 import io.gavel.events.EventSource;
+import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
@@ -37,9 +38,9 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
@@ -366,12 +367,10 @@ public final class Gateway implements Monitored, AutoCloseable
 
     private void writePort()
     {
-        final Path file = context.dataDir().resolve(PORT_FILE_NAME);
-        final Path written = context.dataDir().resolve(PORT_FILE_NAME + ".tmp");
         try
         {
-            Files.writeString(written, server.port() + System.lineSeparator());
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            SyncedFiles.replace(context.dataDir().resolve(PORT_FILE_NAME),
+                (server.port() + System.lineSeparator()).getBytes(StandardCharsets.US_ASCII));
         }
         catch (final IOException e)
         {

@@ -2,6 +2,7 @@ package io.gavel.reporter;
 
 import io.gavel.format.Directories;
 import io.gavel.format.Sha256;
+import io.gavel.format.SyncedFiles;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.report.Format;
@@ -14,7 +15,6 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-import static io.gavel.format.SyncedFiles.sync;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -85,8 +84,7 @@ final class DayFiles
             {
                 fileOnce(day);
                 final Path next = directory.resolve(".written.new");
-                writeSynced(next, day.id() + " " + day.name() + "\n");
-                Files.move(next, mark, StandardCopyOption.ATOMIC_MOVE);
+                SyncedFiles.move(Files.writeString(next, day.id() + " " + day.name() + "\n"), mark);
                 filedName = day.name();
                 filedDayId = day.id();
             }
@@ -115,8 +113,7 @@ final class DayFiles
             write(day, draft);
         }
         while (epoch != read(ledger -> ledger.reached().epoch()));
-        Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
+        SyncedFiles.move(draft, folder);
     }
 
     private <T> T read(final Function<LedgerReader, T> question)
@@ -141,7 +138,7 @@ final class DayFiles
                 checksums.append(write(kind, query, draft.resolve(name))).append("  ").append(name).append('\n');
             }
         }
-        writeSynced(draft.resolve(CHECKSUMS), checksums.toString());
+        Files.writeString(draft.resolve(CHECKSUMS), checksums.toString());
         try (Stream<Path> files = Files.list(draft))
         {
             for (final Path file : files.toList())
@@ -149,7 +146,6 @@ final class DayFiles
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
             }
         }
-        sync(draft);
     }
 
     /** Gives the file's SHA-256. */
@@ -161,13 +157,7 @@ final class DayFiles
         {
             reports.write(kind, query, Format.CSV, out);
         }
-        sync(file);
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static void writeSynced(final Path file, final String text) throws IOException
-    {
-        sync(Files.writeString(file, text));
     }
 
     private final class QuickGzip extends GZIPOutputStream

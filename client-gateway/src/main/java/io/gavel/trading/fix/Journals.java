@@ -1,8 +1,9 @@
 package io.gavel.trading.fix;
 
+import io.gavel.format.SyncedFiles;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -27,9 +28,9 @@ final class Journals
     {
         Files.deleteIfExists(link);
         final JournalFile file = link(link);
-        try (FileChannel directory = FileChannel.open(link.getParent()))
+        try
         {
-            directory.force(true);
+            SyncedFiles.sync(link.getParent());
             return file;
         }
         catch (final IOException e)

@@ -49,10 +49,8 @@ public final class SessionRegistry
         {
             Directories.create(directory);
             versionFile.mark();
-            // A temporary file is readable by its owner alone.
-            final Path draft = Files.createTempFile(directory, null, null);
-            Files.write(draft, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session));
-            SyncedFiles.move(draft, directory.resolve(session.compId + SUFFIX));
+            SyncedFiles.replaceSecret(directory.resolve(session.compId + SUFFIX),
+                JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session));
         }
         catch (final IOException e)
         {

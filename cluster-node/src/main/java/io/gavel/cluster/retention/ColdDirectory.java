@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -234,8 +233,7 @@ public final class ColdDirectory
             Files.move(file, aside);
             warnings.accept(file + " was damaged, or of another venue or epoch: it is " + aside.getFileName() + " now");
         }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        SyncedFiles.sync(file.getParent());
+        SyncedFiles.move(draft, file);
         SyncedFiles.sync(dir);
     }
 

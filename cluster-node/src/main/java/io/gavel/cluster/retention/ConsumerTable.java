@@ -1,19 +1,20 @@
 package io.gavel.cluster.retention;
 
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.format.SyncedFiles;
 import io.gavel.venue.ConsumerPlace;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * The named consumers that a node knows, and its file of them. The nodes exchange their tables, and the newer row of a
@@ -195,10 +196,8 @@ final class ConsumerTable
             lines = lines();
             saveMs = nowMs;
         }
-        final Path draft = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.write(draft, lines, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.SYNC);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        final String text = lines.stream().map((line) -> line + "\n").collect(Collectors.joining());
+        SyncedFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
         synchronized (this)
         {
             isChanged = !lines.equals(lines());

@@ -1,5 +1,6 @@
 package io.gavel.gateway.book;
 
+import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.process.Threads;
@@ -14,7 +15,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -279,8 +279,7 @@ public final class CheckpointFile
             }
             write(checked, Unpooled.copyInt(0));
             write(checked, Unpooled.copyLong(checked.getChecksum().getValue()));
-            out.getFD().sync();
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            SyncedFiles.move(written, file);
             position = at.position();
         }
         catch (final IOException | InterruptedException e)

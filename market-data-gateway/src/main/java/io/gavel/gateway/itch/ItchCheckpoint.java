@@ -1,5 +1,6 @@
 package io.gavel.gateway.itch;
 
+import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.schema.TradingPhase;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -129,9 +129,8 @@ record ItchCheckpoint(Checkpoint place, SessionState state)
             out.flush();
             out.writeLong(checked.getChecksum().getValue());
             out.flush();
-            file.getFD().sync();
         }
-        Files.move(written, directory.resolve(FILE_NAME), StandardCopyOption.ATOMIC_MOVE);
+        SyncedFiles.move(written, directory.resolve(FILE_NAME));
     }
 
     private void writeSession(final DataOutputStream out) throws IOException

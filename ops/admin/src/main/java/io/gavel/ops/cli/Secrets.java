@@ -8,6 +8,7 @@ import io.gavel.venue.ScramSha256;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -54,10 +55,7 @@ public final class Secrets
     /** Makes or replaces a file in one step, readable by its owner only. It survives a power cut. */
     public static void write(final Path file, final String text) throws IOException
     {
-        final Path written = Files.createTempFile(file.toAbsolutePath().getParent(), ".secret", ".tmp",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(written, text);
-        SyncedFiles.move(written, file);
+        SyncedFiles.replaceSecret(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
