@@ -24,10 +24,7 @@ public record Transaction(Connection connection, boolean isPostgres)
     /** Makes something of each row. */
     public <T> List<T> list(final Sql.Mapper<T> mapper, final String sql, final Object... values) throws SQLException
     {
-        try (PreparedStatement query = connection.prepareStatement(sql))
-        {
-            return Sql.list(bind(query, Arrays.asList(values)), mapper);
-        }
+        return Sql.list(connection, mapper, sql, Arrays.asList(values));
     }
 
     /** The first column of the first row, where there is one. */
@@ -39,10 +36,7 @@ public record Transaction(Connection connection, boolean isPostgres)
     /** Returns how many rows were changed. */
     public int update(final String sql, final Object... values) throws SQLException
     {
-        try (PreparedStatement statement = connection.prepareStatement(sql))
-        {
-            return bind(statement, Arrays.asList(values)).executeUpdate();
-        }
+        return Sql.update(connection, sql, Arrays.asList(values));
     }
 
     /** Runs a statement once for each row of values. */
@@ -56,7 +50,7 @@ public record Transaction(Connection connection, boolean isPostgres)
         {
             for (final List<?> values : rows)
             {
-                bind(statement, values).addBatch();
+                Sql.bind(statement, values).addBatch();
             }
             statement.executeBatch();
         }
@@ -98,14 +92,5 @@ public record Transaction(Connection connection, boolean isPostgres)
     String skipLocked()
     {
         return isPostgres ? " FOR UPDATE SKIP LOCKED" : "";
-    }
-
-    private static PreparedStatement bind(final PreparedStatement statement, final List<?> values) throws SQLException
-    {
-        for (int i = 0; i < values.size(); i++)
-        {
-            statement.setObject(i + 1, values.get(i));
-        }
-        return statement;
     }
 }

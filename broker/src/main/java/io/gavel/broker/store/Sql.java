@@ -1,13 +1,13 @@
 package io.gavel.broker.store;
 
+import io.gavel.trading.records.Statements;
+
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class Sql
 {
     private final Connection connection;
-    private final Map<String, PreparedStatement> statements = new HashMap<>();
+    private final Statements statements;
     private final Map<Table<?>, Rows<?>> tables = new LinkedHashMap<>();
     private long writes;
 
@@ -38,6 +38,7 @@ public final class Sql
     Sql(final Connection connection)
     {
         this.connection = connection;
+        statements = new Statements(connection, (what, cause) -> new Failure(cause));
     }
 
     /** The rows of a query. It sees what this transaction has put into {@link #rows}. */
@@ -56,14 +57,7 @@ public final class Sql
     public int update(final String statement, final Object... arguments)
     {
         writes++;
-        try
-        {
-            return bind(statement, Columns.of(arguments)).executeUpdate();
-        }
-        catch (final SQLException e)
-        {
-            throw new Failure(e);
-        }
+        return statements.updateAndCount(statement, Columns.of(arguments).toArray());
     }
 
     /** A table's rows by their keys. Only for use inside {@link Database#write}. */
@@ -75,36 +69,12 @@ public final class Sql
 
     <T> List<T> select(final Class<T> type, final String query, final List<Object> values)
     {
-        try (ResultSet rows = bind(query, values).executeQuery())
-        {
-            final List<T> all = new ArrayList<>();
-            while (rows.next())
-            {
-                all.add(Columns.read(rows, type));
-            }
-            return all;
-        }
-        catch (final SQLException e)
-        {
-            throw new Failure(e);
-        }
+        return statements.list(row -> Columns.read(row, type), query, values.toArray());
     }
 
     void batch(final String statement, final Collection<? extends Record> rows)
     {
-        try
-        {
-            for (final Record row : rows)
-            {
-                bind(statement, Columns.of(row)).addBatch();
-            }
-            statements.get(statement).executeBatch();
-        }
-        catch (final SQLException e)
-        {
-            statements.remove(statement);
-            throw new Failure(e);
-        }
+        statements.updateEach(statement, rows, row -> Columns.of(row).toArray());
     }
 
     List<String> columnsOf(final String table)
@@ -149,20 +119,5 @@ public final class Sql
     Connection connection()
     {
         return connection;
-    }
-
-    private PreparedStatement bind(final String text, final List<Object> values) throws SQLException
-    {
-        PreparedStatement statement = statements.get(text);
-        if (statement == null)
-        {
-            statement = connection.prepareStatement(text);
-            statements.put(text, statement);
-        }
-        for (int i = 0; i < values.size(); i++)
-        {
-            statement.setObject(i + 1, values.get(i));
-        }
-        return statement;
     }
 }

@@ -4,8 +4,8 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.MergedPlace;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 
 /**
  * The place in the event stream that the rows of other tables reach. It is written in one transaction with them.
@@ -84,12 +84,8 @@ public record Progress(String table, boolean hasEpoch, boolean hasShards)
         if (hasShards && null != reached.merged())
         {
             Sql.update(connection, "DELETE FROM " + table + "_shards");
-            try (PreparedStatement row = connection.prepareStatement("INSERT INTO " + table + "_shards VALUES (?, ?)"))
-            {
-                row.setLong(1, reached.eventSeq());
-                row.setString(2, reached.merged().text());
-                row.executeUpdate();
-            }
+            Sql.update(connection, "INSERT INTO " + table + "_shards VALUES (?, ?)",
+                List.of(reached.eventSeq(), reached.merged().text()));
         }
         connection.commit();
     }

@@ -9,7 +9,6 @@ import io.gavel.schema.CorporateActionType;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -33,17 +32,12 @@ final class ActionRows
 
     static void begin(final Connection connection, final CorporateActionBeganDecoder event) throws SQLException
     {
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO corporate_action (begin_seq, " +
-            "end_seq, action_id, type, new_shares, old_shares, cash_amount, cash_decimals, cash_asset_id, time_ns, " +
-            "asset_id, asset, new_asset) VALUES (?, 0, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"))
-        {
-            Sql.bind(insert, event.eventSeq(), event.actionId(), event.actionType().value(), event.newShares(),
-                event.oldShares(), event.cashAmount(), event.cashDecimals(), event.cashAssetId(), event.timeNs(),
-                event.assetId());
-            insert.setString(11, event.symbol());
-            insert.setString(12, event.newSymbol());
-            insert.executeUpdate();
-        }
+        Sql.update(connection, "INSERT INTO corporate_action (begin_seq, end_seq, action_id, type, new_shares, " +
+            "old_shares, cash_amount, cash_decimals, cash_asset_id, time_ns, asset_id, asset, new_asset) " +
+            "VALUES (?, 0, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            List.of(event.eventSeq(), event.actionId(), event.actionType().value(), event.newShares(),
+            event.oldShares(), event.cashAmount(), event.cashDecimals(), event.cashAssetId(), event.timeNs(),
+            event.assetId(), event.symbol(), event.newSymbol()));
     }
 
     static void end(final Connection connection, final CorporateActionEndedDecoder event) throws SQLException

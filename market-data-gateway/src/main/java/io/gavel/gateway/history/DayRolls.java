@@ -3,13 +3,13 @@ package io.gavel.gateway.history;
 import io.gavel.gateway.projection.Sql;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Gives trades without a calendar their date, by the venue's roll. It keeps the day at hand. For one thread. */
@@ -43,13 +43,8 @@ final class DayRolls
 
     void insert(final Connection connection, final long eventSeq) throws SQLException
     {
-        try (PreparedStatement insert = Sql.bind(
-            connection.prepareStatement("INSERT INTO day_roll (event_seq, second, zone) VALUES (?, ?, ?)"),
-            eventSeq, dayEnd.time().toSecondOfDay()))
-        {
-            insert.setString(3, dayEnd.zone().getId());
-            insert.executeUpdate();
-        }
+        Sql.update(connection, "INSERT INTO day_roll (event_seq, second, zone) VALUES (?, ?, ?)",
+            List.of(eventSeq, dayEnd.time().toSecondOfDay(), dayEnd.zone().getId()));
     }
 
     /**

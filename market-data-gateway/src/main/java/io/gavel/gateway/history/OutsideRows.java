@@ -2,13 +2,10 @@ package io.gavel.gateway.history;
 
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Succession;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.venue.Listing;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import java.util.List;
 
 /**
  * The numbers under which a history has outside instruments. They are the database's own, since each of the gateways
@@ -26,40 +23,24 @@ final class OutsideRows
     /** 0, which has no rows, where it has never traded. */
     static int find(final Connection connection, final Listing listing)
     {
-        try (PreparedStatement query = prepare(connection, listing,
-            "SELECT instrument_id FROM listing WHERE tick_size = ? AND lot_size = ? AND symbol = ?");
-            ResultSet row = query.executeQuery())
-        {
-            return row.next() ? row.getInt(1) : 0;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot look " + listing.symbol() + " up", e);
-        }
+        return Sql.call("cannot look " + listing.symbol() + " up", () -> Sql.list(connection, row -> row.getInt(1),
+            "SELECT instrument_id FROM listing WHERE tick_size = ? AND lot_size = ? AND symbol = ?", key(listing)))
+            .stream().findFirst().orElse(0);
     }
 
     /** For the writer. */
     static int findOrAdd(final Connection connection, final Listing listing)
     {
-        try (PreparedStatement insert = prepare(connection, listing,
+        Sql.run("cannot add " + listing.symbol(), () -> Sql.update(connection,
             "INSERT INTO listing (instrument_id, tick_size, lot_size, symbol) VALUES " +
-            "((SELECT COALESCE(MAX(instrument_id), 0) + 1 FROM listing), ?, ?, ?) ON CONFLICT DO NOTHING"))
-        {
-            insert.executeUpdate();
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot add " + listing.symbol(), e);
-        }
+            "((SELECT COALESCE(MAX(instrument_id), 0) + 1 FROM listing), ?, ?, ?) ON CONFLICT DO NOTHING",
+            key(listing)));
         return find(connection, listing);
     }
 
-    private static PreparedStatement prepare(final Connection connection, final Listing listing, final String sql)
-        throws SQLException
+    private static List<?> key(final Listing listing)
     {
-        final PreparedStatement statement = connection.prepareStatement(sql);
-        Sql.bind(statement, listing.tickSize(), listing.lotSize()).setString(3, listing.symbol());
-        return statement;
+        return List.of(listing.tickSize(), listing.lotSize(), listing.symbol());
     }
 
     /** The same instruments under the database's numbers. Those of our own venue have theirs already. */

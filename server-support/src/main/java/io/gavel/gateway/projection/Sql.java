@@ -8,8 +8,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
-/** Statements whose parameters are all numbers. */
+/** Runs statements. Their parameters are numbers, or a list of any values that the driver takes. */
 public final class Sql
 {
     /** Statements that give a result. */
@@ -67,6 +68,16 @@ public final class Sql
         return statement;
     }
 
+    /** The same for values of any type. */
+    public static PreparedStatement bind(final PreparedStatement statement, final List<?> values) throws SQLException
+    {
+        for (int i = 0; i < values.size(); i++)
+        {
+            statement.setObject(i + 1, values.get(i));
+        }
+        return statement;
+    }
+
     /** Executes statements, one after the other. */
     public static void execute(final Connection connection, final String... statements) throws SQLException
     {
@@ -82,9 +93,15 @@ public final class Sql
     /** Returns how many rows were changed. */
     public static int update(final Connection connection, final String sql, final long... values) throws SQLException
     {
-        try (PreparedStatement statement = bind(connection.prepareStatement(sql), values))
+        return update(connection, sql, LongStream.of(values).boxed().toList());
+    }
+
+    /** The same for values of any type. */
+    public static int update(final Connection connection, final String sql, final List<?> values) throws SQLException
+    {
+        try (PreparedStatement statement = connection.prepareStatement(sql))
         {
-            return statement.executeUpdate();
+            return bind(statement, values).executeUpdate();
         }
     }
 
@@ -99,9 +116,16 @@ public final class Sql
     public static <T> List<T> list(final Connection connection, final Mapper<T> mapper, final String sql,
         final long... values) throws SQLException
     {
-        try (PreparedStatement query = bind(connection.prepareStatement(sql), values))
+        return list(connection, mapper, sql, LongStream.of(values).boxed().toList());
+    }
+
+    /** The same for values of any type. */
+    public static <T> List<T> list(final Connection connection, final Mapper<T> mapper, final String sql,
+        final List<?> values) throws SQLException
+    {
+        try (PreparedStatement query = connection.prepareStatement(sql))
         {
-            return list(query, mapper);
+            return list(bind(query, values), mapper);
         }
     }
 

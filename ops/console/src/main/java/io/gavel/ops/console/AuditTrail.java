@@ -14,16 +14,15 @@ import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Who did what, when, why and with which result, in an SQLite file. For any thread. */
 final class AuditTrail implements AutoCloseable
@@ -80,9 +79,8 @@ final class AuditTrail implements AutoCloseable
     {
     }
 
-    private interface Work<T>
+    private record Sender(String who, long rows)
     {
-        T run() throws SQLException;
     }
 
     AuditTrail(final Path file) throws IOException
@@ -199,19 +197,14 @@ final class AuditTrail implements AutoCloseable
     /** Gives false where no sender has too many rows. Row -1 says whose went last, and up to when. */
     private boolean trimBusiestSender(final int count) throws SQLException
     {
-        final String who;
-        final long spare;
-        try (PreparedStatement query = prepare(
+        final List<Sender> busiest = list(row -> new Sender(row.getString(1), row.getLong(2)),
             "SELECT who, COUNT(*) FROM audit WHERE " + IS_ANYBODYS + " GROUP BY who ORDER BY 2 DESC LIMIT 1");
-            ResultSet row = query.executeQuery())
+        if (busiest.isEmpty() || busiest.get(0).rows <= ROWS_OF_SENDER_KEPT)
         {
-            if (!row.next() || row.getLong(2) <= ROWS_OF_SENDER_KEPT)
-            {
-                return false;
-            }
-            who = row.getString(1);
-            spare = Math.min(count, row.getLong(2) - ROWS_OF_SENDER_KEPT);
+            return false;
         }
+        final String who = busiest.get(0).who;
+        final long spare = Math.min(count, busiest.get(0).rows - ROWS_OF_SENDER_KEPT);
         final String oldest =
             " FROM (SELECT id, time_ns FROM audit WHERE who = ? AND " + IS_ANYBODYS + " ORDER BY time_ns LIMIT ?)";
         update("REPLACE INTO audit (id, time_ns, who, source, action, detail, why, outcome, result, event_seq) " +
@@ -244,14 +237,8 @@ final class AuditTrail implements AutoCloseable
 
     Optional<String> name(final String id)
     {
-        return transaction(() ->
-        {
-            try (PreparedStatement query = prepare("SELECT name FROM names WHERE id = ?", id);
-                ResultSet row = query.executeQuery())
-            {
-                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-            }
-        });
+        return transaction(() -> list(row -> row.getString(1), "SELECT name FROM names WHERE id = ?", id))
+            .stream().findFirst();
     }
 
     Checkpoint reached()
@@ -269,23 +256,16 @@ final class AuditTrail implements AutoCloseable
     /** The newest entries that have a text anywhere, in upper or lower case. */
     List<Entry> find(final String text, final long skipped, final int limit)
     {
-        return transaction(() ->
-        {
-            try (PreparedStatement query = prepare("SELECT * FROM audit WHERE instr(lower(concat_ws(' ', who, " +
-                "source, action, detail, why, outcome, result)), lower(?)) ORDER BY time_ns DESC, id DESC " +
-                "LIMIT ? OFFSET ?", text, limit, skipped);
-                ResultSet row = query.executeQuery())
-            {
-                final List<Entry> entries = new ArrayList<>();
-                while (row.next())
-                {
-                    entries.add(new Entry(row.getLong("time_ns"), row.getString("who"), row.getString("source"),
-                        row.getString("action"), row.getString("detail"), row.getString("why"),
-                        Outcome.valueOf(row.getString("outcome")), row.getString("result"), row.getLong("event_seq")));
-                }
-                return entries;
-            }
-        });
+        return transaction(() -> list(AuditTrail::entry, "SELECT * FROM audit WHERE instr(lower(concat_ws(' ', who, " +
+            "source, action, detail, why, outcome, result)), lower(?)) ORDER BY time_ns DESC, id DESC " +
+            "LIMIT ? OFFSET ?", text, limit, skipped));
+    }
+
+    private static Entry entry(final ResultSet row) throws SQLException
+    {
+        return new Entry(row.getLong("time_ns"), row.getString("who"), row.getString("source"),
+            row.getString("action"), row.getString("detail"), row.getString("why"),
+            Outcome.valueOf(row.getString("outcome")), row.getString("result"), row.getLong("event_seq"));
     }
 
     private void insert(final Entry entry, final int shardId) throws SQLException
@@ -298,24 +278,22 @@ final class AuditTrail implements AutoCloseable
 
     private int update(final String sql, final Object... values) throws SQLException
     {
-        try (PreparedStatement statement = prepare(sql, values))
-        {
-            return statement.executeUpdate();
-        }
+        return Sql.update(connection, sql, printable(values));
     }
 
-    private PreparedStatement prepare(final String sql, final Object... values) throws SQLException
+    private <T> List<T> list(final Sql.Mapper<T> mapper, final String sql, final Object... values) throws SQLException
     {
-        final PreparedStatement statement = connection.prepareStatement(sql);
-        for (int i = 0; i < values.length; i++)
-        {
-            statement.setObject(i + 1, values[i] instanceof String text ?
-                text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)).replaceAll("\\p{C}", "?") : values[i]);
-        }
-        return statement;
+        return Sql.list(connection, mapper, sql, printable(values));
     }
 
-    private synchronized <T> T transaction(final Work<T> work)
+    /** Cuts long texts short, and replaces their control characters. */
+    private static List<Object> printable(final Object[] values)
+    {
+        return Stream.of(values).map(value -> value instanceof String text ?
+            text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)).replaceAll("\\p{C}", "?") : value).toList();
+    }
+
+    private synchronized <T> T transaction(final Sql.Query<T> work)
     {
         try
         {
@@ -323,7 +301,7 @@ final class AuditTrail implements AutoCloseable
             {
                 connect();
             }
-            final T result = work.run();
+            final T result = work.call();
             connection.commit();
             return result;
         }
