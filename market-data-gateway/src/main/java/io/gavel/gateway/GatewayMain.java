@@ -3,10 +3,10 @@ package io.gavel.gateway;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.monitoring.LogFormat;
 import io.gavel.names.JvmNames;
+import io.gavel.process.ShutdownHook;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
 
 /**
  * Runs a gateway until the process is told to end. Takes the path of a properties file, or nothing where system
@@ -46,16 +46,11 @@ public final class GatewayMain
             exit(e);
             return;
         }
-        final CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() ->
-        {
-            gateway.close();
-            ended.countDown();
-        }, "gateway-shutdown"));
+        ShutdownHook.add("gateway", gateway::close);
         System.out.println("gateway listening on " + gateway.url());
         // Not on the history's thread, which the shutdown waits for.
         gateway.refusal().thenAcceptAsync(GatewayMain::exit);
-        ended.await();
+        Thread.currentThread().join();
     }
 
     private static void exit(final RuntimeException reason)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.process.ShutdownHook;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
@@ -126,8 +127,7 @@ final class Build
     {
         final Subprocess process = new Subprocess(launcher.toString(), "bench").arguments(arguments)
             .arguments(List.of("--json")).output(printed, log).start();
-        final Thread onExit = new Thread(() -> end(process));
-        Runtime.getRuntime().addShutdownHook(onExit);
+        final ShutdownHook hook = ShutdownHook.add("bench", () -> end(process));
         try
         {
             if (!process.endsWithin(Duration.ofMinutes(STEP_MINUTES_MAX)))
@@ -138,7 +138,7 @@ final class Build
         finally
         {
             end(process);
-            Runtime.getRuntime().removeShutdownHook(onExit);
+            hook.close();
         }
         return process.status();
     }

@@ -16,6 +16,7 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.process.Jvm;
+import io.gavel.process.ShutdownHook;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class ClusterDay
         try (LocalVenue venue = LocalVenue.start(context))
         {
             final Subprocess backup = startBackup(venue);
-            Runtime.getRuntime().addShutdownHook(new Thread(backup::kill, "backup-end"));
+            ShutdownHook.add("backup", backup::kill);
             try (backup; OrderLoad load = new OrderLoad(venue, shape, new AnswerTimes(0)))
             {
                 for (int tenth = 0; tenth < DayFigures.TENTHS; tenth++)

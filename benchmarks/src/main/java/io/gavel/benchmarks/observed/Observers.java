@@ -9,6 +9,7 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.process.Jvm;
+import io.gavel.process.ShutdownHook;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class Observers implements AutoCloseable
             "--port=" + port, "--metrics-port=" + (port + 1), "--data=" + venue.directory().resolve("observer"))
             .log(venue.directory().resolve("observer.log")).start();
         // A paused process would not notice that its parent is gone.
-        Runtime.getRuntime().addShutdownHook(new Thread(console::kill));
+        ShutdownHook.add("console", console::kill);
     }
 
     /** The console's process. */

@@ -8,6 +8,7 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.process.ShutdownHook;
 import io.gavel.process.Subprocess;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.venue.Members;
@@ -64,7 +65,7 @@ final class UpVenue implements AutoCloseable
             file = VenueFile.read(folder.resolve(VenueFile.NAME));
             up.start();
             // A signal to this process alone would leave the venue running.
-            Runtime.getRuntime().addShutdownHook(new Thread(this::close, "venue-end"));
+            ShutdownHook.add("venue", this::close);
             awaitOpen();
         }
         catch (final IOException | InterruptedException | RuntimeException e)

@@ -2,6 +2,7 @@ package io.gavel.broker.maker;
 
 import io.gavel.client.GavelClient;
 import io.gavel.itch.receiver.ItchReceiver;
+import io.gavel.process.ShutdownHook;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -80,11 +81,11 @@ public abstract class MakerCommand implements Callable<Integer>
         final ItchReceiver.Context lines = feed.context(() -> gateway(settings.symbol));
         final Maker maker = new Maker(settings, strategy, logon(), lines, Maker.systemClock());
         final CompletableFuture<Void> end = new CompletableFuture<>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() ->
+        ShutdownHook.add("maker", () ->
         {
             isEnding = true;
             end.completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS).join();
-        }));
+        });
         if (duration != null)
         {
             CompletableFuture.delayedExecutor(duration.toMillis(), TimeUnit.MILLISECONDS)

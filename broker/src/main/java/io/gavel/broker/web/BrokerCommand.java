@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import io.gavel.process.ShutdownHook;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -59,7 +60,7 @@ public final class BrokerCommand
             settings.metricsHost = metricsHost;
             try (BrokerServer server = BrokerServer.start(settings))
             {
-                Runtime.getRuntime().addShutdownHook(new Thread(server::close, "broker-signal"));
+                ShutdownHook.add("broker", server::close);
                 spec.commandLine().getOut().println(isJson ?
                     Json.MAPPER.writeValueAsString(Map.of("url", server.url())) : "The broker serves " + server.url());
                 spec.commandLine().getOut().flush();

@@ -10,6 +10,7 @@ import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.process.ShutdownHook;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -102,12 +104,11 @@ public final class BackupCommand extends ServerCommand
             throw output.wrongArgument("--config and --shard both name a cluster: leave one out");
         }
         node = config == null ? null : NodeConfiguration.settings(config, output);
-        final Runnable closing = () -> CloseHelper.closeAll(copies.values());
-        final Thread hook = new Thread(closing, "backup-shutdown");
-        try
+        final Closeable closing = () -> CloseHelper.closeAll(copies.values());
+        final ShutdownHook hook = ShutdownHook.add("backup", () -> CloseHelper.close(closing));
+        try (hook; closing)
         {
             begin(0, node == null ? venue.members(output) : node.members());
-            Runtime.getRuntime().addShutdownHook(hook);
             // Shard 0 has the map, but it may be down.
             for (final Map.Entry<Integer, VenueFile.Shard> known :
                 (node == null ? venue.venue(output).shards() : Map.<Integer, VenueFile.Shard>of()).entrySet())
@@ -124,16 +125,11 @@ public final class BackupCommand extends ServerCommand
                 "backup", new BackupMonitor(dir, () -> copies.values().stream().map(copy -> copy.report).toList(),
                 () -> copies.values().stream().mapToLong(copy -> copy.refusedFrames()).sum()), output,
                 this::follow);
-            Runtime.getRuntime().removeShutdownHook(hook);
             if (!failed().isEmpty())
             {
                 throw new CommandFailure("the copy of " + ShardCalls.named(failed()) + " has failed");
             }
             return 0;
-        }
-        finally
-        {
-            closing.run();
         }
     }
 

@@ -16,6 +16,7 @@ import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.report.ReportsPlace;
 import io.gavel.ops.report.ShardReportsOption;
+import io.gavel.process.ShutdownHook;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.trading.ClientGateway;
@@ -144,13 +145,13 @@ public final class ClientGatewayServeCommand extends ServerCommand
         final BlockingQueue<RuntimeException> failures = new ArrayBlockingQueue<>(1);
         try (ClientGateway gateway = ClientGateway.launch(settings(failures)))
         {
-            Runtime.getRuntime().addShutdownHook(new Thread(() ->
+            ShutdownHook.add("client-gateway", () ->
             {
                 try (gateway)
                 {
                     gateway.drain(drain);
                 }
-            }, "client-gateway-shutdown"));
+            });
             gateway.refusal().thenAccept(failures::offer);
             metrics.serveDuring("client-gateway", gateway, output, () ->
             {

@@ -73,17 +73,12 @@ public final class DropCopyServeCommand extends ServerCommand
         output.checkRange("--readers", readers, 1, READERS_MAX);
         final Retention kept = StoreSizeConverter.retention("--records-days", recordsDays, recordsBytes, output);
         final Members members = venue.members(output);
-        try (DropCopyServer server = launch(members, kept))
+        final DropCopyServer server = launch(members, kept);
+        serve("drop-copy", server, server::close, () ->
         {
-            final Thread hook = new Thread(server::close, "drop-copy-shutdown");
-            Runtime.getRuntime().addShutdownHook(hook);
-            metrics.serveDuring("drop-copy", server, output, () ->
-            {
-                output.print(Output.object().put("url", server.url()), "drop copy listening on " + server.url());
-                Thread.sleep(lifeMs());
-                Runtime.getRuntime().removeShutdownHook(hook);
-            });
-        }
+            output.print(Output.object().put("url", server.url()), "drop copy listening on " + server.url());
+            Thread.sleep(lifeMs());
+        });
         return 0;
     }
 

@@ -11,6 +11,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ShardOption;
+import io.gavel.process.ShutdownHook;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
@@ -173,12 +174,12 @@ public final class KafkaExportCommand extends ServerCommand
     private void export(final KafkaExporter exporter) throws InterruptedException
     {
         final CompletableFuture<Void> end = exporter.start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() ->
+        ShutdownHook.add("kafka-export", () ->
         {
             exporter.close();
             // Meanwhile the nodes learn the last position, and the media driver's files go.
             closed.completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS).join();
-        }, "kafka-export-shutdown"));
+        });
         output.progress("exporting to " + prefix + ".public and " + prefix + ".private at " + bootstrap);
         if (null != duration)
         {

@@ -50,23 +50,18 @@ public final class ReporterCommand extends ServerCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        try (Reporter reporter = Reporter.launch(context()))
+        final Reporter reporter = Reporter.launch(context());
+        final BlockingQueue<String> stops = new LinkedBlockingQueue<>();
+        reporter.stopped().thenAccept(stops::add);
+        serve("reporter", reporter, reporter::close, () ->
         {
-            final Thread hook = new Thread(reporter::close, "reporter-shutdown");
-            Runtime.getRuntime().addShutdownHook(hook);
-            final BlockingQueue<String> stops = new LinkedBlockingQueue<>();
-            reporter.stopped().thenAccept(stops::add);
-            metrics.serveDuring("reporter", reporter, output, () ->
+            output.print(Output.object().put("data", data.toString()), "reporter writing to " + data);
+            final String stop = stops.poll(lifeMs(), TimeUnit.MILLISECONDS);
+            if (null != stop)
             {
-                output.print(Output.object().put("data", data.toString()), "reporter writing to " + data);
-                final String stop = stops.poll(lifeMs(), TimeUnit.MILLISECONDS);
-                Runtime.getRuntime().removeShutdownHook(hook);
-                if (null != stop)
-                {
-                    throw new CommandFailure(stop);
-                }
-            });
-        }
+                throw new CommandFailure(stop);
+            }
+        });
         return 0;
     }
 

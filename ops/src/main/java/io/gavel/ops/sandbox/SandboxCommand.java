@@ -8,6 +8,7 @@ import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.demo.DemoAccess;
 import io.gavel.ops.replay.Recording;
 import io.gavel.ops.yaml.YamlFile;
+import io.gavel.process.ShutdownHook;
 import io.gavel.sandbox.VenueClock;
 import io.gavel.sandbox.crowd.Crowd;
 import io.gavel.trading.http.WebServer;
@@ -99,10 +100,8 @@ public final class SandboxCommand extends GavelCommand
         final SandboxServer server = new SandboxServer(scenario, port, fixPort);
         final DemoAccess access = server.current().access();
         final Closeable accessFile = access.undoing(DemoAccess.ofProject());
-        final Runnable end = () -> CloseHelper.closeAll(accessFile, server);
-        final Thread hook = new Thread(end, "sandbox-signal");
-        Runtime.getRuntime().addShutdownHook(hook);
-        try
+        final ShutdownHook hook = ShutdownHook.add("sandbox", () -> CloseHelper.closeAll(accessFile, server));
+        try (hook; server; accessFile)
         {
             access.write(DemoAccess.ofProject());
             introduce(server.current());
@@ -112,11 +111,6 @@ public final class SandboxCommand extends GavelCommand
                 " events, with the business hash " + status.get("businessHash").asText() + "; " +
                 server.current().market());
             return 0;
-        }
-        finally
-        {
-            Runtime.getRuntime().removeShutdownHook(hook);
-            end.run();
         }
     }
 

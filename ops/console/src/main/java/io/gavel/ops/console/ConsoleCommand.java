@@ -61,10 +61,10 @@ public final class ConsoleCommand extends ServerCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        try (Console console = new Console(settings()))
+        try
         {
-            Runtime.getRuntime().addShutdownHook(new Thread(console::close, "console-shutdown"));
-            metrics.serveDuring("console", console, output, () ->
+            final Console console = new Console(settings());
+            serve("console", console, console::close, () ->
             {
                 output.print(Output.object().put("url", console.url()), "console listening on " + console.url());
                 Thread.sleep(lifeMs());

@@ -8,6 +8,7 @@ import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
+import io.gavel.process.ShutdownHook;
 import io.gavel.sandbox.crowd.Crowd;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -108,8 +109,7 @@ public final class DemoCommand extends GavelCommand
             }
             final Path pointer = VenuePointer.ofProject();
             accessFile = demo.access().undoing(pointer.resolveSibling(DemoAccess.FILE_NAME));
-            final Thread hook = new Thread(() -> onSignal(demo, pointer), "demo-signal");
-            Runtime.getRuntime().addShutdownHook(hook);
+            final ShutdownHook hook = ShutdownHook.add("demo", () -> onSignal(demo, pointer));
             demo.access().write(pointer.resolveSibling(DemoAccess.FILE_NAME));
             VenuePointer.write(pointer, demo.venue().venueFile());
             try
@@ -120,9 +120,8 @@ public final class DemoCommand extends GavelCommand
             }
             finally
             {
-                if (!isInterrupted)
+                if (hook.withdraw())
                 {
-                    Runtime.getRuntime().removeShutdownHook(hook);
                     removeFiles(demo, pointer);
                 }
             }

@@ -8,6 +8,7 @@ import io.gavel.gateway.Authority;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.process.ShutdownHook;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -66,7 +67,8 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     // Those of all shards.
     private final VenueChildren children = new VenueChildren();
     private final NewShards.Ports ports;
-    private final Thread shutdownHook = new Thread(this::endWithJvm, "local-venue-shutdown");
+    // Null for a further shard, which ends with the first.
+    private volatile ShutdownHook shutdownHook;
     private volatile String operatorPassword;
     private volatile Members members;
     private volatile FolderVenue runner;
@@ -112,7 +114,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     {
         final LocalVenue venue =
             new LocalVenue(context, ProcessDirectory.create(context.directoryParent, PREFIX), null);
-        Runtime.getRuntime().addShutdownHook(venue.shutdownHook);
+        venue.shutdownHook = ShutdownHook.add("local-venue", venue::endWithJvm);
         try
         {
             venue.startChildren();
@@ -737,11 +739,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     @Override
     public void close()
     {
-        try
-        {
-            Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        }
-        catch (final IllegalStateException e)
+        if (shutdownHook != null && !shutdownHook.withdraw())
         {
             // The JVM is ending: the hook does what follows here, and whoever comes second finds it done.
             context.progress("ending with the JVM");

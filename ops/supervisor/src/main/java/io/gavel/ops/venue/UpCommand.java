@@ -7,6 +7,7 @@ import io.gavel.ops.cli.Contexts;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.process.ShutdownHook;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,20 +68,18 @@ public final class UpCommand extends GavelCommand
             // Null on a machine that has only the nodes of further shards.
             final FolderVenue venue = folder.exists() ? open() : null;
             shards = new FolderShards(folder, leaderTimeout(), this::progress);
-            final Thread hook = new Thread(() -> end(venue), "up-signal");
-            Runtime.getRuntime().addShutdownHook(hook);
+            final ShutdownHook hook = ShutdownHook.add("up", () -> end(venue));
             try
             {
                 return venue == null ? runShards() : run(venue, first);
             }
             finally
             {
-                if (isEnding)
+                if (!hook.withdraw())
                 {
                     // The JVM ends with the hook. What the signal broke here is no failure to tell of.
                     Thread.currentThread().join();
                 }
-                Runtime.getRuntime().removeShutdownHook(hook);
                 end(venue);
             }
         }
