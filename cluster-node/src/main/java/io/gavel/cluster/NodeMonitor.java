@@ -6,6 +6,7 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
+import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.MonitorServer.Page;
@@ -62,9 +63,9 @@ record NodeMonitor(
     private Page healthPage()
     {
         final boolean isUp = isReady();
-        return Page.json(isUp ? 200 : 503, "{\"status\":\"" + (isUp ? "UP" : "DOWN") + "\",\"failedLogons\":" +
-            figures.failedLogons().count() + ",\"egressDropped\":" + figures.egressDroppedCount() + ",\"errors\":" +
-            errors.count() + "}");
+        return Page.json(isUp ? 200 : 503, new JsonObject().put("status", isUp ? "UP" : "DOWN")
+            .put("failedLogons", figures.failedLogons().count()).put("egressDropped", figures.egressDroppedCount())
+            .put("errors", errors.count()).toString());
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.gavel.cluster;
 import io.gavel.cluster.config.NodeOrder;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.storage.NodeFiles;
-import io.gavel.monitoring.LogFormat;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.MonitorServer.Page;
@@ -91,10 +90,9 @@ final class NodePages implements Monitored
     private Page status()
     {
         final Seat seat = runner.seat();
-        return Page.json(200, "{\"nodeId\":" + seat.nodeId() + NodeStatus.json(seat) + ",\"role\":\"" + runner.state() +
-            "\",\"copiesFrom\":" + LogFormat.quote(runner.copiesFrom().toString()) +
-            ",\"logPosition\":" + runner.figures().logPosition() + ",\"errors\":0,\"pid\":" +
-            ProcessHandle.current().pid() + "}");
+        return Page.json(200, NodeStatus.json(seat.nodeId(), seat).put("role", runner.state())
+            .put("copiesFrom", runner.copiesFrom()).put("logPosition", runner.figures().logPosition())
+            .put("errors", 0).put("pid", ProcessHandle.current().pid()).toString());
     }
 
     /** Only a copy that follows the venue, and that nobody takes for one of its members. */

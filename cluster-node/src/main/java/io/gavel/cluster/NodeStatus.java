@@ -20,7 +20,7 @@ import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.retention.Retention;
-import io.gavel.monitoring.LogFormat;
+import io.gavel.monitoring.JsonObject;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.io.File;
@@ -118,12 +118,11 @@ final class NodeStatus implements AutoCloseable
         return stalledHosts.get();
     }
 
-    /** The fields of a seat, each after a comma. */
-    static String json(final Seat seat)
+    /** The fields with which every status begins, also that of a node which only copies the venue. */
+    static JsonObject json(final int nodeId, final Seat seat)
     {
-        return ",\"members\":" + LogFormat.quote(new Membership(0, seat.members()).members().toString()) +
-            ",\"earlierMembers\":" + seat.earlier().stream().map((list) -> LogFormat.quote(list.toString())).toList() +
-            ",\"standby\":" + LogFormat.quote(seat.standby().toString());
+        return new JsonObject().put("nodeId", nodeId).put("members", new Membership(0, seat.members()).members())
+            .put("earlierMembers", seat.earlier()).put("standby", seat.standby());
     }
 
     boolean isLogInDoubt()
@@ -153,37 +152,33 @@ final class NodeStatus implements AutoCloseable
         final long commitPosition = counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, 0);
         final NodeStats.StateHash stateHash = figures.stateHash();
         final long logPosition = Math.max(logRecorded(), commitPosition);
-        final StringBuilder json = new StringBuilder(768)
-            .append("{\"nodeId\":").append(context.node().nodeId())
-            .append(json(host.seat()))
-            .append(",\"standbyLagMs\":").append(host.standbyLagMs())
-            .append(",\"mtu\":").append(mtuLength)
-            .append(",\"stalledHosts\":").append(stalledHosts().stream().map(LogFormat::quote).toList())
-            .append(",\"role\":\"").append(role()).append('"')
-            .append(",\"leadershipTermId\":").append(counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, -1))
-            .append(",\"logPosition\":").append(logPosition)
-            .append(",\"commitPosition\":").append(commitPosition)
-            .append(",\"snapshotLogPosition\":").append(snapshotLogPosition)
-            .append(",\"snapshotCount\":").append(snapshotCount)
-            .append(",\"snapshots\":").append(snapshots.json(figures.hidesOlderHashes()))
-            .append(",\"logRecordingId\":").append(logRecordingId)
-            .append(",\"commands\":").append(figures.commandCount())
-            .append(",\"openOrders\":").append(figures.tables().rows(TableUse.Table.ORDERS))
-            .append(",\"accounts\":").append(figures.tables().rows(TableUse.Table.ACCOUNTS))
-            .append(",\"eventSeq\":").append(figures.eventSeq())
-            .append(",\"eventPosition\":").append(figures.eventPosition())
-            .append(",\"eventRecordedPosition\":").append(figures.eventRecordedPosition())
-            .append(",\"sessions\":").append(figures.sessions())
-            .append(",\"stateHash\":\"")
-            .append(null == stateHash ? "" : String.format("%016x", stateHash.hash())).append('"')
-            .append(",\"businessHash\":\"")
-            .append(null == stateHash ? "" : String.format("%016x", stateHash.businessHash())).append('"')
-            .append(",\"stateHashLogPosition\":").append(null == stateHash ? -1 : stateHash.logPosition())
-            .append(",\"stateHashEventSeq\":").append(null == stateHash ? -1 : stateHash.eventSeq())
-            .append(",\"build\":\"").append(build.id()).append('"')
-            .append(",\"behaviourVersion\":").append(figures.behaviourVersion())
-            .append(",\"behaviourVersionMax\":").append(build.behaviourVersionMax())
-            .append(",\"durability\":\"").append(context.sizes().durability().text()).append('"');
+        final JsonObject json = json(context.node().nodeId(), host.seat())
+            .put("standbyLagMs", host.standbyLagMs())
+            .put("mtu", mtuLength)
+            .put("stalledHosts", stalledHosts())
+            .put("role", role())
+            .put("leadershipTermId", counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, -1))
+            .put("logPosition", logPosition)
+            .put("commitPosition", commitPosition)
+            .put("snapshotLogPosition", snapshotLogPosition)
+            .put("snapshotCount", snapshotCount)
+            .put("snapshots", snapshots.json(figures.hidesOlderHashes()))
+            .put("logRecordingId", logRecordingId)
+            .put("commands", figures.commandCount())
+            .put("openOrders", figures.tables().rows(TableUse.Table.ORDERS))
+            .put("accounts", figures.tables().rows(TableUse.Table.ACCOUNTS))
+            .put("eventSeq", figures.eventSeq())
+            .put("eventPosition", figures.eventPosition())
+            .put("eventRecordedPosition", figures.eventRecordedPosition())
+            .put("sessions", figures.sessions())
+            .put("stateHash", null == stateHash ? "" : String.format("%016x", stateHash.hash()))
+            .put("businessHash", null == stateHash ? "" : String.format("%016x", stateHash.businessHash()))
+            .put("stateHashLogPosition", null == stateHash ? -1 : stateHash.logPosition())
+            .put("stateHashEventSeq", null == stateHash ? -1 : stateHash.eventSeq())
+            .put("build", build.id())
+            .put("behaviourVersion", figures.behaviourVersion())
+            .put("behaviourVersionMax", build.behaviourVersionMax())
+            .put("durability", context.sizes().durability().text());
         appendCondition(json);
         figures.snapshotTimes().appendTo(json);
         figures.startTimes().appendTo(json);
@@ -191,41 +186,36 @@ final class NodeStatus implements AutoCloseable
         figures.shards().appendTo(json);
         figures.funding().appendTo(json);
         return json
-            .append(",\"logon\":").append(logon())
-            .append(",\"strict\":").append(strictness.isStrict())
-            .append(",\"oldCallers\":").append(strictness.oldCallers().stream().map(LogFormat::quote).toList())
-            .append(",\"refusedFollowers\":")
-            .append(strictness.refusedFollowers().stream().map(LogFormat::quote).toList())
-            .append(",\"errors\":").append(errors.count())
-            .append(",\"pid\":").append(ProcessHandle.current().pid())
-            .append(",\"uptimeMs\":").append(figures.startTimes().uptimeMs())
-            .append(",\"retention\":").append(retention.json())
-            .append('}').toString();
+            .put("logon", logon())
+            .put("strict", strictness.isStrict())
+            .put("oldCallers", strictness.oldCallers())
+            .put("refusedFollowers", strictness.refusedFollowers())
+            .put("errors", errors.count())
+            .put("pid", ProcessHandle.current().pid())
+            .put("uptimeMs", figures.startTimes().uptimeMs())
+            .put("retention", retention.json())
+            .toString();
     }
 
-    private void appendCondition(final StringBuilder json)
+    private void appendCondition(final JsonObject json)
     {
         final CommandTimes.Durations answers = figures.commandTimes().durations(CommandTimes.Stage.ANSWER);
-        json.append(",\"electionState\":\"")
-            .append(ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0))).append('"')
-            .append(",\"logInDoubt\":").append(isLogInDoubt())
-            .append(",\"machineTimeMs\":").append(System.currentTimeMillis())
-            .append(",\"clockAheadMs\":").append(figures.logClock().aheadMs())
-            .append(",\"elections\":").append(counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0))
-            .append(",\"snapshotAgeMs\":").append(snapshots.ageMs(figures.logClock().timeMs()))
-            .append(",\"diskFreeBytes\":").append(context.dataDisk().getUsableSpace())
-            .append(",\"diskTotalBytes\":").append(context.dataDisk().getTotalSpace())
-            .append(",\"capacity\":")
-            .append(figures.capacity().json(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory())))
-            .append(",\"version\":").append(LogFormat.quote(NodeBuild.version()))
-            .append(",\"lastError\":").append(LogFormat.quote(errors.lastError()))
-            .append(",\"orders\":").append(figures.results().orders())
-            .append(",\"trades\":").append(figures.trades())
-            .append(",\"rejects\":").append(figures.results().rejects())
-            .append(",\"answerUs\":{\"p50\":").append(answers.quantileUs(0.5))
-            .append(",\"p99\":").append(answers.quantileUs(0.99))
-            .append(",\"p999\":").append(answers.quantileUs(0.999))
-            .append(",\"max\":").append(answers.quantileUs(1)).append('}');
+        json.put("electionState", ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0)))
+            .put("logInDoubt", isLogInDoubt())
+            .put("machineTimeMs", System.currentTimeMillis())
+            .put("clockAheadMs", figures.logClock().aheadMs())
+            .put("elections", counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0))
+            .put("snapshotAgeMs", snapshots.ageMs(figures.logClock().timeMs()))
+            .put("diskFreeBytes", context.dataDisk().getUsableSpace())
+            .put("diskTotalBytes", context.dataDisk().getTotalSpace())
+            .put("capacity", figures.capacity().json(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory())))
+            .put("version", NodeBuild.version())
+            .put("lastError", errors.lastError())
+            .put("orders", figures.results().orders())
+            .put("trades", figures.trades())
+            .put("rejects", figures.results().rejects())
+            .put("answerUs", new JsonObject().put("p50", answers.quantileUs(0.5)).put("p99", answers.quantileUs(0.99))
+            .put("p999", answers.quantileUs(0.999)).put("max", answers.quantileUs(1)));
     }
 
     /** Bytes of log that the node has, committed or not. */
@@ -242,20 +232,14 @@ final class NodeStatus implements AutoCloseable
         return snapshots.ageMs(figures.logClock().timeMs());
     }
 
-    private String logon()
+    private JsonObject logon()
     {
         final FailedLogons failedLogons = figures.failedLogons();
-        final StringBuilder names = new StringBuilder();
-        for (final FailedLogons.Count count : failedLogons.most(NAMES_MAX))
-        {
-            // A participant's name has no letter that JSON would want escaped.
-            names.append(names.isEmpty() ? "" : ",")
-                .append('"').append(count.name()).append("\":").append(count.failures());
-        }
-        return "{\"failedLogons\":" + failedLogons.count() + ",\"failedLogonsByName\":{" + names +
-            "},\"framesRefused\":" + strictness.refusedFrames() +
-            ",\"logonsWithoutPlace\":" + sessions.refused() + ",\"sessionsEnded\":" + figures.sessionsEndedCount() +
-            ",\"egressDropped\":" + figures.egressDroppedCount() + "}";
+        final JsonObject names = new JsonObject();
+        failedLogons.most(NAMES_MAX).forEach((count) -> names.put(count.name(), count.failures()));
+        return new JsonObject().put("failedLogons", failedLogons.count()).put("failedLogonsByName", names)
+            .put("framesRefused", strictness.refusedFrames()).put("logonsWithoutPlace", sessions.refused())
+            .put("sessionsEnded", figures.sessionsEndedCount()).put("egressDropped", figures.egressDroppedCount());
     }
 
     /** Whether the node takes part in a cluster that has a leader. */

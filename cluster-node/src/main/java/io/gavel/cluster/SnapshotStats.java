@@ -5,6 +5,7 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.SnapshotSummary;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.monitoring.JsonObject;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,23 +67,18 @@ final class SnapshotStats
         return 0 == newestMs ? -1 : Math.max(0, logTimeMs - newestMs);
     }
 
-    /** The newest ones: a JSON array, newest first. Hashes that cover secrets may be left empty. */
-    String json(final boolean hidesOlderHashes)
+    /** The newest ones, newest first. Hashes that cover secrets may be left empty. */
+    List<JsonObject> json(final boolean hidesOlderHashes)
     {
-        final StringBuilder text = new StringBuilder("[");
-        for (final SnapshotSummary summary : shown)
-        {
-            final boolean isHidden = hidesOlderHashes && summary.coversSecrets();
-            text.append(text.length() > 1 ? "," : "")
-                .append("{\"logPosition\":").append(summary.logPosition())
-                .append(",\"leadershipTermId\":").append(summary.leadershipTermId())
-                .append(",\"timeNs\":").append(summary.timestampNs())
-                .append(",\"bytes\":").append(summary.bytes())
-                .append(",\"recordingId\":").append(summary.recordingId())
-                .append(",\"hash\":\"").append(isHidden ? "" : summary.hash())
-                .append("\",\"businessHash\":\"").append(isHidden ? "" : summary.businessHash())
-                .append("\",\"whole\":").append(summary.isWhole()).append('}');
-        }
-        return text.append(']').toString();
+        return shown.stream().map((summary) -> json(summary, hidesOlderHashes && summary.coversSecrets())).toList();
+    }
+
+    private static JsonObject json(final SnapshotSummary summary, final boolean isHidden)
+    {
+        return new JsonObject().put("logPosition", summary.logPosition())
+            .put("leadershipTermId", summary.leadershipTermId()).put("timeNs", summary.timestampNs())
+            .put("bytes", summary.bytes()).put("recordingId", summary.recordingId())
+            .put("hash", isHidden ? "" : summary.hash()).put("businessHash", isHidden ? "" : summary.businessHash())
+            .put("whole", summary.isWhole());
     }
 }

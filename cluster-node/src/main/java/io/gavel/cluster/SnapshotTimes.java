@@ -1,5 +1,7 @@
 package io.gavel.cluster;
 
+import io.gavel.monitoring.JsonObject;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -54,10 +56,8 @@ final class SnapshotTimes
     }
 
     /** Appends fields to a JSON object. */
-    void appendTo(final StringBuilder json)
+    void appendTo(final JsonObject json)
     {
-        json.append(",\"snapshotPauseMs\":").append(pauseMs)
-            .append(",\"snapshotBytes\":").append(bytes)
-            .append(",\"snapshotLoadMs\":").append(loadMs);
+        json.put("snapshotPauseMs", pauseMs).put("snapshotBytes", bytes).put("snapshotLoadMs", loadMs);
     }
 }

@@ -1,5 +1,7 @@
 package io.gavel.cluster;
 
+import io.gavel.monitoring.JsonObject;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -117,13 +119,13 @@ final class StartTimes
     }
 
     /** Appends a field to a JSON object. */
-    void appendTo(final StringBuilder json)
+    void appendTo(final JsonObject json)
     {
-        json.append(",\"start\":{");
+        final JsonObject start = new JsonObject();
         for (final Phase phase : Phase.values())
         {
-            json.append('"').append(phase.text).append("Ms\":").append(durationsMs.get(phase.ordinal())).append(',');
+            start.put(phase.text + "Ms", durationsMs.get(phase.ordinal()));
         }
-        json.append("\"logCommands\":").append(logCommands).append(",\"totalMs\":").append(totalMs()).append('}');
+        json.put("start", start.put("logCommands", logCommands).put("totalMs", totalMs()));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import io.gavel.monitoring.JsonObject;
 import org.junit.jupiter.api.Test;
 
 class SnapshotTimesTest
@@ -21,7 +22,7 @@ class SnapshotTimesTest
         times.onDuty();
         times.written(100);
         times.onDuty();
-        assertTrue(json().startsWith(",\"snapshotPauseMs\":-1,\"snapshotBytes\":100,"), json());
+        assertTrue(json().startsWith("{\"snapshotPauseMs\":-1,\"snapshotBytes\":100,"), json());
         isOver.set(true);
         times.onDuty();
         final String first = json();
@@ -32,7 +33,7 @@ class SnapshotTimesTest
 
     private String json()
     {
-        final StringBuilder json = new StringBuilder();
+        final JsonObject json = new JsonObject();
         times.appendTo(json);
         return json.toString();
     }

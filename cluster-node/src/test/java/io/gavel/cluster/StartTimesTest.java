@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.monitoring.JsonObject;
 import org.junit.jupiter.api.Test;
 
 /** The phases of a start, told once each. */
@@ -13,7 +14,7 @@ class StartTimesTest
 
     private String json()
     {
-        final StringBuilder json = new StringBuilder();
+        final JsonObject json = new JsonObject();
         times.appendTo(json);
         return json.toString();
     }
@@ -21,8 +22,8 @@ class StartTimesTest
     @Test
     void shouldTellWhichPhasesAreNotOver()
     {
-        assertEquals(",\"start\":{\"processMs\":120,\"filesMs\":-1,\"partsMs\":-1,\"stateMs\":-1,\"eventsMs\":-1," +
-            "\"electionMs\":-1,\"logMs\":-1,\"logCommands\":0,\"totalMs\":120}", json());
+        assertEquals("{\"start\":{\"processMs\":120,\"filesMs\":-1,\"partsMs\":-1,\"stateMs\":-1,\"eventsMs\":-1," +
+            "\"electionMs\":-1,\"logMs\":-1,\"logCommands\":0,\"totalMs\":120}}", json());
         assertFalse(times.isOver(StartTimes.Phase.FILES));
         times.end(StartTimes.Phase.FILES);
         assertTrue(times.isOver(StartTimes.Phase.FILES));

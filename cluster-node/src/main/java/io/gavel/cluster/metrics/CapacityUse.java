@@ -4,9 +4,11 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
+import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Stream;
 
 /** How much of the capacity is used, noted by the service's thread and read by any. */
 public final class CapacityUse
@@ -59,20 +61,17 @@ public final class CapacityUse
     }
 
     /** One JSON object, for a node whose heap holds so much. */
-    public String json(final long nodeMaxBytes)
+    public JsonObject json(final long nodeMaxBytes)
     {
-        final StringBuilder json = new StringBuilder("{\"bytes\":").append(capacityBytes)
-            .append(",\"usedBytes\":").append(usedBytes).append(",\"neededBytes\":").append(neededBytes)
-            .append(",\"nodeMaxBytes\":").append(nodeMaxBytes).append(",\"diskFull\":").append(isDiskFull)
-            .append(",\"heaviestParticipantId\":").append(heaviestId)
-            .append(",\"heaviestBytes\":").append(heaviestBytes).append(",\"tables\":[");
-        for (final Table table : TABLES)
-        {
-            json.append(0 == table.ordinal() ? "" : ",").append("{\"table\":\"").append(Meters.label(table))
-                .append("\",\"usedBytes\":").append(liveBytes.get(table.ordinal()))
-                .append(",\"shareBytes\":").append(table.shareBytes(capacityBytes)).append('}');
-        }
-        return json.append("]}").toString();
+        return new JsonObject().put("bytes", capacityBytes).put("usedBytes", usedBytes).put("neededBytes", neededBytes)
+            .put("nodeMaxBytes", nodeMaxBytes).put("diskFull", isDiskFull).put("heaviestParticipantId", heaviestId)
+            .put("heaviestBytes", heaviestBytes).put("tables", Stream.of(TABLES).map(this::json).toList());
+    }
+
+    private JsonObject json(final Table table)
+    {
+        return new JsonObject().put("table", Meters.label(table)).put("usedBytes", liveBytes.get(table.ordinal()))
+            .put("shareBytes", table.shareBytes(capacityBytes));
     }
 
     public void register(final Meters meters)

@@ -2,7 +2,7 @@ package io.gavel.cluster.metrics;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
-import io.gavel.monitoring.LogFormat;
+import io.gavel.monitoring.JsonObject;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,17 +29,17 @@ public final class FundingFigures
             assetsSeen = custody.assetCount();
             unreconciled = IntStream.rangeClosed(1, venue.assets().count())
                 .filter((id) -> null != custody.asset(id) && custody.asset(id).reconciledEpoch != epoch)
-                .limit(SYMBOLS_MAX).mapToObj((id) -> LogFormat.quote(venue.assets().symbols().symbol(id))).toList();
+                .limit(SYMBOLS_MAX).mapToObj(venue.assets().symbols()::symbol).toList();
         }
     }
 
-    /** Adds the field {@code unreconciledAssets} after a comma, with the first symbols, where any asset waits. */
-    public void appendTo(final StringBuilder json)
+    /** Adds the field {@code unreconciledAssets}, with the first symbols, where any asset waits. */
+    public void appendTo(final JsonObject json)
     {
         final List<String> symbols = unreconciled;
         if (!symbols.isEmpty())
         {
-            json.append(",\"unreconciledAssets\":").append(symbols);
+            json.put("unreconciledAssets", symbols);
         }
     }
 }

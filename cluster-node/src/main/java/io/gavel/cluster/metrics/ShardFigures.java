@@ -2,7 +2,7 @@ package io.gavel.cluster.metrics;
 
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
-import io.gavel.monitoring.LogFormat;
+import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ShardMap;
 
@@ -64,19 +64,16 @@ public final class ShardFigures
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - courierSeenNs);
     }
 
-    /** Adds the field {@code shard} after a comma, where the venue has shards. */
-    public void appendTo(final StringBuilder json)
+    /** Adds the field {@code shard}, where the venue has shards. */
+    public void appendTo(final JsonObject json)
     {
         final Figures now = known();
         if (now.map.isSharded())
         {
-            json.append(",\"shard\":{\"id\":").append(now.map.ownId())
-                .append(",\"map\":").append(LogFormat.quote(now.map.text()))
-                .append(",\"copies\":").append(now.copies).append(",\"restored\":").append(now.isRestored)
-                .append(",\"movingAsset\":").append(LogFormat.quote(now.movingAsset))
-                .append(",\"assetsOwed\":").append(now.assetsOwed)
-                .append(",\"sent\":").append(now.sentSeqs).append(",\"received\":").append(now.receivedSeqs)
-                .append(",\"courierSilenceMs\":").append(hasSeenCourier ? courierSilenceMs() : -1).append('}');
+            json.put("shard", new JsonObject().put("id", now.map.ownId()).put("map", now.map.text())
+                .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
+                .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
+                .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1));
         }
     }
 

@@ -12,6 +12,7 @@ import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
 import io.gavel.venue.ConsumerCalls;
@@ -313,7 +314,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     }
 
     /** What the node keeps, and for whom, as a JSON object. */
-    public String json()
+    public JsonObject json()
     {
         return status().json(settings.limits().holdBytes());
     }

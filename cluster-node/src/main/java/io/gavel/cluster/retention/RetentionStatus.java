@@ -1,6 +1,6 @@
 package io.gavel.cluster.retention;
 
-import io.gavel.monitoring.LogFormat;
+import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ConsumerPlace;
 
@@ -43,19 +43,22 @@ record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStar
                 who + (silentMs >= SILENT_MS ? " is silent, and" : "") + " keeps " + (heldBytes >> 20) +
                 " MiB from being deleted." : "";
         }
+
+        JsonObject json(final long holdBytes)
+        {
+            return new JsonObject().put("name", place.name()).put("storedEvents", place.eventPosition())
+                .put("storedLog", place.logPosition()).put("silentMs", silentMs).put("lagBytes", lagBytes)
+                .put("heldBytes", heldBytes).put("lost", isLost).put("warning", warning(holdBytes));
+        }
     }
 
     /** The names of its fields differ from all others of the node's status. */
-    String json(final long holdBytes)
+    JsonObject json(final long holdBytes)
     {
-        return "{\"on\":" + isOn + ",\"logStart\":" + logStart + ",\"logEnd\":" + logEnd +
-            ",\"eventsStart\":" + eventsStart + ",\"coldStart\":" + coldStart + ",\"coldBytes\":" + coldBytes +
-            ",\"problem\":" + LogFormat.quote(problem) +
-            ",\"consumers\":" + consumers.stream().map((reader) ->
-            "{\"name\":\"" + reader.place.name() + "\",\"storedEvents\":" + reader.place.eventPosition() +
-            ",\"storedLog\":" + reader.place.logPosition() + ",\"silentMs\":" + reader.silentMs +
-            ",\"lagBytes\":" + reader.lagBytes + ",\"heldBytes\":" + reader.heldBytes + ",\"lost\":" + reader.isLost +
-            ",\"warning\":" + LogFormat.quote(reader.warning(holdBytes)) + "}").toList() + "}";
+        return new JsonObject().put("on", isOn).put("logStart", logStart).put("logEnd", logEnd)
+            .put("eventsStart", eventsStart).put("coldStart", coldStart).put("coldBytes", coldBytes)
+            .put("problem", problem)
+            .put("consumers", consumers.stream().map((reader) -> reader.json(holdBytes)).toList());
     }
 
     static void register(final Meters meters, final Supplier<RetentionStatus> status)

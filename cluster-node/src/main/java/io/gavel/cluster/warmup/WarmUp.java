@@ -1,6 +1,7 @@
 package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.monitoring.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -35,11 +36,10 @@ public final class WarmUp
         public static final Result NONE = new Result(0, 0, 0);
 
         /** Adds it to a node's status. */
-        public void appendTo(final StringBuilder json)
+        public void appendTo(final JsonObject json)
         {
-            json.append(",\"warmUpCommands\":").append(commands)
-                .append(",\"warmUpMs\":").append(TimeUnit.NANOSECONDS.toMillis(elapsedNs))
-                .append(",\"warmUpWaitedMs\":").append(TimeUnit.NANOSECONDS.toMillis(waitedNs));
+            json.put("warmUpCommands", commands).put("warmUpMs", TimeUnit.NANOSECONDS.toMillis(elapsedNs))
+                .put("warmUpWaitedMs", TimeUnit.NANOSECONDS.toMillis(waitedNs));
         }
     }
 

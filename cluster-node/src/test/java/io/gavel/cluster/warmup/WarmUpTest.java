@@ -1,5 +1,6 @@
 package io.gavel.cluster.warmup;
 
+import io.gavel.monitoring.JsonObject;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -55,9 +56,9 @@ class WarmUpTest
     void shouldDoNothingWhereItIsNotWanted()
     {
         assertEquals(WarmUp.Result.NONE.commands(), WarmUp.begin(0).await().commands());
-        final StringBuilder json = new StringBuilder();
+        final JsonObject json = new JsonObject();
         new WarmUp.Result(64, 2_000_000, 1_000_000).appendTo(json);
-        assertEquals(",\"warmUpCommands\":64,\"warmUpMs\":2,\"warmUpWaitedMs\":1", json.toString());
+        assertEquals("{\"warmUpCommands\":64,\"warmUpMs\":2,\"warmUpWaitedMs\":1}", json.toString());
     }
 
     @Test
