@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,6 +35,14 @@ class ModulesTest
         "System(\\.|::)currentTimeMillis|(Instant|Date|Time)(\\.now\\((Zone\\w+\\.\\w+|zone\\(\\))?\\)|::now)");
     // One compares with the times of files, and the other is a broker's client.
     private static final Set<String> MAY_ASK_THE_SYSTEM = Set.of("SessionRegistry.java", "FixClient.java");
+
+    // Below io.gavel. They stay because a class keeps its released name: take packages out, and add none.
+    private static final Set<String> SPLIT_PACKAGES = Set.of(
+        "client", "cluster", "itch.receiver",
+        "gateway", "gateway.history", "gateway.http", "gateway.projection", "gateway.republish",
+        "ops.apply", "ops.capacity", "ops.cli", "ops.itch", "ops.report", "ops.storage", "ops.trading", "ops.upgrade",
+        "ops.venue", "ops.watch",
+        "trading.http", "trading.records", "trading.v1");
 
     // A module may also use what these may use.
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
@@ -72,6 +82,24 @@ class ModulesTest
     }
 
     @Test
+    void shouldSplitNoFurtherPackageOverModules() throws Exception
+    {
+        final Map<String, Set<String>> modulesByPackage = new TreeMap<>();
+        for (final String module : texts(ROOT, "/project/modules/module"))
+        {
+            for (final String name : packages(module))
+            {
+                modulesByPackage.computeIfAbsent(name, none -> new TreeSet<>()).add(module);
+            }
+        }
+        modulesByPackage.values().removeIf(modules -> modules.size() == 1);
+        assertEquals(List.of(), SPLIT_PACKAGES.stream().filter(name -> !modulesByPackage.containsKey(name)).toList(),
+            "these are split no more: take them out of SPLIT_PACKAGES");
+        modulesByPackage.keySet().removeAll(SPLIT_PACKAGES);
+        assertEquals(Map.of(), modulesByPackage, "these packages lie in several modules: give each to one");
+    }
+
+    @Test
     void shouldBringAFollowerNeitherNettyNorChronicle() throws Exception
     {
         for (final String module : Stream.concat(Stream.of("event-stream"), allowed("event-stream")).toList())
@@ -93,6 +121,17 @@ class ModulesTest
                 assertTrue(MAY_ASK_THE_SYSTEM.contains(file.getFileName().toString()) ||
                     !SYSTEM_TIME.matcher(Files.readString(file)).find(), file + " asks the system for the time");
             }
+        }
+    }
+
+    /** The packages of a module's main code, without their common beginning. */
+    private static List<String> packages(final String module) throws IOException
+    {
+        final Path sources = ROOT.resolve(module).resolve("src/main/java/io/gavel");
+        try (Stream<Path> files = Files.walk(sources))
+        {
+            return files.filter(Files::isRegularFile)
+                .map(file -> sources.relativize(file.getParent()).toString().replace('/', '.')).toList();
         }
     }
 
