@@ -25,15 +25,19 @@ public record Alert(
         return new Alert(id, user, condition.named(instrument), pauseSeconds, pausedUntilNs, expiresNs, webhook);
     }
 
-    boolean isRepeating()
+    boolean isExpiredAt(final long timeNs)
     {
-        return pauseSeconds > 0;
+        return timeNs >= expiresNs;
     }
 
-    /** A repeating alert after a trigger at a time. */
-    Alert pausedAfter(final long timeNs)
+    /**
+     * The alert after its user was told something at a time: paused, or null where it is over.
+     *
+     * @param isEnd whether the user was told that it has ended, and not that it was met.
+     */
+    Alert afterTrigger(final long timeNs, final boolean isEnd)
     {
-        return new Alert(
+        return isEnd || pauseSeconds <= 0 ? null : new Alert(
             id, user, condition, pauseSeconds, timeNs + TimeUnit.SECONDS.toNanos(pauseSeconds), expiresNs, webhook);
     }
 

@@ -21,6 +21,7 @@ final class AlertBook
     // By instrument: a later one that has traded in its place. A symbol won't do, as another company may take it.
     private final Int2ObjectHashMap<Listing> successors = new Int2ObjectHashMap<>();
     private final TradeWindows windows = new TradeWindows();
+    private final LongArrayList resumed = new LongArrayList();
 
     private static int index(final Kind kind, final int minutes)
     {
@@ -48,6 +49,30 @@ final class AlertBook
             levels[index] = new SortedPairs();
         }
         levels[index].add(condition.level(), id);
+    }
+
+    /** Waits for an alert's condition. A paused alert is noted by the end of its pause instead. */
+    void arm(final Alert alert, final Condition stored, final SortedPairs resumes)
+    {
+        if (alert.pausedUntilNs() > 0)
+        {
+            resumes.add(alert.pausedUntilNs(), alert.id());
+        }
+        else
+        {
+            add(stored, alert.id());
+        }
+    }
+
+    /** Waits again for the conditions of the alerts whose pauses are over at a time. */
+    void resume(final SortedPairs resumes, final long timeNs, final LongFunction<Condition> storedConditions)
+    {
+        resumed.clear();
+        resumes.take(Long.MIN_VALUE, timeNs, Integer.MAX_VALUE, resumed);
+        for (int i = 0; i < resumed.size(); i++)
+        {
+            add(storedConditions.apply(resumed.getLong(i)), resumed.getLong(i));
+        }
     }
 
     /** Waits no more; does nothing where it did not. */

@@ -33,8 +33,7 @@ final class AlertCopy implements AutoCloseable
         /** The alert afterwards; null where it is over. */
         Alert next()
         {
-            final Alert alert = armed.alert();
-            return !alert.isRepeating() || null == cause.trade() ? null : alert.pausedAfter(cause.timeNs());
+            return armed.alert().afterTrigger(cause.timeNs(), null == cause.trade());
         }
     }
 
@@ -80,14 +79,7 @@ final class AlertCopy implements AutoCloseable
         final byte[] value = AlertStore.bytes(alert.withWebhook(""));
         forget(decode(alert.id(), alerts.put(alert.id(), ByteBuffer.allocate(PLACE_BYTES + value.length)
             .putLong(armed.after().timeNs()).putLong(armed.after().eventSeq()).put(value).array())));
-        if (alert.pausedUntilNs() > 0)
-        {
-            resumes.add(alert.pausedUntilNs(), alert.id());
-        }
-        else
-        {
-            book.add(condition(alert), alert.id());
-        }
+        book.arm(alert, condition(alert), resumes);
     }
 
     void remove(final long id)
@@ -127,9 +119,7 @@ final class AlertCopy implements AutoCloseable
         {
             book.follow(instrument.listing(), outsideId(instrument.listing().symbol()), conditions);
         }
-        found.clear();
-        resumes.take(Long.MIN_VALUE, seen.place().timeNs(), Integer.MAX_VALUE, found);
-        found.forEachOrderedLong(id -> book.add(conditions.apply(id), id));
+        book.resume(resumes, seen.place().timeNs(), conditions);
 
         do
         {
@@ -154,7 +144,7 @@ final class AlertCopy implements AutoCloseable
         {
             resumes.add(armed.after().timeNs(), alert.id());
         }
-        else if (seen.place().timeNs() < alert.expiresNs())
+        else if (!alert.isExpiredAt(seen.place().timeNs()))
         {
             final Hit hit = new Hit(armed, new Cause(instrument.listing(), seen.trade(), seen.eventSeq()));
             hits.add(hit);

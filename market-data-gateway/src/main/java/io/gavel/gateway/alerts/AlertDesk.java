@@ -262,14 +262,7 @@ public final class AlertDesk implements Alerts, TradeListener
         {
             timers(alert).expiries().add(alert.expiresNs(), alert.id());
         }
-        if (alert.pausedUntilNs() > 0)
-        {
-            timers(alert).resumes().add(alert.pausedUntilNs(), alert.id());
-        }
-        else
-        {
-            book.add(alert.condition(), alert.id());
-        }
+        book.arm(alert, alert.condition(), timers(alert).resumes());
     }
 
     private void index(final Trigger trigger)
@@ -442,7 +435,7 @@ public final class AlertDesk implements Alerts, TradeListener
         found.clear();
         store.forEachAlert(alert ->
         {
-            if (moves.instruments().containsKey(alert.condition().instrumentId()) && alert.expiresNs() > moves.timeNs())
+            if (moves.instruments().containsKey(alert.condition().instrumentId()) && !alert.isExpiredAt(moves.timeNs()))
             {
                 found.addLong(alert.id());
             }
@@ -467,7 +460,7 @@ public final class AlertDesk implements Alerts, TradeListener
         for (int i = 0; i < found.size(); i++)
         {
             final Alert alert = store.alert(found.getLong(i));
-            if (alert.expiresNs() > trade.timeNs())
+            if (!alert.isExpiredAt(trade.timeNs()))
             {
                 tellUser(alert, new Cause(next.instrument(), trade, next.eventSeq()));
             }
@@ -481,13 +474,7 @@ public final class AlertDesk implements Alerts, TradeListener
 
     private void passTime(final Timers timers, final long timeNs)
     {
-        found.clear();
-        timers.resumes().take(Long.MIN_VALUE, timeNs, Integer.MAX_VALUE, found);
-        for (int i = 0; i < found.size(); i++)
-        {
-            final Alert alert = store.alert(found.getLong(i));
-            book.add(alert.condition(), alert.id());
-        }
+        book.resume(timers.resumes(), timeNs, id -> store.alert(id).condition());
         found.clear();
         timers.expiries().take(Long.MIN_VALUE, timeNs, EXPIRIES_AT_ONCE, found);
         for (int i = 0; i < found.size(); i++)
@@ -513,21 +500,25 @@ public final class AlertDesk implements Alerts, TradeListener
     /** The trigger is stored: the alert pauses, or is over. */
     private void onTold(final Alert alert, final Trigger trigger)
     {
-        if (alert.isRepeating() && !trigger.isEnd())
+        final Alert next = store.onTrigger(alert, trigger);
+        if (null == next)
         {
-            final Alert paused = alert.pausedAfter(trigger.timeNs());
-            store.put(paused);
-            timers(alert).resumes().add(paused.pausedUntilNs(), alert.id());
+            forget(alert);
         }
         else
         {
-            remove(alert);
+            book.arm(next, next.condition(), timers(next).resumes());
         }
     }
 
     private void remove(final Alert alert)
     {
         store.removeAlert(alert.id());
+        forget(alert);
+    }
+
+    private void forget(final Alert alert)
+    {
         book.remove(alert.condition(), alert.id());
         alertsOfUsers.remove(key(alert.user()), alert.id());
         timers(alert).expiries().remove(alert.expiresNs(), alert.id());

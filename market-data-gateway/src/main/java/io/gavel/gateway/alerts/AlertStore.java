@@ -170,16 +170,27 @@ final class AlertStore implements AutoCloseable
         {
             final Trigger trigger = trigger(id);
             final Alert alert = null == trigger ? null : alert(trigger.alertId());
-            if (null != alert && alert.isRepeating() && !trigger.isEnd())
+            if (null != alert)
             {
-                put(alert.pausedAfter(trigger.timeNs()));
-            }
-            else if (null != alert)
-            {
-                removeAlert(alert.id());
+                onTrigger(alert, trigger);
             }
         }
         return next.get();
+    }
+
+    /** Pauses or removes the alert of a stored trigger. Returns it as it is now, or null. */
+    Alert onTrigger(final Alert alert, final Trigger trigger)
+    {
+        final Alert next = alert.afterTrigger(trigger.timeNs(), trigger.isEnd());
+        if (null == next)
+        {
+            removeAlert(alert.id());
+        }
+        else
+        {
+            put(next);
+        }
+        return next;
     }
 
     /** The lowest id that a new trigger may have, whichever triggers are stored. */

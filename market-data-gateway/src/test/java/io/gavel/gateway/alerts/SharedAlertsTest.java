@@ -195,7 +195,7 @@ class SharedAlertsTest
                 AlertBookTest.isMet(alert.condition(), trades, trade))
             {
                 expected.add(alert.id() + " at " + events.eventSeq());
-                model.put(alert.id(), alert.isRepeating() ? alert.pausedAfter(timeNs) : null);
+                model.put(alert.id(), alert.afterTrigger(timeNs, false));
                 model.remove(alert.id(), null);
             }
         }
