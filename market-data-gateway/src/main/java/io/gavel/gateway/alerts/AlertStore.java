@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -191,6 +192,12 @@ final class AlertStore implements AutoCloseable
             put(next);
         }
         return next;
+    }
+
+    /** Stands for a user. Others may have the same one, so who asks for a user's looks at the name too. */
+    static long userKey(final String user)
+    {
+        return UUID.nameUUIDFromBytes(user.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
     }
 
     /** The lowest id that a new trigger may have, whichever triggers are stored. */
