@@ -83,7 +83,7 @@ final class ListenCommand extends VenueCommand
         final int levels = Objects.requireNonNullElse(depth, DEPTH_DEFAULT);
         output.checkRange("--depth", levels, 1, DEPTH_MAX);
         final ItchReceiver.Context context = new ItchReceiver.Context();
-        final URI gateway = null == lines ? venue.gateway(output) : null;
+        final URI gateway = null == lines ? venue.gateways(output).first() : null;
         final List<String> candidates = null == lines ? discover(gateway, context) : List.of(lines);
         set("--interface", networkInterface, context::networkInterface);
         set("--request-servers", requestServers, context::requestServers);

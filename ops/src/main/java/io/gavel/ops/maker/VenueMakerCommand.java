@@ -43,14 +43,14 @@ public final class VenueMakerCommand extends MakerCommand
     protected URI gateway() throws IOException
     {
         venue.allowGateways();
-        return venue.gateway(output);
+        return venue.gateways(output).first();
     }
 
     @Override
     protected URI gateway(final String symbol) throws IOException, InterruptedException
     {
         venue.allowGateways();
-        return venue.gateway(output, symbol);
+        return venue.gateways(output).listing(symbol);
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class BookCommand extends VenueCommand
         {
             throw output.wrongArgument("--for belongs to --live");
         }
-        final URI gateway = venue.gateway(output, symbol);
+        final URI gateway = venue.gateways(output).listing(symbol);
         final BookView view = new BookView(symbol, depth);
         view.snapshot(get(gateway,
             "/v1/marketdata/orderBook/L2?depth=" + depth + "&symbol=" + encoded(symbol)));

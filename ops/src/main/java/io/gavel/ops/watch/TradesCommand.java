@@ -39,7 +39,7 @@ public final class TradesCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        final URI gateway = venue.history(output, symbol);
+        final URI gateway = venue.gateways(output).history(symbol);
         final String path = "/v1/marketdata/trades?limit=1000&symbol=" + BookCommand.encoded(symbol) +
             (null == from ? "" : "&startTime=" + from.getEpochSecond()) +
             (null == to ? "" : "&endTime=" + to.getEpochSecond());

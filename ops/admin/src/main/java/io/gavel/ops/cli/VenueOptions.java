@@ -4,25 +4,17 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
-import io.gavel.client.LogonRefusedException;
 import io.gavel.client.transport.Gateways;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
-import io.gavel.ops.venue.VenuePointer;
-import io.gavel.text.TextException;
-import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import io.gavel.venue.ShardPage;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,27 +47,15 @@ public final class VenueOptions
 
     private static final ExecutionListener NO_LISTENER = report -> {};
 
-    @Option(names = "--venue", paramLabel = "FILE",
-        description = "The venue's file or folder (default: $GAVEL_VENUE, the context in use, or the one that runs).")
-    private Path venue;
-
-    @Option(names = "--context", paramLabel = "NAME", description = "A venue that ./gavel context has kept.")
-    private String context;
-
-    @Option(names = "--members", paramLabel = "HOST:PORT,...",
-        description = "The venue's nodes, by node id, instead of a file.")
-    private String members;
-
-    @Option(names = "--gateway", paramLabel = "URL", description = "The gateway, instead of the file's.")
-    private URI gateway;
+    @Mixin
+    private final VenueSearch search = new VenueSearch();
 
     @Option(names = "--participant", paramLabel = "NAME",
         description = "Who gives the command (default: the operator for what operators do, else the file's trader).")
     private String participant;
 
-    @Option(names = "--password-file", paramLabel = "FILE",
-        description = "Its first line is the password (default: $GAVEL_PASSWORD, or the venue's file).")
-    private Path passwordFile;
+    @Mixin
+    private final Passwords passwords = new Passwords(this);
 
     @Option(names = "--connection", paramLabel = "0..15",
         description = "The participant's connection to use: a newer session of the same one ends an older " +
@@ -84,12 +63,7 @@ public final class VenueOptions
     private Integer connectionId;
 
     private final Connector connector;
-    private final Map<String, List<String>> readingsByName = new ConcurrentHashMap<>();
     private VenueFile file;
-    private boolean mayBeGateways;
-    private Path trust;
-    // Null where the venue is named without a file.
-    private Path source;
     private Integer shardId;
     private boolean hasNamedCluster;
 
@@ -116,7 +90,7 @@ public final class VenueOptions
     {
         if (file == null)
         {
-            file = find(output);
+            file = search.find(output);
             if (shardId != null)
             {
                 file = cluster(output);
@@ -148,7 +122,7 @@ public final class VenueOptions
                 ShardOption.NAME + " " + shardId + ": no such shard is known at " + file.members() +
                 "; see ./gavel shard list, or name the shard's own --members");
         }
-        return file.ofCluster(shards.get(shardId), gateway != null ? gateway :
+        return file.ofCluster(shards.get(shardId), search.gateway != null ? search.gateway :
             Optional.ofNullable(file.shards().get(shardId)).map(VenueFile.Shard::gateway).orElse(null));
     }
 
@@ -182,20 +156,19 @@ public final class VenueOptions
     /** The file that the venue was read from, once it has been found. */
     public Optional<Path> source()
     {
-        return Optional.ofNullable(source);
+        return Optional.ofNullable(search.source);
     }
 
     /** The venue that is meant, for a command that does without. One that an option names has to be there. */
     public Optional<VenueFile> knownVenue(final Output output) throws IOException
     {
-        final boolean isNamed = venue != null || context != null || members != null;
         try
         {
             return Optional.of(venue(output));
         }
         catch (final CommandFailure | ParameterException e)
         {
-            if (isNamed)
+            if (search.isNamed())
             {
                 throw e;
             }
@@ -207,22 +180,21 @@ public final class VenueOptions
     public String name(final Output output) throws IOException
     {
         final String nodes = venue(output).members();
-        return context == null ? nodes : context + " (" + nodes + ")";
+        return search.context == null ? nodes : search.context + " (" + nodes + ")";
     }
 
     /** The venue with the password of who gives the command, where the options name either. */
     VenueFile withCredentials(final Output output) throws IOException
     {
         final VenueFile known = venue(output);
-        if (participant == null && passwordFile == null)
+        if (participant == null && !passwords.hasFile())
         {
             return known;
         }
         final String name = participant == null ? VenueFile.OPERATOR : participant;
-        final Map<String, String> passwords = new HashMap<>(known.passwords());
-        passwords.put(name, new String(
-            isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
-        return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
+        final Map<String, String> all = new HashMap<>(known.passwords());
+        all.put(name, new String(passwords.knows(output, name) ? password(output, name) : Secrets.ask(name)));
+        return new VenueFile(known.members(), known.gateway(), known.clientGateway(), all,
             participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports(),
             known.otherGroups(), known.shardReports(), known.shards());
     }
@@ -230,139 +202,14 @@ public final class VenueOptions
     /** Whether the call itself names a participant or a password. */
     public boolean namesCaller()
     {
-        return participant != null || isPasswordGiven();
-    }
-
-    private boolean isPasswordGiven()
-    {
-        return passwordFile != null || !System.getenv().getOrDefault("GAVEL_PASSWORD", "").isEmpty();
-    }
-
-    private VenueFile find(final Output output) throws IOException
-    {
-        if (context != null)
-        {
-            if (venue != null || members != null)
-            {
-                throw output.wrongArgument("--context names a venue: leave out --venue and --members");
-            }
-            return readContext(output);
-        }
-        if (members != null)
-        {
-            if (venue != null)
-            {
-                throw output.wrongArgument("--venue and --members both name a venue: leave one out");
-            }
-            return check(new VenueFile(members, gateway, null, Map.of(), null), "--members", output);
-        }
-        final String environment = System.getenv("GAVEL_VENUE");
-        if (venue != null)
-        {
-            return read(venue, "--venue " + venue, output);
-        }
-        if (environment != null && !environment.isEmpty())
-        {
-            return read(Path.of(environment), "GAVEL_VENUE " + environment, output);
-        }
-        return findUnnamed(output);
-    }
-
-    private VenueFile readContext(final Output output) throws IOException
-    {
-        return read(new Contexts(output.caller()).file(context), "context " + context, output);
-    }
-
-    private VenueFile findUnnamed(final Output output) throws IOException
-    {
-        final Path pointer = VenuePointer.ofProject();
-        context = new Contexts(output.caller()).current().orElse(null);
-        if (context != null)
-        {
-            final VenueFile chosen = readContext(output);
-            final Optional<Path> demo = pointed(pointer, output).filter(Files::exists);
-            // What somebody tries out on a demo must not reach a real venue that was chosen last week.
-            if (output.caller().variable("GAVEL_CONTEXT").isEmpty() && demo.isPresent() &&
-                !read(demo.get(), demo.get().toString(), output).members().equals(chosen.members()))
-            {
-                throw output.wrongArgument("a demo runs, and context " + context + " is in use: give --context " +
-                    context + ", or turn to the demo by ./gavel context use --none");
-            }
-            return chosen;
-        }
-        final Path pointed = pointed(pointer, output).orElseThrow(() -> new CommandFailure(
-            "no venue: start one by ./gavel demo or ./gavel up, or name one by --venue, --members or GAVEL_VENUE",
-            Errors.WRONG_ARGUMENT, null));
-        if (!Files.exists(pointed))
-        {
-            throw new CommandFailure("the demo that " + pointer + " names is gone: start one by ./gavel demo, or " +
-                "name a venue by --venue, --members or GAVEL_VENUE", Errors.WRONG_ARGUMENT, null);
-        }
-        return read(pointed, pointed.toString(), output);
-    }
-
-    private static Optional<Path> pointed(final Path pointer, final Output output)
-    {
-        try
-        {
-            return VenuePointer.read(pointer);
-        }
-        catch (final IOException | IllegalArgumentException e)
-        {
-            throw output.wrongArgument(pointer + " cannot be read as a properties file: remove it, or name a venue " +
-                "by --venue, --members or GAVEL_VENUE");
-        }
-    }
-
-    private VenueFile read(final Path given, final String name, final Output output) throws IOException
-    {
-        final Path path = Files.isDirectory(given) ? given.resolve(VenueFile.NAME) : given;
-        output.checkReadable(name, path);
-        final VenueFile read;
-        try
-        {
-            read = VenueFile.read(path);
-            source = path;
-            trust = Optional.ofNullable(TextFile.properties(path).getProperty(TRUST))
-                .map(file -> path.resolveSibling(TextFile.strip(file))).orElse(null);
-        }
-        catch (final TextException e)
-        {
-            throw output.wrongArgument(e.getMessage());
-        }
-        catch (final IOException e)
-        {
-            throw output.wrongArgument(name + ": cannot be read (" + Errors.describe(e) + ")");
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(name + ": " + e.getMessage());
-        }
-        return check(gateway == null ? read :
-            new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports(), read.shards()),
-            name, output);
-    }
-
-    private VenueFile check(final VenueFile file, final String name, final Output output)
-    {
-        // The SDK checks the addresses of gateways.
-        if (!file.members().contains("tls://"))
-        {
-            output.checked(name, () -> Members.parse(file.members()));
-        }
-        else if (!mayBeGateways)
-        {
-            throw output.wrongArgument(name + " names client gateways, and this command needs the venue's nodes");
-        }
-        return file;
+        return participant != null || passwords.isGiven();
     }
 
     /** Trusts the certificates that the venue's file names; null where it names none. */
     public SSLContext trust(final Output output) throws IOException
     {
         venue(output);
-        return trust == null ? null : output.checked(TRUST, () -> Gateways.trusting(trust));
+        return search.trust == null ? null : output.checked(TRUST, () -> Gateways.trusting(search.trust));
     }
 
     /** The nodes. */
@@ -371,53 +218,10 @@ public final class VenueOptions
         return Members.parse(venue(output).members());
     }
 
-    /** The gateway, where the command needs one. */
-    public URI gateway(final Output output) throws IOException
+    /** Where the command finds market data. */
+    public MarketDataGateways gateways(final Output output) throws IOException
     {
-        final URI uri = venue(output).gateway();
-        if (uri == null)
-        {
-            throw output.wrongArgument("name the gateway by --gateway http://host:port/");
-        }
-        if (!"http".equals(uri.getScheme()) || uri.getHost() == null)
-        {
-            throw output.wrongArgument("--gateway " + uri + ": expected http://host:port/");
-        }
-        return uri;
-    }
-
-    /** The gateway that lists a symbol. Each shard has its own. */
-    public URI gateway(final Output output, final String symbol) throws IOException, InterruptedException
-    {
-        final String path = "/v1/instruments/" + URLEncoder.encode(symbol, StandardCharsets.UTF_8);
-        for (final VenueFile.Shard shard : gateway != null ? List.<VenueFile.Shard>of() :
-            venue(output).shards().values())
-        {
-            if (shard.gateway() != null && NodeStatus.json(shard.gateway().resolve(path))
-                .filter(told -> !told.path("delisted").asBoolean()).isPresent())
-            {
-                return shard.gateway();
-            }
-        }
-        return gateway(output);
-    }
-
-    /** Where a symbol's history is whole. After a move, only the client gateway joins that of both shards. */
-    public URI history(final Output output, final String symbol) throws IOException, InterruptedException
-    {
-        if (gateway != null || venue(output).shards().isEmpty())
-        {
-            return gateway(output);
-        }
-        final URI joining = venue(output).clientGateway();
-        if (joining != null && "http".equals(joining.getScheme()) &&
-            NodeStatus.json(joining.resolve("/v1/time")).isPresent())
-        {
-            return joining;
-        }
-        output.progress("warning: no client gateway answers by plain HTTP. If " + symbol + " has moved, its earlier " +
-            "trades are left out: ask the former shard's gateway for them by --gateway");
-        return gateway(output, symbol);
+        return new MarketDataGateways(venue(output), search.gateway != null, output);
     }
 
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
@@ -449,7 +253,7 @@ public final class VenueOptions
     public ArchiveCredentials operatorCredentials(final Output output) throws IOException
     {
         final String name = operatorName(output);
-        return isPasswordGiven() || venue(output).passwords().containsKey(name) ?
+        return passwords.knows(output, name) ?
             ArchiveCredentials.ofParticipant(name, password(output, name)) : ArchiveCredentials.NONE;
     }
 
@@ -464,7 +268,7 @@ public final class VenueOptions
     // The context of a risk officer, or of a second operator, has that participant's password only.
     private String operator(final VenueFile known)
     {
-        return context == null || known.defaultParticipant() == null ||
+        return search.context == null || known.defaultParticipant() == null ||
             known.passwords().containsKey(VenueFile.OPERATOR) ? VenueFile.OPERATOR : known.defaultParticipant();
     }
 
@@ -502,7 +306,7 @@ public final class VenueOptions
     /** Lets the members be {@code tls://} gateways, for a command that needs no node's address. Call it first. */
     public void allowGateways()
     {
-        mayBeGateways = true;
+        search.mayBeGateways = true;
     }
 
     private GavelClient connect(final Output output, final String name, final ExecutionListener listener)
@@ -539,23 +343,7 @@ public final class VenueOptions
     public GavelClient connect(final Output output, final String name, final GavelClient.Context logon)
         throws IOException
     {
-        final List<String> readings = passwordReadings(output, name);
-        for (int i = 0; true; i++)
-        {
-            try
-            {
-                final GavelClient client = connector.connect(logon.password(readings.get(i).toCharArray()));
-                readingsByName.put(name, List.of(readings.get(i)));
-                return client;
-            }
-            catch (final LogonRefusedException e)
-            {
-                if (i == readings.size() - 1)
-                {
-                    throw e;
-                }
-            }
-        }
+        return passwords.tryEach(output, name, password -> connector.connect(logon.password(password)));
     }
 
     /** That of {@code --connection}, or else the given one. */
@@ -602,31 +390,7 @@ public final class VenueOptions
     /** The passwords to try in turn: as it is written, then without a byte order mark, then without spaces too. */
     public List<String> passwordReadings(final Output output, final String name) throws IOException
     {
-        if (!readingsByName.containsKey(name))
-        {
-            readingsByName.put(name, givenPassword(output, name).readings());
-        }
-        return readingsByName.get(name);
-    }
-
-    private SecretLine givenPassword(final Output output, final String name) throws IOException
-    {
-        if (passwordFile != null)
-        {
-            return Secrets.line(passwordFile);
-        }
-        final String environment = System.getenv("GAVEL_PASSWORD");
-        if (environment != null && !environment.isEmpty())
-        {
-            return SecretLine.of(environment);
-        }
-        final String known = venue(output).passwords().get(name);
-        if (known == null)
-        {
-            throw output.wrongArgument("the password of " + name + " is not known: give --password-file or " +
-                "GAVEL_PASSWORD");
-        }
-        return SecretLine.of(known);
+        return passwords.readings(output, name);
     }
 
     /**

@@ -122,8 +122,8 @@ public final class ReplayItchCommand extends GavelCommand
         try (GavelClient operator = venueOptions.connectOperator(output))
         {
             return new ReplaySession(
-                new ReplaySession.Place(operator, venueOptions.members(output), venueOptions.gateway(output)), morning,
-                symbol(morning), output::progress, null).play();
+                new ReplaySession.Place(operator, venueOptions.members(output), venueOptions.gateways(output).first()),
+                morning, symbol(morning), output::progress, null).play();
         }
     }
 

@@ -1,0 +1,65 @@
+package io.gavel.ops.cli;
+
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.VenueFile;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Chooses the gateway that a command asks for market data.
+ *
+ * @param isNamed whether {@code --gateway} names one, which is then asked for every symbol.
+ */
+public record MarketDataGateways(VenueFile venue, boolean isNamed, Output output)
+{
+    /** The named gateway, or else that of the venue's first shard. */
+    public URI first()
+    {
+        final URI uri = venue.gateway();
+        if (uri == null)
+        {
+            throw output.wrongArgument("name the gateway by --gateway http://host:port/");
+        }
+        if (!"http".equals(uri.getScheme()) || uri.getHost() == null)
+        {
+            throw output.wrongArgument("--gateway " + uri + ": expected http://host:port/");
+        }
+        return uri;
+    }
+
+    /** The gateway that lists a symbol. Each shard has its own. */
+    public URI listing(final String symbol) throws InterruptedException
+    {
+        final String path = "/v1/instruments/" + URLEncoder.encode(symbol, StandardCharsets.UTF_8);
+        for (final VenueFile.Shard shard : isNamed ? List.<VenueFile.Shard>of() : venue.shards().values())
+        {
+            if (shard.gateway() != null && NodeStatus.json(shard.gateway().resolve(path))
+                .filter(told -> !told.path("delisted").asBoolean()).isPresent())
+            {
+                return shard.gateway();
+            }
+        }
+        return first();
+    }
+
+    /** Where a symbol's history is whole. After a move, only the client gateway joins that of both shards. */
+    public URI history(final String symbol) throws InterruptedException
+    {
+        if (isNamed || venue.shards().isEmpty())
+        {
+            return first();
+        }
+        final URI joining = venue.clientGateway();
+        if (joining != null && "http".equals(joining.getScheme()) &&
+            NodeStatus.json(joining.resolve("/v1/time")).isPresent())
+        {
+            return joining;
+        }
+        output.progress("warning: no client gateway answers by plain HTTP. If " + symbol + " has moved, its earlier " +
+            "trades are left out: ask the former shard's gateway for them by --gateway");
+        return listing(symbol);
+    }
+}
