@@ -7,6 +7,8 @@
  *         -DPOWER_CUTS  how often a node loses the end of its log.
  *         -DLOST_DISKS  how often a node comes back blank, or from an older copy.
  *         -DRESIZED     1 to begin just after a venue of one node has grown to three.
+ *         -DLOST_TERMS  1 if a power cut may take stored terms too, as on a node of an older build. An epoch may then
+ *                       begin later than it should.
  * -DWITHOUT=RULE takes one of these rules out.
  */
 #define STORED_TERM            1  /* A follower counts only once it has stored its leader's term. */
@@ -28,6 +30,9 @@
 #define LOG_BEFORE_TERM       17  /* A node's disk has its log before the node stores a new term. */
 #ifndef WITHOUT
 #define WITHOUT 0
+#endif
+#ifndef LOST_TERMS
+#define LOST_TERMS 0
 #endif
 #define has(rule) (WITHOUT != rule)
 
@@ -101,8 +106,13 @@ inline checkNothingIsLost()
                 entryAt(node[eachNode].log, place) == entryAt(executed[eachTerm], place) -> place++
             :: else -> break
             od;
-            isKept = node[eachNode].commit == 0 || eachTerm >= node[eachNode].term ||
-                place >= executedLength[eachTerm] || entryAt(node[eachNode].log, place) > EPOCH + eachTerm ||
+            isKept = node[eachNode].commit == 0 || eachTerm >= node[eachNode].term || place >= executedLength[eachTerm];
+            do
+            :: LOST_TERMS && place < node[eachNode].length && entryAt(node[eachNode].log, place) <= EPOCH + eachTerm ->
+                place++
+            :: else -> break
+            od;
+            isKept = isKept || entryAt(node[eachNode].log, place) > EPOCH + eachTerm ||
                 place == node[eachNode].length && node[eachNode].isInDoubt && !isInOffice(eachNode);
             assert(isKept)
         }
@@ -323,7 +333,7 @@ inline execute()
 inline losePower(kept)
 {
     powerCuts < POWER_CUTS && kept <= me.length && isNobodyCopying &&
-        (kept >= base(_pid, me.lastTerm) || !has(LOG_BEFORE_TERM));
+        (kept >= base(_pid, me.lastTerm) || LOST_TERMS || !has(LOG_BEFORE_TERM));
     powerCuts++;
     canvass();
     dropEntriesFrom(kept);

@@ -27,15 +27,20 @@ class ElectionModelTest
 
     private static final Size KILLS = new Size(3, 3, 0, 0, false);
     private static final Size POWER_CUT = new Size(2, 2, 1, 0, false);
-    private static final Size LARGE_POWER_CUT = new Size(3, 3, 1, 0, false);
+    private static final Size MANY_KILLS = new Size(4, 3, 0, 0, false);
+    private static final Size LOST_TERMS = new Size(3, 3, 1, 0, false, true);
     private static final Size LOST_DISK = new Size(2, 2, 0, 1, false);
     private static final Size RESIZED = new Size(2, 3, 0, 0, true);
 
     @TempDir
     private Path dir;
 
-    record Size(int terms, int entries, int powerCuts, int lostDisks, boolean isResized)
+    record Size(int terms, int entries, int powerCuts, int lostDisks, boolean isResized, boolean losesTerms)
     {
+        Size(final int terms, final int entries, final int powerCuts, final int lostDisks, final boolean isResized)
+        {
+            this(terms, entries, powerCuts, lostDisks, isResized, false);
+        }
     }
 
     static Stream<Size> smallSizes()
@@ -45,7 +50,7 @@ class ElectionModelTest
 
     static Stream<Size> largeSizes()
     {
-        return Stream.of(new Size(4, 3, 0, 0, false), LARGE_POWER_CUT, new Size(2, 2, 2, 0, false),
+        return Stream.of(MANY_KILLS, new Size(3, 3, 1, 0, false), LOST_TERMS, new Size(2, 2, 2, 0, false),
             new Size(2, 3, 0, 1, false), new Size(2, 2, 1, 1, false));
     }
 
@@ -94,8 +99,9 @@ class ElectionModelTest
         {
             case "STORED_TERM" -> new Size(3, 2, 0, 0, false);
             case "DOUBT_DOES_NOT_VOTE", "DOUBT_DOES_NOT_LEAD", "PROMISE_SPREADS" -> POWER_CUT;
-            case "SAME_BEGINNING", "COMMIT_OF_OWN_TERM", "LOG_BEFORE_TERM" -> new Size(2, 3, 1, 0, false);
-            case "TERM_BEFORE_COPY" -> LARGE_POWER_CUT;
+            case "SAME_BEGINNING" -> MANY_KILLS;
+            case "COMMIT_OF_OWN_TERM", "LOG_BEFORE_TERM" -> new Size(2, 3, 1, 0, false);
+            case "TERM_BEFORE_COPY" -> LOST_TERMS;
             case "BLANK_IS_IN_DOUBT", "LOST_VOTES_NEED_ALL", "LOST_VOTES_FOLLOW" -> LOST_DISK;
             case "LOG_FLOOR" -> RESIZED;
             default -> KILLS;
@@ -109,7 +115,7 @@ class ElectionModelTest
         Files.copy(MODEL, dir.resolve("election.pml"));
         run("spin", "-DTERMS=" + size.terms, "-DENTRIES=" + size.entries, "-DPOWER_CUTS=" + size.powerCuts,
             "-DLOST_DISKS=" + size.lostDisks, "-DRESIZED=" + (size.isResized ? 1 : 0), "-DWITHOUT=" + without,
-            "-a", "election.pml");
+            "-DLOST_TERMS=" + (size.losesTerms ? 1 : 0), "-a", "election.pml");
         run("cc", "-O1", "-w", "-DSAFETY", "-DNOREDUCE", "-DNOBOUNDCHECK", "-DMEMLIM=8192", "-o", "pan", "pan.c");
         return run(dir.resolve("pan").toString(), "-n", "-w25");
     }
