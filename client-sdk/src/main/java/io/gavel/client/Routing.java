@@ -1,42 +1,17 @@
 package io.gavel.client;
 
 import io.gavel.schema.AccountStatus;
-import io.gavel.schema.ActivateBehaviourDecoder;
-import io.gavel.schema.AddDestinationDecoder;
-import io.gavel.schema.AdjustBalanceDecoder;
-import io.gavel.schema.BustTradeDecoder;
-import io.gavel.schema.CancelOrdersDecoder;
-import io.gavel.schema.CancelWithdrawalDecoder;
-import io.gavel.schema.CorrectTradeDecoder;
-import io.gavel.schema.DecideWithdrawalDecoder;
-import io.gavel.schema.EndReconciliationDecoder;
-import io.gavel.schema.HaltDecoder;
-import io.gavel.schema.HashStateDecoder;
-import io.gavel.schema.KillDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
-import io.gavel.schema.PayDividendDecoder;
-import io.gavel.schema.ReleaseDecoder;
-import io.gavel.schema.RemoveDestinationDecoder;
 import io.gavel.schema.ReportDepositDecoder;
-import io.gavel.schema.ReportWithdrawalDecoder;
-import io.gavel.schema.RequestWithdrawalDecoder;
 import io.gavel.schema.RestateWithdrawalDecoder;
-import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
-import io.gavel.schema.SetCapacityDecoder;
-import io.gavel.schema.SetCollarDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
-import io.gavel.schema.SetInstrumentDecoder;
-import io.gavel.schema.SetLimitDecoder;
-import io.gavel.schema.SetStrictDecoder;
-import io.gavel.schema.SettleDebtDecoder;
-import io.gavel.schema.SplitAssetDecoder;
-import io.gavel.schema.TakeSnapshotDecoder;
 import io.gavel.schema.TransferDecoder;
+import io.gavel.venue.AdminCommand;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -61,7 +36,7 @@ final class Routing
         URGENT
     }
 
-    Way way = Way.COPIED;
+    Way way;
     int instrumentId;
     int assetId;
     long requestKey;
@@ -141,41 +116,25 @@ final class Routing
 
     private void readAdminCommand()
     {
-        switch (header.templateId())
+        final AdminCommand command = AdminCommand.of(header.templateId());
+        final int body = header.encodedLength();
+        way = switch (command.reach(message, body))
         {
-            case AdjustBalanceDecoder.TEMPLATE_ID ->
-                byAsset(read(new AdjustBalanceDecoder()).assetId(), read(new AdjustBalanceDecoder()).requestKey());
-            case TransferDecoder.TEMPLATE_ID ->
-                byAsset(read(new TransferDecoder()).assetId(), read(new TransferDecoder()).requestKey());
-            case SplitAssetDecoder.TEMPLATE_ID ->
-                byAsset(read(new SplitAssetDecoder()).assetId(), read(new SplitAssetDecoder()).requestKey());
-            case PayDividendDecoder.TEMPLATE_ID ->
-                byAsset(read(new PayDividendDecoder()).assetId(), read(new PayDividendDecoder()).requestKey());
-            case SetInstrumentDecoder.TEMPLATE_ID ->
-                byInstrument(read(new SetInstrumentDecoder()).instrumentId(), Way.FIRST);
-            case SetCollarDecoder.TEMPLATE_ID -> byInstrument(read(new SetCollarDecoder()).instrumentId(), Way.FIRST);
-            case SetLimitDecoder.TEMPLATE_ID -> byInstrument(read(new SetLimitDecoder()).instrumentId(), Way.COPIED);
-            case HaltDecoder.TEMPLATE_ID -> byInstrument(read(new HaltDecoder()).instrumentId(), Way.URGENT);
-            case ResumeTradingDecoder.TEMPLATE_ID ->
-                byInstrument(read(new ResumeTradingDecoder()).instrumentId(), Way.URGENT);
-            case CancelOrdersDecoder.TEMPLATE_ID ->
-                byInstrument(read(new CancelOrdersDecoder()).instrumentId(), Way.ALL);
-            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID -> way = Way.URGENT;
-            case BustTradeDecoder.TEMPLATE_ID, CorrectTradeDecoder.TEMPLATE_ID -> way = Way.BY_TRADE;
-            case HashStateDecoder.TEMPLATE_ID, TakeSnapshotDecoder.TEMPLATE_ID, SetCapacityDecoder.TEMPLATE_ID,
-                SetStrictDecoder.TEMPLATE_ID, ActivateBehaviourDecoder.TEMPLATE_ID,
-                SettleDebtDecoder.TEMPLATE_ID -> way = Way.FIRST;
-            case AddDestinationDecoder.TEMPLATE_ID, RemoveDestinationDecoder.TEMPLATE_ID,
-                RequestWithdrawalDecoder.TEMPLATE_ID, CancelWithdrawalDecoder.TEMPLATE_ID,
-                DecideWithdrawalDecoder.TEMPLATE_ID, ReportWithdrawalDecoder.TEMPLATE_ID,
-                RestateWithdrawalDecoder.TEMPLATE_ID, ReportDepositDecoder.TEMPLATE_ID,
-                EndReconciliationDecoder.TEMPLATE_ID -> way = Way.FIRST;
-            case SetAccountStatusDecoder.TEMPLATE_ID ->
-            {
-                final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());
-                closedAccountId = status.statusRaw() == AccountStatus.CLOSED.value() ? status.accountId() : 0;
-            }
-            default -> way = Way.COPIED;
+            case LOCAL, FIRST_ONLY -> Way.FIRST;
+            case BY_INSTRUMENT -> Way.BY_INSTRUMENT;
+            case BY_ASSET -> Way.BY_ASSET;
+            case BY_TRADE -> Way.BY_TRADE;
+            case EACH -> Way.ALL;
+            case COPIED, ONLY_AS_COPY -> Way.COPIED;
+            case URGENT -> Way.URGENT;
+        };
+        instrumentId = command.instrumentId(message, body);
+        assetId = command.assetId(message, body);
+        requestKey = command.requestKey(message, body);
+        if (command == AdminCommand.SET_ACCOUNT_STATUS)
+        {
+            final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());
+            closedAccountId = status.statusRaw() == AccountStatus.CLOSED.value() ? status.accountId() : 0;
         }
     }
 
@@ -183,13 +142,6 @@ final class Routing
     {
         instrumentId = id;
         way = id == 0 ? without : Way.BY_INSTRUMENT;
-    }
-
-    private void byAsset(final int id, final long key)
-    {
-        way = Way.BY_ASSET;
-        assetId = id;
-        requestKey = key;
     }
 
     private void byOrder(final long id, final String clientId)

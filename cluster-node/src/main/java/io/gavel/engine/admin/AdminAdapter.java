@@ -11,6 +11,7 @@ import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
+import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.fee.FeeSchedule;
@@ -34,88 +35,6 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
-import io.gavel.schema.AccountAddedEncoder;
-import io.gavel.schema.AccountStatus;
-import io.gavel.schema.ActivateBehaviourDecoder;
-import io.gavel.schema.AddAccountDecoder;
-import io.gavel.schema.AddApiKeyDecoder;
-import io.gavel.schema.AddAssetDecoder;
-import io.gavel.schema.AddDestinationDecoder;
-import io.gavel.schema.AddInstrumentDecoder;
-import io.gavel.schema.AddParticipantDecoder;
-import io.gavel.schema.AddShardDecoder;
-import io.gavel.schema.AdjustBalanceDecoder;
-import io.gavel.schema.AdminReportEncoder;
-import io.gavel.schema.BehaviourActivatedEncoder;
-import io.gavel.schema.BustTradeDecoder;
-import io.gavel.schema.CalendarSetEncoder;
-import io.gavel.schema.CancelOrdersDecoder;
-import io.gavel.schema.CancelReason;
-import io.gavel.schema.CancelWithdrawalDecoder;
-import io.gavel.schema.ChangeSymbolDecoder;
-import io.gavel.schema.CloseDayDecoder;
-import io.gavel.schema.CorrectTradeDecoder;
-import io.gavel.schema.DayClosedEncoder;
-import io.gavel.schema.DayRollSetEncoder;
-import io.gavel.schema.DecideWithdrawalDecoder;
-import io.gavel.schema.DelistInstrumentDecoder;
-import io.gavel.schema.DisableParticipantDecoder;
-import io.gavel.schema.EnableParticipantDecoder;
-import io.gavel.schema.EndMoveDecoder;
-import io.gavel.schema.EndReconciliationDecoder;
-import io.gavel.schema.ExecType;
-import io.gavel.schema.HaltDecoder;
-import io.gavel.schema.HashStateDecoder;
-import io.gavel.schema.InstrumentSetEncoder;
-import io.gavel.schema.KillDecoder;
-import io.gavel.schema.LimitSetEncoder;
-import io.gavel.schema.LimitType;
-import io.gavel.schema.MoveAssetDecoder;
-import io.gavel.schema.OnboardTraderDecoder;
-import io.gavel.schema.PayDividendDecoder;
-import io.gavel.schema.PhaseReason;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.ReleaseDecoder;
-import io.gavel.schema.RemoveDestinationDecoder;
-import io.gavel.schema.RemoveShardDecoder;
-import io.gavel.schema.ReportDepositDecoder;
-import io.gavel.schema.ReportIdentityCheckDecoder;
-import io.gavel.schema.ReportWithdrawalDecoder;
-import io.gavel.schema.RequestWithdrawalDecoder;
-import io.gavel.schema.ResealApiKeyDecoder;
-import io.gavel.schema.RestateWithdrawalDecoder;
-import io.gavel.schema.ResumeTradingDecoder;
-import io.gavel.schema.RevokeApiKeyDecoder;
-import io.gavel.schema.Role;
-import io.gavel.schema.Scope;
-import io.gavel.schema.SetAccountStatusDecoder;
-import io.gavel.schema.SetCalendarDecoder;
-import io.gavel.schema.SetCapacityDecoder;
-import io.gavel.schema.SetCollarDecoder;
-import io.gavel.schema.SetDayRollDecoder;
-import io.gavel.schema.SetFeeAccountDecoder;
-import io.gavel.schema.SetFeeTiersDecoder;
-import io.gavel.schema.SetFeesDecoder;
-import io.gavel.schema.SetFundingTermsDecoder;
-import io.gavel.schema.SetHomeDecoder;
-import io.gavel.schema.SetInstrumentDecoder;
-import io.gavel.schema.SetLastPriceDecoder;
-import io.gavel.schema.SetLimitDecoder;
-import io.gavel.schema.SetOutsideIdDecoder;
-import io.gavel.schema.SetPasswordDecoder;
-import io.gavel.schema.SetPhaseDecoder;
-import io.gavel.schema.SetRoleDecoder;
-import io.gavel.schema.SetStrictDecoder;
-import io.gavel.schema.SetSwitchDecoder;
-import io.gavel.schema.SetTickAndLotDecoder;
-import io.gavel.schema.SettleDebtDecoder;
-import io.gavel.schema.Side;
-import io.gavel.schema.SplitAssetDecoder;
-import io.gavel.schema.StateHashedEncoder;
-import io.gavel.schema.StrictSetEncoder;
-import io.gavel.schema.TakeSnapshotDecoder;
-import io.gavel.schema.TradingPhase;
-import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
 
@@ -166,6 +85,7 @@ public final class AdminAdapter
     long sessionId;
     // Whether it was only answered again, for its request key.
     boolean isRepeat;
+    boolean hasLoggedCopy;
     private long lackingBalance;
     private Answer answer;
     private final Answer copyAnswer = new Answer();
@@ -214,6 +134,7 @@ public final class AdminAdapter
         answer = outcome;
         why = null;
         isRepeat = false;
+        hasLoggedCopy = false;
         if (!Permissions.mayCommand(participant.role(), message.templateId()))
         {
             answer(0, NOT_PERMITTED);
@@ -234,17 +155,13 @@ public final class AdminAdapter
             {
                 answer(0, shards.check(message));
             }
-            else if (capacity.hasRoomFor(message.templateId()))
+            else
             {
                 execute();
                 if (!isRepeat)
                 {
                     shards.onAnswered(message, answer.reason);
                 }
-            }
-            else
-            {
-                answer(0, TOO_MANY);
             }
         }
     }
@@ -258,13 +175,16 @@ public final class AdminAdapter
         sessionId = courierSessionId;
         answer = copyAnswer;
         answer.set(0, 0, NONE);
-        if (!capacity.hasRoomFor(message.templateId()))
-        {
-            return TOO_MANY;
-        }
         execute();
 
         return answer.reason;
+    }
+
+    /** Keeps a copy for the other shards, which get it in place of the command itself. */
+    void logCopy(final byte[] copy)
+    {
+        hasLoggedCopy = true;
+        venue.shards().copies.add(copy);
     }
 
     boolean isCopy()
@@ -509,6 +429,7 @@ public final class AdminAdapter
         final Assets assets = venue.assets();
         final int symbolAt = command.offset() + AddAssetDecoder.symbolEncodingOffset();
         final RejectReason reason =
+            !capacity.hasRoomFor(Table.REFERENCE_DATA, Table.ASSET_BYTES) ? TOO_MANY :
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             assets.symbols().contains(command.buffer(), symbolAt) ? DUPLICATE_SYMBOL :
             command.decimals() > Assets.DECIMALS_MAX ? INVALID_DECIMALS :
@@ -532,6 +453,7 @@ public final class AdminAdapter
         final int feeAccountId = venue.fees().accountId();
         final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
         final RejectReason reason =
+            !capacity.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             !isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
             !venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote ? UNKNOWN_ASSET :
@@ -724,6 +646,7 @@ public final class AdminAdapter
         final AccountStatus status = NULL_RAW == command.statusRaw() ? AccountStatus.VERIFIED :
             known(AccountStatus.values(), command.statusRaw());
         final RejectReason reason =
+            !capacity.hasRoomFor(Table.REFERENCE_DATA, Table.ACCOUNT_BYTES) ? TOO_MANY :
             null == owner ? UNKNOWN_PARTICIPANT :
             accounts.count() >= Limits.ACCOUNTS_MAX ? TOO_MANY :
             AccountStatus.NULL_VAL == status ||

@@ -5,16 +5,9 @@ import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.participant.Participant;
-import io.gavel.schema.AddAccountDecoder;
-import io.gavel.schema.AddApiKeyDecoder;
-import io.gavel.schema.AddAssetDecoder;
-import io.gavel.schema.AddInstrumentDecoder;
-import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.CapacitySetEncoder;
-import io.gavel.schema.OnboardTraderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCapacityDecoder;
-import io.gavel.schema.SetTickAndLotDecoder;
 
 /** The command that sets the capacity, and what the capacity says to admin commands that add rows. */
 final class CapacityCommands
@@ -48,23 +41,6 @@ final class CapacityCommands
             capacity.bytes(bytes);
             admin.events.begin(new CapacitySetEncoder()).capacityBytes(bytes);
         }
-    }
-
-    /** False for a command that only adds reference data, where there is no room for that. */
-    boolean hasRoomFor(final int templateId)
-    {
-        final int bytes = switch (templateId)
-        {
-            case AddAssetDecoder.TEMPLATE_ID -> Table.ASSET_BYTES;
-            case AddInstrumentDecoder.TEMPLATE_ID, SetTickAndLotDecoder.TEMPLATE_ID -> Table.INSTRUMENT_BYTES;
-            case AddParticipantDecoder.TEMPLATE_ID -> Table.PARTICIPANT_BYTES;
-            case AddAccountDecoder.TEMPLATE_ID -> Table.ACCOUNT_BYTES;
-            case AddApiKeyDecoder.TEMPLATE_ID -> Table.API_KEY_BYTES;
-            case OnboardTraderDecoder.TEMPLATE_ID ->
-                Table.PARTICIPANT_BYTES + Table.VOLUMES_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES;
-            default -> 0;
-        };
-        return 0 == bytes || hasRoomFor(Table.REFERENCE_DATA, bytes);
     }
 
     /** Whether so many balances fit at once, also where the venue is far from full now. */

@@ -10,6 +10,7 @@ import io.gavel.schema.ReleaseDecoder;
 import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.SetSwitchDecoder;
 import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.Reach;
 
 /**
  * Kill switches and the market's halt reach a further shard twice: directly from their sender, and as a copy from
@@ -35,7 +36,7 @@ final class DirectStops
     /** Notes a client's command that this shard has executed, or has found to be so already. */
     void onDirect(final InboundMessage command)
     {
-        if (0 == shards.ownId || ShardCommands.Reach.URGENT != ShardCommands.reach(command))
+        if (0 == shards.ownId || Reach.URGENT != command.reach())
         {
             return;
         }
@@ -108,7 +109,7 @@ final class DirectStops
             return (long)set.scopeRaw() << Integer.SIZE | Integer.toUnsignedLong(set.ownerId());
         }
 
-        return ShardCommands.Reach.URGENT == ShardCommands.reach(copy) ? MARKET_HALT : NO_SWITCH;
+        return Reach.URGENT == copy.reach() ? MARKET_HALT : NO_SWITCH;
     }
 
     /** 0 for a command that has none. */

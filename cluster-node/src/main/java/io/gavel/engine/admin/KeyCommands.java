@@ -1,21 +1,12 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Table;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.*;
-import io.gavel.schema.AddApiKeyDecoder;
-import io.gavel.schema.ApiKeyAddedEncoder;
-import io.gavel.schema.ApiKeyResealedEncoder;
-import io.gavel.schema.ApiKeyRevokedEncoder;
-import io.gavel.schema.KeyKind;
-import io.gavel.schema.KeyRights;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.ResealApiKeyDecoder;
-import io.gavel.schema.RevokeApiKeyDecoder;
-import io.gavel.schema.Role;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
@@ -46,6 +37,7 @@ final class KeyCommands
         final RejectReason form =
             checkNew(key, command.buffer(), command.offset() + AddApiKeyDecoder.keyIdEncodingOffset());
         final RejectReason reason =
+            !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) ? TOO_MANY :
             !isOf(command.participantId()) ? NOT_PERMITTED :
             null == owner ? UNKNOWN_PARTICIPANT :
             NONE != form ? form :

@@ -111,7 +111,10 @@ final class ListingCommands
         final RejectReason listed = checkListedAnywhere(old);
         final long tick = command.tickSize();
         final long lot = command.lotSize();
-        if (!admin.answer(instruments.count() + 1L, NONE != listed ? listed : check(old, tick, lot)))
+        final RejectReason reason =
+            !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
+            NONE != listed ? listed : check(old, tick, lot);
+        if (!admin.answer(instruments.count() + 1L, reason))
         {
             return;
         }

@@ -5,6 +5,7 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
+import io.gavel.engine.capacity.Table;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
@@ -21,6 +22,8 @@ import static io.gavel.schema.RejectReason.NONE;
 final class OnboardingCommands
 {
     private static final int ITERATIONS = 4_096;
+    private static final int TRADER_BYTES =
+        Table.PARTICIPANT_BYTES + Table.VOLUMES_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES;
 
     private final AdminAdapter admin;
     private final Venue venue;
@@ -40,6 +43,11 @@ final class OnboardingCommands
     /** Emits AdminReport, ParticipantAdded, AccountAdded, AccountStatusChanged and ApiKeyAdded. */
     void onOnboard(final OnboardTraderDecoder command)
     {
+        if (!admin.capacity.hasRoomFor(Table.REFERENCE_DATA, TRADER_BYTES))
+        {
+            admin.answer(0, RejectReason.TOO_MANY);
+            return;
+        }
         final String name = command.name();
         final ApiKeys.ApiKey key = ApiKeys.ApiKey.of(command.keyId(), participants.count(), command.buffer(),
             command.offset() + OnboardTraderDecoder.kindEncodingOffset(), 1 == command.mayWithdraw());

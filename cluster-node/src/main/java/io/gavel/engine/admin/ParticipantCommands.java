@@ -5,27 +5,13 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Table;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.session.Connections;
 import io.gavel.schema.*;
-import io.gavel.schema.AddParticipantDecoder;
-import io.gavel.schema.CancelReason;
-import io.gavel.schema.DisableParticipantDecoder;
-import io.gavel.schema.EnableParticipantDecoder;
-import io.gavel.schema.ExecType;
-import io.gavel.schema.ParticipantAddedEncoder;
-import io.gavel.schema.ParticipantDisabledEncoder;
-import io.gavel.schema.ParticipantEnabledEncoder;
-import io.gavel.schema.PasswordSetEncoder;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.Role;
-import io.gavel.schema.RoleSetEncoder;
-import io.gavel.schema.Scope;
-import io.gavel.schema.SetPasswordDecoder;
-import io.gavel.schema.SetRoleDecoder;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
@@ -64,6 +50,7 @@ final class ParticipantCommands
         final String name = command.name();
         final Role role = role(command.roleRaw());
         final RejectReason reason =
+            !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) ? TOO_MANY :
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
             participants.hasName(name) || hasSecondRules() && !admin.isCopy() && participants.hasNameLike(name) ?

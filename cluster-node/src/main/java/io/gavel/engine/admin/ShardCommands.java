@@ -8,60 +8,15 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.session.InboundMessage;
-import io.gavel.schema.AddAccountDecoder;
-import io.gavel.schema.AddApiKeyDecoder;
-import io.gavel.schema.AddAssetDecoder;
-import io.gavel.schema.AddDestinationDecoder;
-import io.gavel.schema.AddInstrumentDecoder;
-import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AddShardDecoder;
-import io.gavel.schema.CancelWithdrawalDecoder;
-import io.gavel.schema.ChangeSymbolDecoder;
-import io.gavel.schema.CloseDayDecoder;
-import io.gavel.schema.DecideWithdrawalDecoder;
-import io.gavel.schema.DelistInstrumentDecoder;
-import io.gavel.schema.DisableParticipantDecoder;
-import io.gavel.schema.EnableParticipantDecoder;
-import io.gavel.schema.EndMoveDecoder;
 import io.gavel.schema.EndMoveEncoder;
-import io.gavel.schema.EndReconciliationDecoder;
-import io.gavel.schema.HaltDecoder;
-import io.gavel.schema.KillDecoder;
 import io.gavel.schema.MoveAssetDecoder;
-import io.gavel.schema.OnboardTraderDecoder;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.ReleaseDecoder;
-import io.gavel.schema.RemoveDestinationDecoder;
-import io.gavel.schema.RemoveShardDecoder;
-import io.gavel.schema.ReportDepositDecoder;
-import io.gavel.schema.ReportIdentityCheckDecoder;
-import io.gavel.schema.ReportWithdrawalDecoder;
-import io.gavel.schema.RequestWithdrawalDecoder;
-import io.gavel.schema.ResealApiKeyDecoder;
-import io.gavel.schema.RestateWithdrawalDecoder;
-import io.gavel.schema.ResumeTradingDecoder;
-import io.gavel.schema.RevokeApiKeyDecoder;
-import io.gavel.schema.SetAccountStatusDecoder;
-import io.gavel.schema.SetCalendarDecoder;
-import io.gavel.schema.SetCollarDecoder;
-import io.gavel.schema.SetDayRollDecoder;
-import io.gavel.schema.SetFeeAccountDecoder;
-import io.gavel.schema.SetFeeTiersDecoder;
-import io.gavel.schema.SetFeesDecoder;
-import io.gavel.schema.SetFundingTermsDecoder;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
-import io.gavel.schema.SetInstrumentDecoder;
-import io.gavel.schema.SetLastPriceDecoder;
-import io.gavel.schema.SetLimitDecoder;
-import io.gavel.schema.SetOutsideIdDecoder;
-import io.gavel.schema.SetPasswordDecoder;
-import io.gavel.schema.SetPhaseDecoder;
-import io.gavel.schema.SetRoleDecoder;
-import io.gavel.schema.SetSwitchDecoder;
-import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.schema.ShardsChangedEncoder;
+import io.gavel.venue.AdminCommand;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -83,6 +38,9 @@ public final class ShardCommands
 {
     // The map has to fit one reply.
     private static final int MEMBERS_CHARACTERS_MAX = 3_000;
+    // What CopyPages writes for the shard that an instrument moves to.
+    private static final List<AdminCommand> TERMS_OF_A_MOVE = List.of(
+        AdminCommand.SET_LIMIT, AdminCommand.SET_INSTRUMENT, AdminCommand.SET_COLLAR, AdminCommand.RESUME_TRADING);
 
     private final AdminAdapter admin;
     private final Venue venue;
@@ -103,72 +61,25 @@ public final class ShardCommands
         stops = new DirectStops(venue);
     }
 
-    /** Where a command takes effect on a venue with shards. */
-    enum Reach
-    {
-        /** On the shard that gets it. */
-        LOCAL,
-        /** On shard 0 alone, which keeps all payments. */
-        FIRST_ONLY,
-        /** Shard 0 decides, and the others get a copy. */
-        COPIED,
-        /** The same, but any shard takes it for itself too: to stop trading must need no other shard. */
-        URGENT,
-        /** No client may send it. */
-        ONLY_AS_COPY;
-
-        boolean crossesShards()
-        {
-            return LOCAL != this && FIRST_ONLY != this;
-        }
-    }
-
-    static Reach reach(final InboundMessage command)
-    {
-        return switch (command.templateId())
-        {
-            case AddAssetDecoder.TEMPLATE_ID, SetOutsideIdDecoder.TEMPLATE_ID, ChangeSymbolDecoder.TEMPLATE_ID,
-                AddInstrumentDecoder.TEMPLATE_ID, DelistInstrumentDecoder.TEMPLATE_ID, SetTickAndLotDecoder.TEMPLATE_ID,
-                AddParticipantDecoder.TEMPLATE_ID, SetPasswordDecoder.TEMPLATE_ID, SetRoleDecoder.TEMPLATE_ID,
-                DisableParticipantDecoder.TEMPLATE_ID, EnableParticipantDecoder.TEMPLATE_ID,
-                AddAccountDecoder.TEMPLATE_ID, SetAccountStatusDecoder.TEMPLATE_ID, AddApiKeyDecoder.TEMPLATE_ID,
-                RevokeApiKeyDecoder.TEMPLATE_ID, ResealApiKeyDecoder.TEMPLATE_ID, SetFeesDecoder.TEMPLATE_ID,
-                SetFeeAccountDecoder.TEMPLATE_ID, SetCalendarDecoder.TEMPLATE_ID, SetDayRollDecoder.TEMPLATE_ID,
-                SetPhaseDecoder.TEMPLATE_ID, CloseDayDecoder.TEMPLATE_ID, AddShardDecoder.TEMPLATE_ID,
-                RemoveShardDecoder.TEMPLATE_ID, MoveAssetDecoder.TEMPLATE_ID, SetFundingTermsDecoder.TEMPLATE_ID,
-                OnboardTraderDecoder.TEMPLATE_ID, ReportIdentityCheckDecoder.TEMPLATE_ID,
-                SetFeeTiersDecoder.TEMPLATE_ID -> Reach.COPIED;
-            case AddDestinationDecoder.TEMPLATE_ID, RemoveDestinationDecoder.TEMPLATE_ID,
-                RequestWithdrawalDecoder.TEMPLATE_ID, CancelWithdrawalDecoder.TEMPLATE_ID,
-                DecideWithdrawalDecoder.TEMPLATE_ID, ReportWithdrawalDecoder.TEMPLATE_ID,
-                RestateWithdrawalDecoder.TEMPLATE_ID, ReportDepositDecoder.TEMPLATE_ID,
-                EndReconciliationDecoder.TEMPLATE_ID -> Reach.FIRST_ONLY;
-            case SetLimitDecoder.TEMPLATE_ID ->
-                0 == command.decode(new SetLimitDecoder()).instrumentId() ? Reach.COPIED : Reach.LOCAL;
-            case HaltDecoder.TEMPLATE_ID ->
-                0 == command.decode(new HaltDecoder()).instrumentId() ? Reach.URGENT : Reach.LOCAL;
-            case ResumeTradingDecoder.TEMPLATE_ID ->
-                0 == command.decode(new ResumeTradingDecoder()).instrumentId() ? Reach.URGENT : Reach.LOCAL;
-            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID -> Reach.URGENT;
-            case SetHomeDecoder.TEMPLATE_ID, SetSwitchDecoder.TEMPLATE_ID, EndMoveDecoder.TEMPLATE_ID,
-                SetLastPriceDecoder.TEMPLATE_ID -> Reach.ONLY_AS_COPY;
-            default -> Reach.LOCAL;
-        };
-    }
-
     /** Why this shard can't take a client's command now; else NONE. */
     RejectReason check(final InboundMessage command)
     {
-        final Reach reach = reach(command);
+        return switch (command.reach())
+        {
+            case LOCAL, BY_INSTRUMENT, BY_ASSET, BY_TRADE, EACH, URGENT -> NONE;
+            case FIRST_ONLY -> 0 == shards.ownId ? NONE : RejectReason.WRONG_SHARD;
+            case COPIED -> shards.isSharded() ? checkCopied(command.adminCommand()) : NONE;
+            case ONLY_AS_COPY -> RejectReason.NOT_PERMITTED;
+        };
+    }
+
+    private RejectReason checkCopied(final AdminCommand command)
+    {
         // A first filling is read from the state, which has to stand still.
         final boolean waitsForFilling =
-            shards.isAnyJoining() && RemoveShardDecoder.TEMPLATE_ID != command.templateId() &&
-            AddShardDecoder.TEMPLATE_ID != command.templateId();
+            shards.isAnyJoining() && AdminCommand.REMOVE_SHARD != command && AdminCommand.ADD_SHARD != command;
 
-        return Reach.ONLY_AS_COPY == reach ? RejectReason.NOT_PERMITTED :
-            Reach.FIRST_ONLY == reach && 0 != shards.ownId ? RejectReason.WRONG_SHARD :
-            Reach.COPIED != reach || !shards.isSharded() ? NONE :
-            0 != shards.ownId ? RejectReason.WRONG_SHARD :
+        return 0 != shards.ownId ? RejectReason.WRONG_SHARD :
             waitsForFilling || !shards.mayLogCopy() ? SHARD_NOT_READY : NONE;
     }
 
@@ -179,13 +90,7 @@ public final class ShardCommands
         {
             stops.onDirect(command);
         }
-        final boolean logsItself = switch (command.templateId())
-        {
-            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID, AddShardDecoder.TEMPLATE_ID,
-                MoveAssetDecoder.TEMPLATE_ID -> true;
-            default -> false;
-        };
-        if (NONE == reason && !logsItself && shards.isSharded() && reach(command).crossesShards() &&
+        if (NONE == reason && !admin.hasLoggedCopy && shards.isSharded() && command.reach().crossesShards() &&
             shards.mayLogCopy())
         {
             shards.copies.add(command.bytes());
@@ -270,16 +175,13 @@ public final class ShardCommands
         return ALREADY_SO == reason || RejectReason.NOT_HALTED == reason ? NONE : reason;
     }
 
-    // The other commands need a sender.
+    // The other commands need a sender. A kill switch is copied as SetSwitch.
     private boolean mayBeCopy()
     {
-        return switch (copy.templateId())
-        {
-            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID -> false;
-            case SetLimitDecoder.TEMPLATE_ID, SetInstrumentDecoder.TEMPLATE_ID, SetCollarDecoder.TEMPLATE_ID,
-                ResumeTradingDecoder.TEMPLATE_ID -> true;
-            default -> reach(copy).crossesShards();
-        };
+        final AdminCommand command = copy.adminCommand();
+
+        return TERMS_OF_A_MOVE.contains(command) ||
+            copy.reach().crossesShards() && AdminCommand.KILL != command && AdminCommand.RELEASE != command;
     }
 
     /** Emits AdminReport and ShardsChanged. A shard that is there gets the members. */
@@ -312,7 +214,7 @@ public final class ShardCommands
         }
         if (!admin.isCopy())
         {
-            shards.copies.add(frame.bytes());
+            admin.logCopy(frame.bytes());
         }
         if (null != known)
         {
@@ -395,7 +297,7 @@ public final class ShardCommands
         shards.home(assetId, targetId, isUnused ? 0 : shards.formerHomesOf(assetId) | 1 << sourceId);
         if (!admin.isCopy())
         {
-            shards.copies.add(isUnused ?
+            admin.logCopy(isUnused ?
                 Commands.bytes(Commands.begin(new SetHomeEncoder()).assetId(assetId).shardId(targetId)) :
                 frame.bytes());
         }

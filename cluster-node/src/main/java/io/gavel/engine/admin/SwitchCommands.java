@@ -84,7 +84,7 @@ final class SwitchCommands
             set(scope, id, after);
             if (shards.isSharded() && !isDirect)
             {
-                shards.copies.add(Commands.bytes(Commands.begin(new SetSwitchEncoder())
+                admin.logCopy(Commands.bytes(Commands.begin(new SetSwitchEncoder())
                     .scope(scope).ownerId(id).engagedBy((short)after).stopKey(Math.max(0, stopKey))));
             }
         }

@@ -3,15 +3,8 @@ package io.gavel.engine.session;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Words;
 import io.gavel.schema.*;
-import io.gavel.schema.ApplyCopiesDecoder;
-import io.gavel.schema.GroupSizeEncodingDecoder;
-import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.schema.ReceiveFundsDecoder;
-import io.gavel.schema.ReceiveVolumesDecoder;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.SetCalendarDecoder;
-import io.gavel.schema.SetDayRollDecoder;
-import io.gavel.schema.SetFeeTiersDecoder;
+import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Reach;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -251,6 +244,18 @@ public final class InboundMessage
     public int templateId()
     {
         return form.templateId;
+    }
+
+    /** Which command a message of the kind ADMIN is. */
+    public AdminCommand adminCommand()
+    {
+        return AdminCommand.of(form.templateId);
+    }
+
+    /** Where a whole admin command takes effect on a venue with shards. */
+    public Reach reach()
+    {
+        return adminCommand().reach(buffer, bodyOffset);
     }
 
     /** The version of a whole message. */
