@@ -34,63 +34,6 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
-import io.gavel.schema.LimitType;
-import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.schema.Scope;
-import io.gavel.schema.Side;
-import io.gavel.schema.SnapshotAccountsDecoder;
-import io.gavel.schema.SnapshotApiKeyDecoder;
-import io.gavel.schema.SnapshotAssetDecoder;
-import io.gavel.schema.SnapshotBalancesDecoder;
-import io.gavel.schema.SnapshotBracketsDecoder;
-import io.gavel.schema.SnapshotCapacityDecoder;
-import io.gavel.schema.SnapshotClOrdIdsDecoder;
-import io.gavel.schema.SnapshotConnectionDecoder;
-import io.gavel.schema.SnapshotCopyDecoder;
-import io.gavel.schema.SnapshotCorporateActionDecoder;
-import io.gavel.schema.SnapshotDayRollDecoder;
-import io.gavel.schema.SnapshotDayTradedDecoder;
-import io.gavel.schema.SnapshotDestinationDecoder;
-import io.gavel.schema.SnapshotEndDecoder;
-import io.gavel.schema.SnapshotEpochDecoder;
-import io.gavel.schema.SnapshotFeeTiersDecoder;
-import io.gavel.schema.SnapshotFeesDecoder;
-import io.gavel.schema.SnapshotFreeSlotsDecoder;
-import io.gavel.schema.SnapshotFundingDaysDecoder;
-import io.gavel.schema.SnapshotFundingTermsDecoder;
-import io.gavel.schema.SnapshotFundsDecoder;
-import io.gavel.schema.SnapshotGroupDecoder;
-import io.gavel.schema.SnapshotHeaderDecoder;
-import io.gavel.schema.SnapshotHomesDecoder;
-import io.gavel.schema.SnapshotIdTableDecoder;
-import io.gavel.schema.SnapshotIndicativesDecoder;
-import io.gavel.schema.SnapshotInstrumentDecoder;
-import io.gavel.schema.SnapshotKilledDecoder;
-import io.gavel.schema.SnapshotLimitsDecoder;
-import io.gavel.schema.SnapshotLoggedActionDecoder;
-import io.gavel.schema.SnapshotMarketDecoder;
-import io.gavel.schema.SnapshotMassCancelsDecoder;
-import io.gavel.schema.SnapshotOrdersDecoder;
-import io.gavel.schema.SnapshotOutcomesDecoder;
-import io.gavel.schema.SnapshotParticipantDecoder;
-import io.gavel.schema.SnapshotPaymentDecoder;
-import io.gavel.schema.SnapshotReportsDecoder;
-import io.gavel.schema.SnapshotRequestKeysDecoder;
-import io.gavel.schema.SnapshotRetiredSlotsDecoder;
-import io.gavel.schema.SnapshotRunsDecoder;
-import io.gavel.schema.SnapshotSessionDecoder;
-import io.gavel.schema.SnapshotShardDecoder;
-import io.gavel.schema.SnapshotShardsDecoder;
-import io.gavel.schema.SnapshotStatisticsDecoder;
-import io.gavel.schema.SnapshotStepsDecoder;
-import io.gavel.schema.SnapshotTraderTimerDecoder;
-import io.gavel.schema.SnapshotTradesDecoder;
-import io.gavel.schema.SnapshotTradingDecoder;
-import io.gavel.schema.SnapshotVenueDecoder;
-import io.gavel.schema.SnapshotVolumeDayDecoder;
-import io.gavel.schema.SnapshotVolumeSourceDecoder;
-import io.gavel.schema.SnapshotVolumesDecoder;
-import io.gavel.schema.TradingPhase;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -118,6 +61,8 @@ public final class SnapshotLoader
     private final SnapshotOrdersDecoder ordersRecord = new SnapshotOrdersDecoder();
     private final OrderRows orderRows;
     private final TierRecords tiers;
+    private final FundingRecords funding;
+    private final ShardRecords shards;
     private final UsedIdsLoader usedIds = new UsedIdsLoader();
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId sellClOrdId = new ClOrdId();
@@ -140,6 +85,8 @@ public final class SnapshotLoader
         this.timers = timers;
         orderRows = new OrderRows(venue);
         tiers = new TierRecords(venue);
+        funding = new FundingRecords(venue);
+        shards = new ShardRecords(venue);
     }
 
     /** Loads one record; gives true at the end record, once everything was found right. */
@@ -201,6 +148,7 @@ public final class SnapshotLoader
         }
     }
 
+    @SuppressWarnings("checkstyle:MethodLength")
     private void load(final int section)
     {
         switch (section)
@@ -252,15 +200,6 @@ public final class SnapshotLoader
                 read(new SnapshotCorporateActionDecoder()), venue.accounts().balances());
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
                 venue.assets().actionLog().restore(read(new SnapshotLoggedActionDecoder()));
-            default -> loadOfFundingAndTiers(section);
-        }
-    }
-
-    private void loadOfFundingAndTiers(final int section)
-    {
-        final FundingRecords funding = new FundingRecords(venue);
-        switch (section)
-        {
             case SnapshotFundingTermsDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingTermsDecoder()));
             case SnapshotDestinationDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotDestinationDecoder()));
             case SnapshotFundingDaysDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingDaysDecoder()));
@@ -270,15 +209,6 @@ public final class SnapshotLoader
             case SnapshotVolumeDayDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumeDayDecoder()));
             case SnapshotVolumeSourceDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumeSourceDecoder()));
             case SnapshotVolumesDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumesDecoder()));
-            default -> loadOfShards(section);
-        }
-    }
-
-    private void loadOfShards(final int section)
-    {
-        final ShardRecords shards = new ShardRecords(venue);
-        switch (section)
-        {
             case SnapshotShardsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardsDecoder()));
             case SnapshotShardDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardDecoder()));
             case SnapshotRunsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotRunsDecoder()));
