@@ -9,6 +9,7 @@ import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.CorporateAction.Terms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ChangeSymbolDecoder;
@@ -45,27 +46,30 @@ final class ActionCommands
 {
     private static final int SHARES_MAX = 1_000_000;
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Assets assets;
     private final Ledger ledger;
     private final CorporateAction action;
     private final LedgerCommands requests;
+    private final CapacityCommands capacity;
     private final ActionSlices slices;
     private final Adjustments adjustments;
     private final Renames renames;
 
-    ActionCommands(final AdminAdapter admin, final LedgerCommands requests, final ActionSlices slices)
+    ActionCommands(final CommandContext context, final LedgerCommands requests, final CapacityCommands capacity,
+        final ActionSlices slices)
     {
-        this.admin = admin;
+        this.context = context;
         this.requests = requests;
+        this.capacity = capacity;
         this.slices = slices;
-        venue = admin.venue;
+        venue = context.venue;
         assets = venue.assets();
         ledger = venue.accounts().balances();
         action = venue.corporateAction();
-        adjustments = new Adjustments(venue, admin.events);
-        renames = new Renames(venue, admin.events);
+        adjustments = new Adjustments(venue, context.events);
+        renames = new Renames(venue, context.events);
     }
 
     /** Emits AdminReport, CorporateActionBegan, the halts and cancels, the adjustments, and the first slice. */
@@ -83,7 +87,7 @@ final class ActionCommands
         final RejectReason asset = checkOwnAsset(assetId, command.requestKey());
         if (NONE != asset || !isRatio(newShares, oldShares))
         {
-            admin.answer(0, NONE != asset ? asset : INVALID_RATIO);
+            context.answer(0, NONE != asset ? asset : INVALID_RATIO);
             return;
         }
         final Terms stated = new Terms(CorporateActionType.SPLIT, assetId, newShares, oldShares, price,
@@ -142,7 +146,7 @@ final class ActionCommands
             NONE != asset ? asset :
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             renames.check(assetId, command.symbol());
-        if (admin.answer(action.actionId + 1, reason))
+        if (context.answer(action.actionId + 1, reason))
         {
             begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
             slices.stopTrading();
@@ -192,7 +196,7 @@ final class ActionCommands
     private boolean hasRoomInLog()
     {
         return !assets.actionLog().isFull() &&
-            admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.ACTION_BYTES + Table.OLD_SYMBOL_BYTES);
+            context.hasRoomFor(Table.REFERENCE_DATA, Table.ACTION_BYTES + Table.OLD_SYMBOL_BYTES);
     }
 
     // The stated one, else what the asset's oldest listed instrument is paid in, else 0.
@@ -226,8 +230,8 @@ final class ActionCommands
         final long availableMinor = ledger.available(ledger.find(terms.payerAccountId(), terms.cashAssetId()));
         final int rows = newRowsMax(terms);
         return cashMaxMinor(terms).compareTo(BigDecimal.valueOf(availableMinor)) > 0 ?
-            admin.lacks(terms.payerAccountId(), terms.cashAssetId()) :
-            ledger.roomFor(rows) && admin.capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
+            context.lacks(terms.payerAccountId(), terms.cashAssetId()) :
+            ledger.roomFor(rows) && capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
     }
 
     // The dividend of all but the payer's own holding, or the largest fraction for each account that has a row.
@@ -248,7 +252,7 @@ final class ActionCommands
 
     private void decide(final Terms terms, final RejectReason reason)
     {
-        if (!admin.answer(action.actionId + 1, reason))
+        if (!context.answer(action.actionId + 1, reason))
         {
             return;
         }
@@ -271,7 +275,7 @@ final class ActionCommands
     {
         action.begin(terms);
         requests.remember(action.actionId);
-        admin.events.begin(new CorporateActionBeganEncoder()).actionId(action.actionId).actionType(terms.type())
+        context.events.begin(new CorporateActionBeganEncoder()).actionId(action.actionId).actionType(terms.type())
             .assetId(terms.assetId()).newShares(terms.newShares()).oldShares(terms.oldShares())
             .cashAmount(terms.cash().unscaledValue().longValueExact()).cashDecimals((short)terms.cash().scale())
             .cashAssetId(terms.cashAssetId()).symbol(assets.symbols().symbol(terms.assetId())).newSymbol(newSymbol);

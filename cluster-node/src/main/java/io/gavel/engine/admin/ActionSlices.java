@@ -7,6 +7,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.CorporateAction.Terms;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Phases;
@@ -41,13 +42,13 @@ final class ActionSlices
     private final CorporateAction action;
     private final EntitlementEncoder entitlement = new EntitlementEncoder();
 
-    ActionSlices(final AdminAdapter admin, final EngineOutput output, final Trading trading, final Phases phases)
+    ActionSlices(final CommandContext context, final EngineOutput output, final Trading trading, final Phases phases)
     {
         this.output = output;
         this.trading = trading;
         this.phases = phases;
-        venue = admin.venue;
-        events = admin.events;
+        venue = context.venue;
+        events = context.events;
         ledger = venue.accounts().balances();
         action = venue.corporateAction();
     }

@@ -11,6 +11,8 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.participant.ApiKeys;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AddDestinationDecoder;
 import io.gavel.schema.BalanceAdjustedEncoder;
@@ -21,24 +23,29 @@ import io.gavel.schema.Role;
 import io.gavel.schema.SetAccountStatusEncoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
+import java.util.function.IntConsumer;
+
 import static io.gavel.schema.RejectReason.NONE;
 
 /** The checks and the changes that deposits and withdrawals have in common. */
 final class Bookings
 {
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
     private final Ledger ledger;
     private final FundsMoves moves;
+    private final IntConsumer suspension;
 
-    Bookings(final AdminAdapter admin)
+    /** @param suspension suspends the account of an id, and cancels its orders. */
+    Bookings(final CommandContext context, final IntConsumer suspension)
     {
-        this.admin = admin;
-        venue = admin.venue;
+        this.context = context;
+        this.suspension = suspension;
+        venue = context.venue;
         custody = venue.custody();
         ledger = venue.accounts().balances();
-        moves = new FundsMoves(venue, admin.events);
+        moves = new FundsMoves(venue, context.events);
     }
 
     /** Whether a field of a command has printable characters without spaces, and at least one. */
@@ -81,7 +88,7 @@ final class Bookings
     RejectReason checkCustodian(final int assetId)
     {
         return isOfCustodian() && venue.assets().exists(assetId) &&
-            custody.custodianOf(assetId) != admin.participantId ? RejectReason.NOT_PERMITTED : checkAsset(assetId);
+            custody.custodianOf(assetId) != context.participantId() ? RejectReason.NOT_PERMITTED : checkAsset(assetId);
     }
 
     /** Why an account is not the one that a custodian means; else NONE. The trader's name may be empty. */
@@ -97,9 +104,17 @@ final class Bookings
         return trader.isEmpty() || trader.equals(owner) ? NONE : RejectReason.ACCOUNT_NOT_OWNED;
     }
 
+    /** Whether the sender has an API key of this id that may withdraw, and has not expired. */
+    boolean hasKeyToWithdraw(final String keyId)
+    {
+        final ApiKeys.ApiKey key = venue.participants().apiKeys().get(keyId);
+        return null != key && key.participantId() == context.participantId() && key.mayWithdraw() &&
+            !key.hasExpired(venue.timeNs());
+    }
+
     boolean isOfCustodian()
     {
-        return Role.CUSTODIAN == venue.participants().get(admin.participantId).role();
+        return Role.CUSTODIAN == venue.participants().get(context.participantId()).role();
     }
 
     /** Whether a restore has left the asset's withdrawals waiting. */
@@ -121,7 +136,7 @@ final class Bookings
     /** Whether the sender would pass its daily amount as a custodian. An operator has none. */
     boolean exceedsCustodiansDay(final int assetId, final long amountMinor, final boolean isIn)
     {
-        final FundingDays.Day today = today(admin.participantId, assetId);
+        final FundingDays.Day today = today(context.participantId(), assetId);
 
         return isOfCustodian() && FundingTerms.exceeds(custody.asset(assetId).terms.custodianDayLimitMinor(),
             isIn ? today.inMinor() : today.outMinor(), amountMinor);
@@ -132,7 +147,8 @@ final class Bookings
     {
         if (isOfCustodian())
         {
-            count(admin.participantId, assetId, new FundingDays.Day(isIn ? amountMinor : 0, isIn ? 0 : amountMinor, 0));
+            count(context.participantId(), assetId,
+                new FundingDays.Day(isIn ? amountMinor : 0, isIn ? 0 : amountMinor, 0));
         }
     }
 
@@ -141,13 +157,13 @@ final class Bookings
     {
         return custody.payments().count() < Payments.PAYMENTS_MAX && custody.days().hasRoomForPayment() &&
             hasRoomForBalance(accountId, assetId) &&
-            admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
+            context.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
     }
 
     boolean hasRoomForBalance(final int accountId, final int assetId)
     {
         return Ledger.NIL != ledger.find(accountId, assetId) ||
-            ledger.roomFor(2) && admin.capacity.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES);
+            ledger.roomFor(2) && context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES);
     }
 
     /** The id that a payment gets where this command makes it: that of the event after the command's report. */
@@ -167,7 +183,7 @@ final class Bookings
     /** Gives a payment another status, and emits PaymentChanged. */
     Payment change(final Payment before, final PaymentStatus status, final int custodianId, final String reference)
     {
-        final PaymentChangedEncoder event = admin.events.begin(new PaymentChangedEncoder())
+        final PaymentChangedEncoder event = context.events.begin(new PaymentChangedEncoder())
             .previousStatus(before.status()).assetCustodianId(custody.custodianOf(before.instruction().assetId()));
         final Payment after = new Payment(before.paymentId(), before.createdNs(), before.instruction(), status,
             venue.lineage().events().id(venue.eventSeq()), venue.timeNs(), custodianId, reference);
@@ -182,7 +198,7 @@ final class Bookings
     {
         final int row = ledger.obtain(accountId, assetId);
         ledger.adjust(row, deltaMinor);
-        admin.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(deltaMinor)
+        context.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(deltaMinor)
             .balanceMinor(ledger.balance(row)).assetId(assetId);
     }
 
@@ -205,8 +221,8 @@ final class Bookings
 
         // Nobody gets a debt for money that only lies on another shard.
         return 0 == lentMinor ? NONE :
-            admin.mayAskForFunds() ? admin.lacks(accountId, assetId) :
-            shards.isSharded() && !shards.usesAllShards(admin.connection) ? RejectReason.WRONG_SHARD :
+            context.mayAskForFunds() ? context.lacks(accountId, assetId) :
+            shards.isSharded() && !shards.usesAllShards(context.connection()) ? RejectReason.WRONG_SHARD :
             shards.isSharded() && (shards.isAnyJoining() || !shards.mayLogCopy()) ? RejectReason.SHARD_NOT_READY :
             moves.checkLend(accountId, assetId, lentMinor);
     }
@@ -237,7 +253,7 @@ final class Bookings
         {
             return;
         }
-        admin.setStatus(accountId, AccountStatus.SUSPENDED);
+        suspension.accept(accountId);
         settle(accountId, assetId);
         if (venue.shards().isSharded())
         {

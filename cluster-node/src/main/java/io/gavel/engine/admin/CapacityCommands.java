@@ -4,25 +4,25 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
-import io.gavel.engine.participant.Participant;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.schema.CapacitySetEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCapacityDecoder;
 
-/** The command that sets the capacity, and what the capacity says to admin commands that add rows. */
+/** The command that sets the capacity, and what the capacity says to those that add limits or many balances. */
 final class CapacityCommands
 {
     // What limits may take beyond their table's share, as a divisor of the capacity.
     private static final int LIMITS_PART = 64;
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Admission admission;
 
-    CapacityCommands(final AdminAdapter admin)
+    CapacityCommands(final CommandContext context)
     {
-        this.admin = admin;
-        venue = admin.venue;
+        this.context = context;
+        venue = context.venue;
         admission = new Admission(venue);
     }
 
@@ -36,10 +36,10 @@ final class CapacityCommands
             bytes <= 0 || bytes > capacity.leaderMaxBytes() ||
             bytes < Math.min(capacity.bytes(), capacity.neededBytes()) ? RejectReason.INVALID_CAPACITY :
             bytes == capacity.bytes() ? RejectReason.ALREADY_SO : RejectReason.NONE;
-        if (admin.answer(bytes, reason))
+        if (context.answer(bytes, reason))
         {
             capacity.bytes(bytes);
-            admin.events.begin(new CapacitySetEncoder()).capacityBytes(bytes);
+            context.events.begin(new CapacitySetEncoder()).capacityBytes(bytes);
         }
     }
 
@@ -58,12 +58,5 @@ final class CapacityCommands
         final Capacity capacity = venue.capacity();
         final long beyondShare = capacity.liveBytes(Table.REFERENCE_DATA) - capacity.shareBytes(Table.REFERENCE_DATA);
         return admission.isRoomy() || beyondShare <= capacity.bytes() / LIMITS_PART;
-    }
-
-    /** Whether the sender of the command that is being executed may add so much. */
-    boolean hasRoomFor(final Table table, final int bytes)
-    {
-        final Participant sender = venue.participants().get(admin.participantId);
-        return admission.hasRoomFor(table, bytes, sender);
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.engine.admin;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
@@ -16,21 +17,21 @@ import static io.gavel.schema.RejectReason.NONE;
 /** Books what a custodian reports of a deposit. A deposit only goes forward: pending, credited, reversed. */
 final class DepositCommands
 {
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Bookings bookings;
 
-    DepositCommands(final AdminAdapter admin, final Bookings bookings)
+    DepositCommands(final CommandContext context, final Bookings bookings)
     {
-        this.admin = admin;
+        this.context = context;
         this.bookings = bookings;
-        venue = admin.venue;
+        venue = context.venue;
     }
 
     /** Emits AdminReport. Where the status is news, also PaymentChanged and the events of what moves. */
     void onReport(final ReportDepositDecoder command)
     {
-        final PaymentStatus status = AdminAdapter.known(PaymentStatus.values(), command.statusRaw());
+        final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final RejectReason form = checkForm(command, status);
         final Payment known =
             NONE == form ? venue.custody().payments().deposit(command.assetId(), command.reference()) : null;
@@ -41,16 +42,16 @@ final class DepositCommands
                 RejectReason.REFERENCE_REUSED :
             isNews ? checkNews(command, known, status) : NONE;
         final long paymentId = null == known ? bookings.nextPaymentId() : known.paymentId();
-        if (!admin.answer(paymentId, reason) || !isNews)
+        if (!context.answer(paymentId, reason) || !isNews)
         {
             return;
         }
         final int accountId = (int)command.accountId();
         final Payment deposit = null != known ?
-            bookings.change(known, status, admin.participantId, known.reference()) :
+            bookings.change(known, status, context.participantId(), known.reference()) :
             bookings.add(paymentId, new Payment.Instruction(PaymentKind.DEPOSIT,
             venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(), 0, "", "",
-            ""), status, admin.participantId, command.reference());
+            ""), status, context.participantId(), command.reference());
         if (CREDITED == status)
         {
             credit(deposit.instruction());

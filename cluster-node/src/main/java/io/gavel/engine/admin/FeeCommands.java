@@ -3,6 +3,7 @@ package io.gavel.engine.admin;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.schema.AccountStatus;
@@ -30,15 +31,15 @@ final class FeeCommands
 {
     private static final int EVERYBODY = -1;
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final FeeSchedule fees;
     private final Ledger ledger;
 
-    FeeCommands(final AdminAdapter admin)
+    FeeCommands(final CommandContext context)
     {
-        this.admin = admin;
-        venue = admin.venue;
+        this.context = context;
+        venue = context.venue;
         fees = venue.fees();
         ledger = venue.accounts().balances();
     }
@@ -58,10 +59,10 @@ final class FeeCommands
                 RejectReason.UNKNOWN_PARTICIPANT :
             !areRates(feeClass, maker, taker, auction, rebate) ? INVALID_FEES :
             FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT : NONE;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             fees.set(participantId, feeClass, maker - rebate, taker, auction);
-            admin.events.begin(new FeesSetEncoder()).participantId(participantId).feeClass(feeClass).makerRate(maker)
+            context.events.begin(new FeesSetEncoder()).participantId(participantId).feeClass(feeClass).makerRate(maker)
                 .takerRate(taker).auctionRate(auction).makerRebateRate(rebate);
         }
     }
@@ -92,13 +93,13 @@ final class FeeCommands
             !areRates ? INVALID_FEES :
             !FeeTiers.isTable(rows) ? RejectReason.INVALID_FEE_TIERS :
             FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT :
-            0 != fees.tiers().assetId() || admin.capacity.hasRoomFor(
+            0 != fees.tiers().assetId() || context.hasRoomFor(
                 Table.REFERENCE_DATA, venue.participants().count() * Table.VOLUMES_BYTES) ? NONE : TOO_MANY;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             fees.tiers().set(assetId, rows, venue.matchId());
-            admin.events.begin(new FeeTiersSetEncoder()).assetId(assetId).rows(rows.size());
-            rows.forEach((row) -> admin.events.begin(new FeeTierRatesSetEncoder()).volumeMinor(row.volumeMinor())
+            context.events.begin(new FeeTiersSetEncoder()).assetId(assetId).rows(rows.size());
+            rows.forEach((row) -> context.events.begin(new FeeTierRatesSetEncoder()).volumeMinor(row.volumeMinor())
                 .feeClass(row.feeClass()).makerRate(FeeSchedule.paid(row.maker())).takerRate(row.taker())
                 .auctionRate(row.auction()).makerRebateRate(FeeSchedule.earned(row.maker())));
         }
@@ -118,7 +119,7 @@ final class FeeCommands
             !venue.accounts().exists(command.accountId()) ? UNKNOWN_ACCOUNT :
             AccountStatus.CLOSED == venue.accounts().status(accountId) ? ACCOUNT_CLOSED :
             found < count && !ledger.roomFor(count) ? TOO_MANY : NONE;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             // Every asset that a fee may come in has its row, so that no trade can fail for want of one.
             for (int id = 1; id <= count; id++)
@@ -126,7 +127,7 @@ final class FeeCommands
                 ledger.obtain(accountId, venue.instruments().get(id).quoteAssetId());
             }
             fees.accountId(accountId);
-            admin.events.begin(new FeeAccountSetEncoder()).accountId(accountId);
+            context.events.begin(new FeeAccountSetEncoder()).accountId(accountId);
         }
     }
 }

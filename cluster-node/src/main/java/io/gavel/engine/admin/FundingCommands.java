@@ -5,6 +5,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations.Destination;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.AddDestinationDecoder;
@@ -23,16 +24,16 @@ import static io.gavel.schema.RejectReason.NONE;
 /** The commands on what payments depend on: an asset's terms, traders' destinations, and the end of a restore. */
 final class FundingCommands
 {
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
     private final Bookings bookings;
 
-    FundingCommands(final AdminAdapter admin, final Bookings bookings)
+    FundingCommands(final CommandContext context, final Bookings bookings)
     {
-        this.admin = admin;
+        this.context = context;
         this.bookings = bookings;
-        venue = admin.venue;
+        venue = context.venue;
         custody = venue.custody();
     }
 
@@ -46,17 +47,17 @@ final class FundingCommands
         final RejectReason reason =
             !venue.assets().exists(terms.assetId()) ? RejectReason.UNKNOWN_ASSET :
             hasCustodian && null == custodian ? RejectReason.UNKNOWN_PARTICIPANT :
-            hasCustodian && !admin.isCopy() && Role.CUSTODIAN != custodian.role() ? RejectReason.INVALID_ROLE :
+            hasCustodian && !context.isCopy() && Role.CUSTODIAN != custodian.role() ? RejectReason.INVALID_ROLE :
             !terms.isValid() ? RejectReason.INVALID_FUNDING_TERMS :
             terms.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? RejectReason.NO_FEE_ACCOUNT :
             null != custody.asset(terms.assetId()) ||
-                admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ?
+                context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ?
                 NONE : RejectReason.TOO_MANY;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             // Shard 0 gets a copy only of terms that a restore has lost, and it has lost their withdrawals too.
-            custody.set(terms, admin.isCopy() ? 0 : venue.lineage().epoch());
-            final FundingTermsSetEncoder event = admin.events.begin(new FundingTermsSetEncoder());
+            custody.set(terms, context.isCopy() ? 0 : venue.lineage().epoch());
+            final FundingTermsSetEncoder event = context.events.begin(new FundingTermsSetEncoder());
             terms.encode(event.buffer(), event.offset() + FundingTermsSetEncoder.minimumMinorEncodingOffset());
         }
     }
@@ -64,11 +65,11 @@ final class FundingCommands
     /** Emits AdminReport and DestinationChanged. A repeat does not begin the waiting time again. */
     void onAddDestination(final AddDestinationDecoder command)
     {
-        final int ownerId = admin.participantId;
+        final int ownerId = context.participantId();
         final int assetId = command.assetId();
         final Destination known = custody.destinations().find(ownerId, assetId, command.address(), command.tag());
         final RejectReason reason =
-            !admin.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
+            !bookings.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
             !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
             null == custody.asset(assetId) ? RejectReason.FUNDING_NOT_OFFERED :
             !Bookings.isDestination(command, AddDestinationDecoder.addressEncodingOffset()) ?
@@ -77,8 +78,8 @@ final class FundingCommands
             // Whoever has stolen a key must not sit out the waiting time behind the switch.
             venue.killSwitches().isKilled(Scope.PARTICIPANT, ownerId) ? RejectReason.PARTICIPANT_KILLED :
             custody.destinations().hasRoomFor(ownerId) &&
-                admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.DESTINATION_BYTES) ? NONE : RejectReason.TOO_MANY;
-        if (admin.answer(null == known ? venue.timeNs() : known.registeredNs(), reason) && null == known)
+                context.hasRoomFor(Table.REFERENCE_DATA, Table.DESTINATION_BYTES) ? NONE : RejectReason.TOO_MANY;
+        if (context.answer(null == known ? venue.timeNs() : known.registeredNs(), reason) && null == known)
         {
             final Destination added = new Destination(assetId, command.address(), command.tag(), venue.timeNs());
             custody.destinations().add(ownerId, added);
@@ -93,9 +94,9 @@ final class FundingCommands
         final Destination known =
             custody.destinations().find(ownerId, command.assetId(), command.address(), command.tag());
         final RejectReason reason =
-            admin.isOfTrader() && ownerId != admin.participantId ? RejectReason.NOT_PERMITTED :
+            context.isOfTrader() && ownerId != context.participantId() ? RejectReason.NOT_PERMITTED :
             null == known ? RejectReason.UNKNOWN_DESTINATION : NONE;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             custody.destinations().remove(ownerId, known);
             tell(ownerId, known, false);
@@ -104,7 +105,7 @@ final class FundingCommands
 
     private void tell(final int ownerId, final Destination destination, final boolean isRegistered)
     {
-        admin.events.begin(new DestinationChangedEncoder()).participantId(ownerId).assetId(destination.assetId())
+        context.events.begin(new DestinationChangedEncoder()).participantId(ownerId).assetId(destination.assetId())
             .address(destination.address()).tag(destination.tag()).registered((short)(isRegistered ? 1 : 0));
     }
 
@@ -115,10 +116,10 @@ final class FundingCommands
         final RejectReason asset = bookings.checkCustodian(assetId);
         final RejectReason reason =
             NONE != asset || command.epoch() == venue.lineage().epoch() ? asset : RejectReason.NOT_RECONCILED;
-        if (admin.answer(0, reason) && bookings.isUnreconciled(assetId))
+        if (context.answer(0, reason) && bookings.isUnreconciled(assetId))
         {
             custody.asset(assetId).reconciledEpoch = command.epoch();
-            admin.events.begin(new ReconciliationEndedEncoder()).assetId(assetId);
+            context.events.begin(new ReconciliationEndedEncoder()).assetId(assetId);
         }
     }
 }

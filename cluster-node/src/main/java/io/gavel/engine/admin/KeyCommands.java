@@ -2,6 +2,7 @@ package io.gavel.engine.admin;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.participant.Participant;
@@ -17,14 +18,14 @@ import static io.gavel.schema.RejectReason.*;
 /** The commands on API keys: an operator's on those of every trader, a trader's on his own. */
 final class KeyCommands
 {
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final ApiKeys keys;
 
-    KeyCommands(final AdminAdapter admin)
+    KeyCommands(final CommandContext context)
     {
-        this.admin = admin;
-        venue = admin.venue;
+        this.context = context;
+        venue = context.venue;
         keys = venue.participants().apiKeys();
     }
 
@@ -37,7 +38,7 @@ final class KeyCommands
         final RejectReason form =
             checkNew(key, command.buffer(), command.offset() + AddApiKeyDecoder.keyIdEncodingOffset());
         final RejectReason reason =
-            !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) ? TOO_MANY :
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) ? TOO_MANY :
             !isOf(command.participantId()) ? NOT_PERMITTED :
             null == owner ? UNKNOWN_PARTICIPANT :
             NONE != form ? form :
@@ -45,7 +46,7 @@ final class KeyCommands
             owner.isDisabled() ? PARTICIPANT_DISABLED :
             hasExpired(key) ? INVALID_EXPIRE_TIME :
             keys.hasRoomFor(owner.participantId()) ? NONE : TOO_MANY;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             add(key);
         }
@@ -56,36 +57,36 @@ final class KeyCommands
     {
         return !Participants.isName(command, keyIdOffset) ? INVALID_NAME :
             null != keys.get(key.keyId()) ? DUPLICATE_NAME :
-            KeyKind.NULL_VAL == AdminAdapter.known(KeyKind.values(), key.kindRaw()) ||
-                KeyRights.NULL_VAL == AdminAdapter.known(KeyRights.values(), key.rightsRaw()) ?
+            KeyKind.NULL_VAL == CommandContext.known(KeyKind.values(), key.kindRaw()) ||
+                KeyRights.NULL_VAL == CommandContext.known(KeyRights.values(), key.rightsRaw()) ?
                 INVALID_CREDENTIAL : NONE;
     }
 
     /** A copy is taken in any case, so that all shards have the same keys. */
     boolean hasExpired(final ApiKey key)
     {
-        return !admin.isCopy() && key.hasExpired(venue.timeNs());
+        return !context.isCopy() && key.hasExpired(venue.timeNs());
     }
 
     /** Emits ApiKeyAdded. */
     void add(final ApiKey key)
     {
         keys.add(key);
-        admin.events.begin(new ApiKeyAddedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+        context.events.begin(new ApiKeyAddedEncoder()).participantId(key.participantId()).keyId(key.keyId());
     }
 
     // Whether the sender may see to the keys of a participant.
     private boolean isOf(final int participantId)
     {
-        return admin.isCopy() || participantId == admin.participantId ||
-            Role.OPERATOR == venue.participants().get(admin.participantId).role();
+        return context.isCopy() || participantId == context.participantId() ||
+            Role.OPERATOR == venue.participants().get(context.participantId()).role();
     }
 
     /** Emits AdminReport and ApiKeyRevoked. A key of somebody else is as one that is not there. */
     void onRevokeApiKey(final RevokeApiKeyDecoder command)
     {
         final ApiKey key = keys.get(command.keyId());
-        if (admin.answer(0, null != key && isOf(key.participantId()) ? NONE : ALREADY_SO))
+        if (context.answer(0, null != key && isOf(key.participantId()) ? NONE : ALREADY_SO))
         {
             revoke(key);
         }
@@ -106,7 +107,7 @@ final class KeyCommands
     private void revoke(final ApiKey key)
     {
         keys.remove(key);
-        admin.events.begin(new ApiKeyRevokedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+        context.events.begin(new ApiKeyRevokedEncoder()).participantId(key.participantId()).keyId(key.keyId());
     }
 
     /** Emits AdminReport and ApiKeyResealed. A key that is gone, or has another credential by now, is left alone. */
@@ -118,10 +119,10 @@ final class KeyCommands
         final byte[] replaced = new byte[length];
         command.getReplaced(replaced, 0, length);
         final boolean isAsRead = null != key && Arrays.equals(key.terms(), at, at + length, replaced, 0, length);
-        if (admin.answer(0, isAsRead ? NONE : ALREADY_SO))
+        if (context.answer(0, isAsRead ? NONE : ALREADY_SO))
         {
             command.getCredential(key.terms(), at, length);
-            admin.events.begin(new ApiKeyResealedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+            context.events.begin(new ApiKeyResealedEncoder()).participantId(key.participantId()).keyId(key.keyId());
         }
     }
 }

@@ -7,26 +7,13 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
-import io.gavel.schema.AccountStatus;
-import io.gavel.schema.AdjustBalanceDecoder;
-import io.gavel.schema.BalanceAdjustedEncoder;
-import io.gavel.schema.BustTradeDecoder;
-import io.gavel.schema.CorrectTradeDecoder;
-import io.gavel.schema.ExecType;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.Scope;
-import io.gavel.schema.Side;
-import io.gavel.schema.TradeBustedEncoder;
-import io.gavel.schema.TradeCorrectedEncoder;
-import io.gavel.schema.TradeReversedEncoder;
-import io.gavel.schema.TransferDecoder;
-import io.gavel.schema.TransferredEncoder;
 import io.gavel.venue.Epochs;
 
 import java.math.RoundingMode;
@@ -39,7 +26,7 @@ import static io.gavel.schema.RejectReason.*;
  */
 final class LedgerCommands
 {
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Ledger ledger;
     // The deposit, withdrawal or transfer that is being checked.
@@ -59,10 +46,10 @@ final class LedgerCommands
     private long buyerMinor;
     private long sellerMinor;
 
-    LedgerCommands(final AdminAdapter admin)
+    LedgerCommands(final CommandContext context)
     {
-        this.admin = admin;
-        venue = admin.venue;
+        this.context = context;
+        venue = context.venue;
         ledger = venue.accounts().balances();
     }
 
@@ -80,16 +67,16 @@ final class LedgerCommands
         final int row = NONE == account ? ledger.find((int)accountId, assetId) : Ledger.NIL;
         final RejectReason reason =
             NONE != account ? account :
-            delta < -ledger.available(row) ? admin.lacks((int)accountId, assetId) :
+            delta < -ledger.available(row) ? context.lacks((int)accountId, assetId) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
             delta > 0 && !venue.accounts().canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
             !hasRoomFor((int)accountId, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? delta : ledger.balance(row) + delta;
-        if (admin.answer(balance, reason))
+        if (context.answer(balance, reason))
         {
             ledger.adjust(ledger.obtain((int)accountId, assetId), delta);
             remember(balance);
-            admin.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(delta)
+            context.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(delta)
                 .balanceMinor(balance).assetId(assetId);
         }
     }
@@ -111,16 +98,16 @@ final class LedgerCommands
         final RejectReason reason =
             NONE != account ? account :
             amount <= 0 || from == to || requestKey < 0 ? INVALID_AMOUNT :
-            amount > ledger.available(row) ? admin.lacks((int)from, assetId) :
+            amount > ledger.available(row) ? context.lacks((int)from, assetId) :
             !hasRoomFor((int)to, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? 0 : ledger.balance(row) - amount;
-        if (admin.answer(balance, reason))
+        if (context.answer(balance, reason))
         {
             final int toRow = ledger.obtain((int)to, assetId);
             ledger.debit(row, amount, 0);
             ledger.credit(toRow, amount);
             remember(balance);
-            admin.events.begin(new TransferredEncoder()).fromAccountId(from).toAccountId(to).amountMinor(amount)
+            context.events.begin(new TransferredEncoder()).fromAccountId(from).toAccountId(to).amountMinor(amount)
                 .fromBalanceMinor(balance).toBalanceMinor(ledger.balance(toRow)).assetId(assetId);
         }
     }
@@ -129,14 +116,14 @@ final class LedgerCommands
     {
         return ledger.canObtain(accountId, assetId) &&
             (Ledger.NIL != ledger.find(accountId, assetId) ||
-            admin.capacity.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES)) &&
-            (!addsRequestKey() || admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.REQUEST_KEY_BYTES));
+            context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES)) &&
+            (!addsRequestKey() || context.hasRoomFor(Table.REFERENCE_DATA, Table.REQUEST_KEY_BYTES));
     }
 
     // The operators' keys are few enough not to be counted.
     private boolean addsRequestKey()
     {
-        return requestKey > 0 && admin.isOfTrader() && requestKeys.count() < RequestKeys.TRADER_KEYS_MAX;
+        return requestKey > 0 && context.isOfTrader() && requestKeys.count() < RequestKeys.TRADER_KEYS_MAX;
     }
 
     private RejectReason check(final long accountId, final int assetId)
@@ -145,7 +132,7 @@ final class LedgerCommands
             venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
             NONE != venue.shards().checkHome(assetId) ? venue.shards().checkHome(assetId) :
             !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
-            admin.isOfTrader() ? checkOwn((int)accountId) :
+            context.isOfTrader() ? checkOwn((int)accountId) :
             isClosed((int)accountId) ? ACCOUNT_CLOSED : NONE;
     }
 
@@ -160,8 +147,8 @@ final class LedgerCommands
     // A trader can't move funds around what the venue has stopped.
     private RejectReason checkOwn(final int accountId)
     {
-        return !admin.ownsAccount(accountId) ? ACCOUNT_NOT_OWNED :
-            venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, admin.participantId) ? PARTICIPANT_KILLED :
+        return !context.ownsAccount(accountId) ? ACCOUNT_NOT_OWNED :
+            venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, context.participantId()) ? PARTICIPANT_KILLED :
             venue.killSwitches().isKilledByVenue(Scope.ACCOUNT, accountId) ? ACCOUNT_KILLED :
             venue.accounts().isVerified(accountId) ? NONE : ACCOUNT_NOT_VERIFIED;
     }
@@ -176,16 +163,16 @@ final class LedgerCommands
     boolean isAnswered(
         final long key, final int templateId, final long account, final long amount, final long asset, final long to)
     {
-        requestKey = Long.MIN_VALUE == key || admin.isCopy() ? 0 : key;
+        requestKey = Long.MIN_VALUE == key || context.isCopy() ? 0 : key;
         digest = SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(
             amount, SaltedHash.mix(account, templateId))));
-        requestKeys = venue.requestKeys(admin.isOfTrader() ? admin.participantId : RequestKeys.OF_OPERATORS);
+        requestKeys = venue.requestKeys(context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS);
         if (requestKey <= 0 || !requestKeys.contains(requestKey))
         {
             return false;
         }
-        admin.isRepeat = true;
-        admin.answer(requestKeys.resultId(requestKey),
+        context.markRepeat();
+        context.answer(requestKeys.resultId(requestKey),
             digest == requestKeys.digest(requestKey) ? NONE : REQUEST_KEY_REUSED);
         return true;
     }
@@ -207,14 +194,14 @@ final class LedgerCommands
     {
         final long matchId = command.matchId();
         final RejectReason known = find(matchId, command.instrumentId());
-        if (admin.answer(matchId, NONE == known ? plan(0, 0) : known))
+        if (context.answer(matchId, NONE == known ? plan(0, 0) : known))
         {
-            admin.events.begin(new TradeBustedEncoder()).matchId(matchId).priceTicks(trade.priceTicks())
+            context.events.begin(new TradeBustedEncoder()).matchId(matchId).priceTicks(trade.priceTicks())
                 .quantityLots(trade.lots()).instrumentId(trade.instrumentId());
             takeBack(0, 0);
             trade.busted(true);
-            admin.reports.trade(trade, Side.BUY, ExecType.TRADE_CANCEL);
-            admin.reports.trade(trade, Side.SELL, ExecType.TRADE_CANCEL);
+            context.reports.trade(trade, Side.BUY, ExecType.TRADE_CANCEL);
+            context.reports.trade(trade, Side.SELL, ExecType.TRADE_CANCEL);
         }
     }
 
@@ -237,15 +224,15 @@ final class LedgerCommands
             quantityLots <= 0 || quantityLots > trade.lots() ? INVALID_QUANTITY :
             priceTicks == trade.priceTicks() && lots == trade.lots() ? ALREADY_SO :
             plan(priceTicks, lots);
-        if (admin.answer(matchId, reason))
+        if (context.answer(matchId, reason))
         {
-            admin.events.begin(new TradeCorrectedEncoder()).matchId(matchId).oldPriceTicks(trade.priceTicks())
+            context.events.begin(new TradeCorrectedEncoder()).matchId(matchId).oldPriceTicks(trade.priceTicks())
                 .oldQuantityLots(trade.lots()).priceTicks(priceTicks).quantityLots(lots)
                 .instrumentId(trade.instrumentId());
             takeBack(priceTicks, lots);
             trade.priceTicks(priceTicks).lots(lots).fees(buyFeeMinor, sellFeeMinor);
-            admin.reports.trade(trade, Side.BUY, ExecType.TRADE_CORRECT);
-            admin.reports.trade(trade, Side.SELL, ExecType.TRADE_CORRECT);
+            context.reports.trade(trade, Side.BUY, ExecType.TRADE_CORRECT);
+            context.reports.trade(trade, Side.SELL, ExecType.TRADE_CORRECT);
         }
     }
 
@@ -312,10 +299,10 @@ final class LedgerCommands
             ledger.available(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId())) / instrument.lotSize();
         return isClosed(trade.accountId(Side.BUY)) || isClosed(trade.accountId(Side.SELL)) ? ACCOUNT_CLOSED :
             newMinor < 0 || newMinor > Ledger.TOTAL_MAX ? NOTIONAL_OVERFLOW :
-            -moves[0] > ledger.available(rows[0]) ? admin.lacks(trade.accountId(Side.BUY), quoteAssetId) :
-            -moves[1] > ledger.available(rows[1]) ? admin.lacks(trade.accountId(Side.SELL), quoteAssetId) :
-            -moves[2] > ledger.available(rows[2]) ? admin.lacks(feeAccountId, quoteAssetId) :
-            trade.lots() - lots > baseLots ? admin.lacks(trade.accountId(Side.BUY), instrument.baseAssetId()) : NONE;
+            -moves[0] > ledger.available(rows[0]) ? context.lacks(trade.accountId(Side.BUY), quoteAssetId) :
+            -moves[1] > ledger.available(rows[1]) ? context.lacks(trade.accountId(Side.SELL), quoteAssetId) :
+            -moves[2] > ledger.available(rows[2]) ? context.lacks(feeAccountId, quoteAssetId) :
+            trade.lots() - lots > baseLots ? context.lacks(trade.accountId(Side.BUY), instrument.baseAssetId()) : NONE;
     }
 
     // Has the trade become one of other lots at another price, or none, in everything that counts it but itself.
@@ -345,13 +332,14 @@ final class LedgerCommands
         venue.fees().tiers().onCorrection(venue.lineage().trades().seq(trade.matchId()), instrument.quoteAssetId(),
             venue.accounts().participantId(trade.accountId(Side.BUY)),
             venue.accounts().participantId(trade.accountId(Side.SELL)), -backMinor);
-        admin.events.begin(new TradeReversedEncoder()).matchId(trade.matchId()).buyAccountId(trade.accountId(Side.BUY))
+        context.events.begin(new TradeReversedEncoder()).matchId(trade.matchId())
+            .buyAccountId(trade.accountId(Side.BUY))
             .sellAccountId(trade.accountId(Side.SELL)).buyerMinor(buyerMinor).sellerMinor(sellerMinor)
             .quantityLots(backLots).instrumentId(trade.instrumentId());
         if (isOfToday())
         {
             instrument.trading().day().onCorrection(trade.priceTicks(), trade.lots(), priceTicks, lots);
-            admin.events.dayStatistics(
+            context.events.dayStatistics(
                 instrument, instrument.trading().isDayOver && venue.behaviour().version() >= Behaviour.SECOND);
         }
     }

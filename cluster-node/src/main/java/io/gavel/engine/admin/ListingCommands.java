@@ -6,31 +6,21 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.market.Markets;
 import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.risk.LimitTable;
-import io.gavel.schema.CancelReason;
-import io.gavel.schema.DelistInstrumentDecoder;
-import io.gavel.schema.ExecType;
-import io.gavel.schema.InstrumentAdjustedEncoder;
-import io.gavel.schema.InstrumentDelistedEncoder;
-import io.gavel.schema.InstrumentSetEncoder;
-import io.gavel.schema.LimitSetEncoder;
-import io.gavel.schema.LimitType;
-import io.gavel.schema.OutsideIdSetEncoder;
-import io.gavel.schema.PhaseReason;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.Scope;
-import io.gavel.schema.SetLastPriceDecoder;
-import io.gavel.schema.SetOutsideIdDecoder;
-import io.gavel.schema.SetTickAndLotDecoder;
-import io.gavel.schema.Side;
+import io.gavel.schema.*;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.math.BigDecimal;
@@ -38,19 +28,17 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.gavel.schema.RejectReason.ALREADY_SO;
-import static io.gavel.schema.RejectReason.INVALID_LOT_SIZE;
-import static io.gavel.schema.RejectReason.INVALID_TICK_SIZE;
-import static io.gavel.schema.RejectReason.NONE;
-import static io.gavel.schema.RejectReason.TOO_MANY;
+import static io.gavel.schema.RejectReason.*;
 
 /**
  * Changes what is listed. The tick and lot of an instrument id never change, as every stored price and quantity counts
  * in them: a symbol gets others with a successor, which has a new id.
  */
-final class ListingCommands
+final class ListingCommands implements ShardCommands.Listings
 {
-    private final AdminAdapter admin;
+    private static final int KEEP = -1;
+
+    private final CommandContext context;
     private final Venue venue;
     private final Instruments instruments;
     private final EventEncoder events;
@@ -61,14 +49,31 @@ final class ListingCommands
     {
     }
 
-    ListingCommands(final AdminAdapter admin, final Phases phases, final MassCancels massCancels)
+    ListingCommands(final CommandContext context, final Phases phases, final MassCancels massCancels)
     {
-        this.admin = admin;
+        this.context = context;
         this.phases = phases;
         this.massCancels = massCancels;
-        venue = admin.venue;
+        venue = context.venue;
         instruments = venue.instruments();
-        events = admin.events;
+        events = context.events;
+    }
+
+    /** Emits AdminReport and AssetAdded. */
+    void onAddAsset(final AddAssetDecoder command)
+    {
+        final Assets assets = venue.assets();
+        final int symbolAt = command.offset() + AddAssetDecoder.symbolEncodingOffset();
+        final RejectReason reason =
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.ASSET_BYTES) ? TOO_MANY :
+            !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
+            assets.symbols().contains(command.buffer(), symbolAt) ? DUPLICATE_SYMBOL :
+            command.decimals() > Assets.DECIMALS_MAX ? INVALID_DECIMALS :
+            assets.count() >= Limits.ASSETS_MAX ? TOO_MANY : NONE;
+        if (context.answer(assets.count() + 1L, reason))
+        {
+            events.assetAdded(assets.add(command.buffer(), symbolAt, command.decimals()));
+        }
     }
 
     /** Emits AdminReport and OutsideIdSet. */
@@ -85,11 +90,102 @@ final class ListingCommands
             outsideId.equals(assets.outsideId(assetId)) ? ALREADY_SO :
             assets.hasOutsideId(outsideId) ? RejectReason.DUPLICATE_OUTSIDE_ID :
             assets.outsideId(assetId).isEmpty() &&
-                !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.OUTSIDE_ID_BYTES) ? TOO_MANY : NONE;
-        if (admin.answer(0, reason))
+                !context.hasRoomFor(Table.REFERENCE_DATA, Table.OUTSIDE_ID_BYTES) ? TOO_MANY : NONE;
+        if (context.answer(0, reason))
         {
             assets.outsideId(assetId, outsideId);
             events.begin(new OutsideIdSetEncoder()).assetId(assetId).outsideId(outsideId);
+        }
+    }
+
+    /** Lists an instrument. Emits AdminReport, InstrumentAdded, and its phase where that is not continuous. */
+    void onAddInstrument(final AddInstrumentDecoder command)
+    {
+        final Ledger balances = venue.accounts().balances();
+        final int symbolAt = command.offset() + AddInstrumentDecoder.symbolEncodingOffset();
+        final int base = command.baseAssetId();
+        final int quote = command.quoteAssetId();
+        final long tick = command.tickSize();
+        final long lot = command.lotSize();
+        final int feeAccountId = venue.fees().accountId();
+        final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
+        final RejectReason reason =
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
+            !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
+            !isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
+            !venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote ? UNKNOWN_ASSET :
+            venue.corporateAction().freezes(base) || venue.corporateAction().freezes(quote) ||
+                venue.shards().isMoving(base) ?
+                RejectReason.ACTION_UNDER_WAY :
+            lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
+            tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
+            instruments.count() >= Limits.INSTRUMENTS_MAX || hasFees && !balances.canObtain(feeAccountId, quote) ?
+                TOO_MANY : NONE;
+        if (context.answer(instruments.count() + 1L, reason))
+        {
+            final Instrument instrument = instruments.add(command.buffer(), symbolAt, base, quote, tick, lot);
+            if (hasFees)
+            {
+                balances.obtain(feeAccountId, quote);
+            }
+            events.instrumentAdded(instrument);
+            if (0 != instrument.trading().predecessorId)
+            {
+                events.tellAllSessions();
+            }
+            open(instrument);
+        }
+    }
+
+    // A first filling brings symbols that were handed over before the venue had shards.
+    private boolean isFree(final DirectBuffer buffer, final int symbolAt, final int base, final int quote)
+    {
+        return instruments.isFree(buffer, symbolAt, base, quote) &&
+            (context.isCopy() || !venue.shards().isSharded() ||
+            instruments.isFreeOnAllShards(buffer, symbolAt, base, quote));
+    }
+
+    /** Emits AdminReport, InstrumentSet, and what comes of it where its new group is in another phase. */
+    void onSetInstrument(final SetInstrumentDecoder command)
+    {
+        final Instrument instrument = instruments.get(command.instrumentId());
+        final int groupId = command.groupId();
+        final int feeClass = command.feeClass();
+        final RejectReason reason =
+            !isListed(instrument) ? instruments.checkListed(instrument) :
+            KEEP != groupId && !Markets.isGroup(groupId) ? INVALID_GROUP :
+            feeClass < KEEP || feeClass >= FeeSchedule.CLASSES ? INVALID_FEES : NONE;
+        if (context.answer(0, reason))
+        {
+            final TradingState trading = instrument.trading();
+            final boolean isOtherGroup = KEEP != groupId && groupId != trading.groupId;
+            trading.groupId = KEEP == groupId ? trading.groupId : groupId;
+            trading.feeClass = KEEP == feeClass ? trading.feeClass : feeClass;
+            events.begin(new InstrumentSetEncoder()).instrumentId(instrument.instrumentId())
+                .groupId(trading.groupId).feeClass(trading.feeClass);
+            if (isOtherGroup)
+            {
+                phases.onMoved(instrument);
+            }
+        }
+    }
+
+    /** Emits AdminReport and CollarSet. Orders that are outside of the new band stay. */
+    void onSetCollar(final SetCollarDecoder command)
+    {
+        final Instrument instrument = instruments.get(command.instrumentId());
+        final long reference = command.referencePriceTicks();
+        final Collar collar = new Collar(
+            0 == reference && null != instrument ? instrument.trading().collar.referenceTicks() : reference,
+            command.staticBandBps(), command.dynamicBandBps(), command.pauseNs());
+        final RejectReason reason =
+            !isListed(instrument) ? instruments.checkListed(instrument) :
+            !collar.isValid() || collar.pauseNs() > PhaseCommands.AUCTION_MAX_NS ||
+                0 != collar.dynamicBandBps() && 0 == collar.pauseNs() ? INVALID_COLLAR : NONE;
+        if (context.answer(0, reason))
+        {
+            instrument.trading().collar = collar;
+            events.collarSet(instrument);
         }
     }
 
@@ -97,7 +193,7 @@ final class ListingCommands
     void onDelist(final DelistInstrumentDecoder command)
     {
         final Instrument instrument = instruments.get(command.instrumentId());
-        if (admin.answer(0, checkListedAnywhere(instrument)))
+        if (context.answer(0, checkListedAnywhere(instrument)))
         {
             close(instrument, 0, 0, CancelReason.DELISTED);
             handOverLimits(instrument, null);
@@ -112,9 +208,9 @@ final class ListingCommands
         final long tick = command.tickSize();
         final long lot = command.lotSize();
         final RejectReason reason =
-            !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
             NONE != listed ? listed : check(old, tick, lot);
-        if (!admin.answer(instruments.count() + 1L, reason))
+        if (!context.answer(instruments.count() + 1L, reason))
         {
             return;
         }
@@ -127,6 +223,11 @@ final class ListingCommands
         venue.participantExposures().copyTraded(
             old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
         open(next);
+    }
+
+    static boolean isListed(final Instrument instrument)
+    {
+        return null != instrument && !instrument.trading().isDelisted;
     }
 
     private RejectReason checkListedAnywhere(final Instrument instrument)
@@ -147,7 +248,7 @@ final class ListingCommands
     }
 
     /** Lets a new instrument trade. Another shard's is delisted here at once, so that it only takes its id. */
-    void open(final Instrument instrument)
+    private void open(final Instrument instrument)
     {
         if (venue.shards().isHome(instrument.baseAssetId()))
         {
@@ -160,8 +261,8 @@ final class ListingCommands
         }
     }
 
-    /** Gives an instrument a successor on its asset's new shard, where that is halted until it has the old terms. */
-    void move(final Instrument old)
+    @Override
+    public void move(final Instrument old)
     {
         close(old, old.tickSize(), old.lotSize(), CancelReason.DELISTED);
         final Instrument next = addSuccessor(old, old.tickSize(), old.lotSize());
@@ -169,7 +270,8 @@ final class ListingCommands
         open(next);
     }
 
-    void endMove(final int assetId)
+    @Override
+    public void endMove(final int assetId)
     {
         for (final Instrument next : instruments.listedAnywhere(assetId))
         {
@@ -186,7 +288,7 @@ final class ListingCommands
     {
         final Instrument instrument = instruments.get(command.instrumentId());
         final long ticks = command.priceTicks();
-        if (admin.answer(0, ticks < 0 || ticks > Limits.PRICE_TICKS_MAX ? RejectReason.INVALID_PRICE :
+        if (context.answer(0, ticks < 0 || ticks > Limits.PRICE_TICKS_MAX ? RejectReason.INVALID_PRICE :
             instruments.checkListed(instrument)))
         {
             instrument.trading().lastTicks = ticks;
@@ -200,7 +302,7 @@ final class ListingCommands
         return venue.corporateAction().freezes(old) ? RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0 ||
-                !admin.isCopy() &&
+                !context.isCopy() &&
                 (!fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick)) ?
                 INVALID_TICK_SIZE :
             tick == old.tickSize() && lot == old.lotSize() ? ALREADY_SO :

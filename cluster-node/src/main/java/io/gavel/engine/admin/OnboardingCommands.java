@@ -6,6 +6,7 @@ import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
@@ -25,27 +26,30 @@ final class OnboardingCommands
     private static final int TRADER_BYTES =
         Table.PARTICIPANT_BYTES + Table.VOLUMES_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES;
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Participants participants;
     private final ParticipantCommands access;
     private final KeyCommands keys;
+    private final AccountCommands accountCommands;
 
-    OnboardingCommands(final AdminAdapter admin, final ParticipantCommands access, final KeyCommands keys)
+    OnboardingCommands(final CommandContext context, final ParticipantCommands access, final KeyCommands keys,
+        final AccountCommands accountCommands)
     {
-        this.admin = admin;
+        this.context = context;
         this.access = access;
         this.keys = keys;
-        venue = admin.venue;
+        this.accountCommands = accountCommands;
+        venue = context.venue;
         participants = venue.participants();
     }
 
     /** Emits AdminReport, ParticipantAdded, AccountAdded, AccountStatusChanged and ApiKeyAdded. */
     void onOnboard(final OnboardTraderDecoder command)
     {
-        if (!admin.capacity.hasRoomFor(Table.REFERENCE_DATA, TRADER_BYTES))
+        if (!context.hasRoomFor(Table.REFERENCE_DATA, TRADER_BYTES))
         {
-            admin.answer(0, RejectReason.TOO_MANY);
+            context.answer(0, RejectReason.TOO_MANY);
             return;
         }
         final String name = command.name();
@@ -53,7 +57,7 @@ final class OnboardingCommands
             command.offset() + OnboardTraderDecoder.kindEncodingOffset(), 1 == command.mayWithdraw());
         if (!Participants.isName(command.buffer(), command.offset() + OnboardTraderDecoder.nameEncodingOffset()))
         {
-            admin.answer(0, RejectReason.INVALID_NAME);
+            context.answer(0, RejectReason.INVALID_NAME);
             return;
         }
         if (participants.hasNameLike(name))
@@ -67,7 +71,7 @@ final class OnboardingCommands
             venue.accounts().count() < Limits.ACCOUNTS_MAX && participants.apiKeys().hasRoomFor(key.participantId());
         final RejectReason reason = NONE != form ? form :
             keys.hasExpired(key) ? RejectReason.INVALID_EXPIRE_TIME : hasRoom ? NONE : RejectReason.TOO_MANY;
-        if (admin.answer(RowTable.key(key.participantId(), venue.accounts().count() + 1), reason))
+        if (context.answer(RowTable.key(key.participantId(), venue.accounts().count() + 1), reason))
         {
             // No password has a stored key of zeros.
             final ParticipantCredential credential = new ParticipantCredential(key.participantId(), name, ITERATIONS,
@@ -77,7 +81,7 @@ final class OnboardingCommands
             command.getServerKey(credential.serverKey(), 0, Participants.KEY_LENGTH);
             final Participant trader = access.add(credential, Role.TRADER, Participant.NOBODY);
             trader.access().isOnboarded = true;
-            admin.addAccount(trader, AccountStatus.PENDING);
+            accountCommands.addAccount(trader, AccountStatus.PENDING);
             keys.add(key);
         }
     }
@@ -86,14 +90,14 @@ final class OnboardingCommands
     private void answerRepeat(final Participant trader, final ApiKeys.ApiKey key)
     {
         final ApiKeys.ApiKey first = participants.apiKeys().get(key.keyId());
-        admin.isRepeat = true;
+        context.markRepeat();
         if (!isOnboarded(trader))
         {
-            admin.answer(0, RejectReason.DUPLICATE_NAME);
+            context.answer(0, RejectReason.DUPLICATE_NAME);
             return;
         }
         final boolean isSame = null != first && first.participantId() == trader.participantId() && first.isLike(key);
-        admin.answer(RowTable.key(trader.participantId(), trader.accountIds().getInt(0)),
+        context.answer(RowTable.key(trader.participantId(), trader.accountIds().getInt(0)),
             isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
     }
 
@@ -105,11 +109,11 @@ final class OnboardingCommands
     /** Emits AdminReport and IdentityChecked, and what SetAccountStatus does where the status is another. */
     void onIdentityCheck(final ReportIdentityCheckDecoder command)
     {
-        final AccountStatus status = AdminAdapter.known(AccountStatus.values(), command.statusRaw());
+        final AccountStatus status = CommandContext.known(AccountStatus.values(), command.statusRaw());
         final int accountId = (int)command.accountId();
         final Accounts accounts = venue.accounts();
         final boolean isReachable = accounts.exists(command.accountId()) &&
-            (admin.isCopy() || isOnboarded(participants.get(accounts.participantId(accountId))));
+            (context.isCopy() || isOnboarded(participants.get(accounts.participantId(accountId))));
         final AccountStatus before = isReachable ? accounts.status(accountId) : AccountStatus.NULL_VAL;
         // Staff or a debt may have caused a suspension, so only staff ends one.
         final RejectReason reason =
@@ -120,13 +124,13 @@ final class OnboardingCommands
             Bookings.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
                 ReportIdentityCheckDecoder.referenceLength()) && command.reference().indexOf('@') < 0 ?
                 NONE : RejectReason.INVALID_REFERENCE;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
-            admin.events.begin(new IdentityCheckedEncoder()).accountId(accountId)
+            context.events.begin(new IdentityCheckedEncoder()).accountId(accountId)
                 .participantId(accounts.participantId(accountId)).status(status).reference(command.reference());
             if (status != before)
             {
-                admin.setStatus(accountId, status);
+                accountCommands.setStatus(accountId, status);
             }
         }
     }

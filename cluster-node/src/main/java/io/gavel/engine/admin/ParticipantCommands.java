@@ -6,6 +6,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
@@ -24,7 +25,7 @@ final class ParticipantCommands
     private static final int ITERATIONS_MIN = 4_096;
     private static final int ITERATIONS_MAX = 10_000_000;
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Participants participants;
     private final EngineOutput output;
@@ -32,15 +33,15 @@ final class ParticipantCommands
     private final KeyCommands keys;
     private final MassCancels massCancels;
 
-    ParticipantCommands(final AdminAdapter admin, final EngineOutput output, final Connections connections,
+    ParticipantCommands(final CommandContext context, final EngineOutput output, final Connections connections,
         final KeyCommands keys, final MassCancels massCancels)
     {
-        this.admin = admin;
+        this.context = context;
         this.output = output;
         this.connections = connections;
         this.keys = keys;
         this.massCancels = massCancels;
-        venue = admin.venue;
+        venue = context.venue;
         participants = venue.participants();
     }
 
@@ -50,15 +51,15 @@ final class ParticipantCommands
         final String name = command.name();
         final Role role = role(command.roleRaw());
         final RejectReason reason =
-            !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) ? TOO_MANY :
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) ? TOO_MANY :
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
-            participants.hasName(name) || hasSecondRules() && !admin.isCopy() && participants.hasNameLike(name) ?
+            participants.hasName(name) || hasSecondRules() && !context.isCopy() && participants.hasNameLike(name) ?
             DUPLICATE_NAME :
             !isIterations(command.iterations()) ? INVALID_CREDENTIAL :
             NONE != checkRole(role, command.ofParticipantId()) ? checkRole(role, command.ofParticipantId()) :
             participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
-        if (admin.answer(participants.count(), reason))
+        if (context.answer(participants.count(), reason))
         {
             add(credential(participants.count(), name, command.iterations(), command.buffer(),
                 command.offset() + AddParticipantDecoder.saltEncodingOffset()), role, command.ofParticipantId());
@@ -69,7 +70,7 @@ final class ParticipantCommands
     Participant add(final ParticipantCredential credential, final Role role, final int ofParticipantId)
     {
         final Participant added = participants.add(credential, role, readsOf(role, ofParticipantId));
-        admin.events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId())
+        context.events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId())
             .role(Roles.forOldDecoders(role)).name(credential.name()).exactRole(role);
         output.onCredential(credential);
         return added;
@@ -78,7 +79,7 @@ final class ParticipantCommands
     // The null value for one that the rules in force don't have.
     private Role role(final int raw)
     {
-        final Role role = AdminAdapter.known(Role.values(), raw);
+        final Role role = CommandContext.known(Role.values(), raw);
         return Roles.isOutsideSystem(role) && venue.behaviour().version() < Behaviour.TENTH ? Role.NULL_VAL : role;
     }
 
@@ -88,17 +89,18 @@ final class ParticipantCommands
         final int id = command.participantId();
         final Participant participant = participants.get(id);
         // Never the trader for whom a gateway acts: an API key must not become a password.
-        final Participant sender = admin.isCopy() ? participant : participants.get(admin.connection.participantId());
+        final Participant sender =
+            context.isCopy() ? participant : participants.get(context.connection().participantId());
         final RejectReason reason =
             sender != participant && Role.OPERATOR != sender.role() ? NOT_PERMITTED :
             sender != participant && isBarred(sender) ? PARTICIPANT_KILLED :
             null == participant ? UNKNOWN_PARTICIPANT :
             isIterations(command.iterations()) ? NONE : INVALID_CREDENTIAL;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             participant.access().credential = credential(id, participant.credential().name(), command.iterations(),
                 command.buffer(), command.offset() + SetPasswordDecoder.saltEncodingOffset());
-            admin.events.begin(new PasswordSetEncoder()).participantId(id);
+            context.events.begin(new PasswordSetEncoder()).participantId(id);
             endOtherSessions(participant);
         }
     }
@@ -111,11 +113,11 @@ final class ParticipantCommands
             null == participant ? UNKNOWN_PARTICIPANT :
             participant.isDisabled() ? ALREADY_SO :
             isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
-            admin.events.begin(new ParticipantDisabledEncoder()).participantId(participant.participantId());
+            context.events.begin(new ParticipantDisabledEncoder()).participantId(participant.participantId());
             setDisabled(participant, true);
-            connections.endSessions((id) -> participants.isLockedOut(id), admin.sessionId, false);
+            connections.endSessions((id) -> participants.isLockedOut(id), context.sessionId(), false);
             keys.revokeAllOf(participant.participantId());
             cancelOrders(participant);
         }
@@ -125,9 +127,9 @@ final class ParticipantCommands
     void onEnable(final EnableParticipantDecoder command)
     {
         final Participant participant = participants.get(command.participantId());
-        if (admin.answer(0, null == participant ? UNKNOWN_PARTICIPANT : participant.isDisabled() ? NONE : ALREADY_SO))
+        if (context.answer(0, null == participant ? UNKNOWN_PARTICIPANT : participant.isDisabled() ? NONE : ALREADY_SO))
         {
-            admin.events.begin(new ParticipantEnabledEncoder()).participantId(participant.participantId());
+            context.events.begin(new ParticipantEnabledEncoder()).participantId(participant.participantId());
             setDisabled(participant, false);
         }
     }
@@ -143,11 +145,11 @@ final class ParticipantCommands
             NONE != checkRole(role, ofParticipantId) ? checkRole(role, ofParticipantId) :
             role == participant.role() && ofParticipantId == participant.ofParticipantId() ? ALREADY_SO :
             isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
-        if (admin.answer(0, reason))
+        if (context.answer(0, reason))
         {
             participant.access().role = role;
             participant.access().ofParticipantId = ofParticipantId;
-            admin.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
+            context.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
                 .role(Roles.forOldDecoders(role)).ofParticipantId(ofParticipantId).exactRole(role);
             endOtherSessions(participant);
             // A key of the old role must not get the rights of the new one.
@@ -168,7 +170,7 @@ final class ParticipantCommands
         if (Roles.isOutsideSystem(sender.role()))
         {
             // A gateway may send for it.
-            return isKilled(sender.participantId()) || isKilled(admin.connection.participantId());
+            return isKilled(sender.participantId()) || isKilled(context.connection().participantId());
         }
         return hasSecondRules() && Permissions.seesAll(sender.role()) && isKilled(sender.participantId()) &&
             (Role.OPERATOR != sender.role() || hasActingOperatorBeside(sender.participantId()));
@@ -177,7 +179,7 @@ final class ParticipantCommands
     /** Whether the participant is an enabled operator, and no other one could act in its place. */
     boolean isLastOperator(final int participantId)
     {
-        return hasSecondRules() && !admin.isCopy() && isEnabledOperator(participantId) &&
+        return hasSecondRules() && !context.isCopy() && isEnabledOperator(participantId) &&
             !hasActingOperatorBeside(participantId);
     }
 
@@ -225,7 +227,7 @@ final class ParticipantCommands
     private void endOtherSessions(final Participant participant)
     {
         output.onCredential(participant.credential());
-        connections.endSessions((id) -> id == participant.participantId(), admin.sessionId,
+        connections.endSessions((id) -> id == participant.participantId(), context.sessionId(),
             !participants.isLockedOut(participant.participantId()));
     }
 

@@ -6,6 +6,7 @@ import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.AddShardDecoder;
@@ -25,6 +26,7 @@ import org.agrona.DirectBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import static io.gavel.schema.RejectReason.ACTION_UNDER_WAY;
 import static io.gavel.schema.RejectReason.ALREADY_SO;
@@ -42,22 +44,36 @@ public final class ShardCommands
     private static final List<AdminCommand> TERMS_OF_A_MOVE = List.of(
         AdminCommand.SET_LIMIT, AdminCommand.SET_INSTRUMENT, AdminCommand.SET_COLLAR, AdminCommand.RESUME_TRADING);
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Shards shards;
-    private final ListingCommands listings;
+    private final Listings listings;
+    private final Function<InboundMessage, RejectReason> dispatch;
     private final FundsMoves moves;
     private final DirectStops stops;
     private final InboundMessage copy = new InboundMessage();
     private RejectReason refusal;
 
-    ShardCommands(final AdminAdapter admin, final ListingCommands listings)
+    /** What the move of an asset does to its instruments. */
+    interface Listings
     {
-        this.admin = admin;
+        /** Gives an instrument a successor on the asset's new shard, which is halted until it has the old terms. */
+        void move(Instrument old);
+
+        /** Drops the limits that the asset's old instruments have kept for their successors. */
+        void endMove(int assetId);
+    }
+
+    /** @param dispatch has a command's handler execute it, and gives the reason that it has answered with. */
+    ShardCommands(
+        final CommandContext context, final Listings listings, final Function<InboundMessage, RejectReason> dispatch)
+    {
+        this.context = context;
         this.listings = listings;
-        venue = admin.venue;
+        this.dispatch = dispatch;
+        venue = context.venue;
         shards = venue.shards();
-        moves = new FundsMoves(venue, admin.events);
+        moves = new FundsMoves(venue, context.events);
         stops = new DirectStops(venue);
     }
 
@@ -90,7 +106,7 @@ public final class ShardCommands
         {
             stops.onDirect(command);
         }
-        if (NONE == reason && !admin.hasLoggedCopy && shards.isSharded() && command.reach().crossesShards() &&
+        if (NONE == reason && !context.hasLoggedCopy() && shards.isSharded() && command.reach().crossesShards() &&
             shards.mayLogCopy())
         {
             shards.copies.add(command.bytes());
@@ -169,8 +185,9 @@ public final class ShardCommands
         {
             return NONE != copy.reason() ? copy.reason() : RejectReason.MALFORMED_COMMAND;
         }
-        admin.events.flushIfHalfFull();
-        final RejectReason reason = stops.onCopy(copy, page, offset) ? admin.onCopy(copy, sessionId) : NONE;
+        context.events.flushIfHalfFull();
+        context.beginCopy(copy, sessionId);
+        final RejectReason reason = stops.onCopy(copy, page, offset) ? dispatch.apply(copy) : NONE;
 
         return ALREADY_SO == reason || RejectReason.NOT_HALTED == reason ? NONE : reason;
     }
@@ -185,7 +202,7 @@ public final class ShardCommands
     }
 
     /** Emits AdminReport and ShardsChanged. A shard that is there gets the members. */
-    void onAddShard(final AddShardDecoder command, final InboundMessage frame)
+    void onAddShard(final AddShardDecoder command)
     {
         final Peer known = shards.find(command.venueId());
         final String members = command.members();
@@ -195,13 +212,13 @@ public final class ShardCommands
             !isMembers(members) || command.venueId() <= 0 || isFirst && command.venueId() == venue.lineage().venueId() ?
                 INVALID_SHARD :
             null != known && known.members.equals(members) ? ALREADY_SO :
-            shards.isAnyJoining() && !admin.isCopy() ? SHARD_NOT_READY :
+            shards.isAnyJoining() && !context.isCopy() ? SHARD_NOT_READY :
             shards.membersLength() + members.length() > MEMBERS_CHARACTERS_MAX ? TOO_MANY :
             null != known ? NONE :
             0 != shards.moveId ? ACTION_UNDER_WAY :
             command.slotRanges() < 1 || firstSlot < Math.max(1, isFirst ? venue.pool().slotCount() : 0) ?
             INVALID_SHARD : NONE;
-        if (!admin.answer(null != known ? known.shardId : Math.max(1, shards.count()), reason))
+        if (!context.answer(null != known ? known.shardId : Math.max(1, shards.count()), reason))
         {
             return;
         }
@@ -212,9 +229,9 @@ public final class ShardCommands
             shards.merged = venue.lineage().events();
             shards.add(venue.lineage().venueId(), "", 0).runs.add(1, 0);
         }
-        if (!admin.isCopy())
+        if (!context.isCopy())
         {
-            admin.logCopy(frame.bytes());
+            context.logCopy(context.message().bytes());
         }
         if (null != known)
         {
@@ -243,7 +260,7 @@ public final class ShardCommands
     // With the change that is being executed. A copy is counted only afterwards.
     private long changeCount()
     {
-        return shards.copies.cursor() + (admin.isCopy() ? 1 : 0);
+        return shards.copies.cursor() + (context.isCopy() ? 1 : 0);
     }
 
     private static boolean isMembers(final String text)
@@ -264,8 +281,8 @@ public final class ShardCommands
         // A restore may have lost the end of its filling,
         // and reconciling has then repeated the funds that it got.
         final boolean mayRemove = shards.isAnyJoining() && 0 == shards.get(shards.count() - 1).sentSeq &&
-            (!admin.isCopy() || shards.count() > 2 && shards.ownId < shards.count() - 1);
-        if (admin.answer(0, mayRemove ? NONE : INVALID_SHARD))
+            (!context.isCopy() || shards.count() > 2 && shards.ownId < shards.count() - 1);
+        if (context.answer(0, mayRemove ? NONE : INVALID_SHARD))
         {
             shards.removeNewest();
             tellMap();
@@ -273,13 +290,13 @@ public final class ShardCommands
     }
 
     /** Emits AdminReport, ShardsChanged, and what comes of giving each of the asset's instruments a successor. */
-    void onMoveAsset(final MoveAssetDecoder command, final InboundMessage frame)
+    void onMoveAsset(final MoveAssetDecoder command)
     {
         final int assetId = command.assetId();
         final int targetId = command.shardId();
         final int sourceId = shards.homeOf(assetId);
         final List<Instrument> listed = venue.instruments().listedAnywhere(assetId);
-        final boolean isUnused = !admin.isCopy() && 0 == sourceId && listed.isEmpty() &&
+        final boolean isUnused = !context.isCopy() && 0 == sourceId && listed.isEmpty() &&
             0 == venue.accounts().balances().rowCountIn(assetId) && 0 == shards.formerHomesOf(assetId);
         final RejectReason reason =
             !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
@@ -288,18 +305,18 @@ public final class ShardCommands
             0 != shards.moveId && !isUnused || venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
             venue.instruments().count() + listed.size() > Limits.INSTRUMENTS_MAX ||
                 !listed.isEmpty() &&
-                !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, listed.size() * Table.INSTRUMENT_BYTES) ?
+                !context.hasRoomFor(Table.REFERENCE_DATA, listed.size() * Table.INSTRUMENT_BYTES) ?
                 TOO_MANY : NONE;
-        if (!admin.answer(isUnused ? 0 : shards.copies.cursor() + 1, reason))
+        if (!context.answer(isUnused ? 0 : shards.copies.cursor() + 1, reason))
         {
             return;
         }
         shards.home(assetId, targetId, isUnused ? 0 : shards.formerHomesOf(assetId) | 1 << sourceId);
-        if (!admin.isCopy())
+        if (!context.isCopy())
         {
-            admin.logCopy(isUnused ?
+            context.logCopy(isUnused ?
                 Commands.bytes(Commands.begin(new SetHomeEncoder()).assetId(assetId).shardId(targetId)) :
-                frame.bytes());
+                context.message().bytes());
         }
         if (!isUnused)
         {
@@ -316,7 +333,7 @@ public final class ShardCommands
     void onSetHome(final SetHomeDecoder command)
     {
         final boolean isShard = command.shardId() >= 0 && command.shardId() < shards.count();
-        if (admin.answer(
+        if (context.answer(
             0, !venue.assets().exists(command.assetId()) ? RejectReason.UNKNOWN_ASSET : isShard ? NONE : INVALID_SHARD))
         {
             shards.home(command.assetId(), command.shardId(), command.formerShards());
@@ -391,8 +408,9 @@ public final class ShardCommands
         final long leftMinor =
             NONE == known ? Math.max(0, debtMinor - ledger.available(ledger.find(accountId, assetId))) : 0;
         final RejectReason reason = NONE != known ? known : 0 == debtMinor ? ALREADY_SO :
-            leftMinor == debtMinor || leftMinor > 0 && admin.mayAskForFunds() ? admin.lacks(accountId, assetId) : NONE;
-        if (admin.answer(leftMinor, reason))
+            leftMinor == debtMinor || leftMinor > 0 && context.mayAskForFunds() ?
+                context.lacks(accountId, assetId) : NONE;
+        if (context.answer(leftMinor, reason))
         {
             moves.settle(accountId, assetId);
         }
@@ -408,10 +426,10 @@ public final class ShardCommands
     {
         if (shards.ownId < ShardMap.SHARDS_MAX)
         {
-            admin.events.begin(new ShardsChangedEncoder()).shardId(shards.ownId).shardCount(shards.count())
+            context.events.begin(new ShardsChangedEncoder()).shardId(shards.ownId).shardCount(shards.count())
                 .firstVenueId(shards.isSharded() ? shards.get(0).venueId : venue.lineage().venueId())
                 .assetId(movedAssetId).homeShardId(0 == movedAssetId ? 0 : shards.homeOf(movedAssetId));
-            admin.events.tellAllSessions();
+            context.events.tellAllSessions();
         }
     }
 }

@@ -1,9 +1,12 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.Shards;
+import io.gavel.engine.Venue;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.KillDecoder;
@@ -13,50 +16,78 @@ import io.gavel.schema.ReleaseDecoder;
 import io.gavel.schema.Scope;
 import io.gavel.schema.SetSwitchDecoder;
 import io.gavel.schema.SetSwitchEncoder;
+import io.gavel.schema.Side;
 
 import static io.gavel.engine.risk.KillSwitches.BY_TRADER;
 import static io.gavel.engine.risk.KillSwitches.BY_VENUE;
 import static io.gavel.engine.risk.KillSwitches.COPIED;
 import static io.gavel.engine.risk.KillSwitches.DIRECT_SHIFT;
-import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.*;
 
-/** Engages and releases kill switches. Shard 0 copies its own to the others, and each of those has a second set. */
+/**
+ * Engages and releases kill switches, and cancels orders without one. Shard 0 copies its own switches to the others,
+ * and each of those has a second set.
+ */
 final class SwitchCommands
 {
-    private final AdminAdapter admin;
+    private final CommandContext context;
+    private final Venue venue;
     private final Shards shards;
     private final KillSwitches switches;
     private final ParticipantCommands participants;
     private final MassCancels massCancels;
 
-    SwitchCommands(final AdminAdapter admin, final ParticipantCommands participants, final MassCancels massCancels)
+    SwitchCommands(final CommandContext context, final ParticipantCommands participants, final MassCancels massCancels)
     {
-        this.admin = admin;
+        this.context = context;
         this.participants = participants;
         this.massCancels = massCancels;
-        shards = admin.venue.shards();
-        switches = admin.venue.killSwitches();
+        venue = context.venue;
+        shards = venue.shards();
+        switches = venue.killSwitches();
     }
 
     /** Emits AdminReport, KillSwitchSet, and the reports and OrderDeleted of the orders that it cancels. */
     void onKill(final KillDecoder command)
     {
-        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), true, command.stopKey());
+        decide(CommandContext.known(Scope.values(), command.scopeRaw()), command.ownerId(), true, command.stopKey());
     }
 
     /** Emits AdminReport and KillSwitchSet. */
     void onRelease(final ReleaseDecoder command)
     {
-        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), false, command.stopKey());
+        decide(CommandContext.known(Scope.values(), command.scopeRaw()), command.ownerId(), false, command.stopKey());
     }
 
     void onCopy(final SetSwitchDecoder command)
     {
-        final Scope scope = AdminAdapter.known(Scope.values(), command.scopeRaw());
+        final Scope scope = CommandContext.known(Scope.values(), command.scopeRaw());
         final int id = command.ownerId();
-        if (admin.answer(0, admin.checkOwner(scope, id)))
+        if (context.answer(0, LimitCommands.checkOwner(venue, scope, id)))
         {
             set(scope, id, switches.engagedBy(scope, id) & ~COPIED | command.engagedBy() & COPIED);
+        }
+    }
+
+    /** Emits AdminReport, and the reports and OrderDeleted of the orders that it cancels. */
+    void onCancelOrders(final CancelOrdersDecoder command)
+    {
+        final int participantId = command.participantId();
+        final int instrumentId = command.instrumentId();
+        final long accountId = command.accountId();
+        final Side side = CommandContext.known(Side.values(), command.sideRaw());
+        final RejectReason reason =
+            MassCancel.ANY != participantId && null == venue.participants().get(participantId) ? UNKNOWN_PARTICIPANT :
+            0 != instrumentId && null == venue.instruments().get(instrumentId) ? UNKNOWN_INSTRUMENT :
+            0 != accountId && !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
+            Side.NULL_VAL == side && CommandContext.NULL_RAW != command.sideRaw() ? INVALID_SIDE :
+            !massCancels.canBegin(MassCancel.ANY) ? CANCEL_UNDER_WAY : NONE;
+        if (context.answer(massCancels.mayTakeLonger() ? 1 : 0, reason))
+        {
+            massCancels.begin(new MassCancel()
+                .participant(participantId).account(0 == accountId ? MassCancel.ANY : (int)accountId)
+                .instrument(0 == instrumentId ? MassCancel.ANY : venue.instruments().newestId(instrumentId)).side(side)
+                .because(ExecType.CANCELED, CancelReason.MASS_CANCEL));
         }
     }
 
@@ -68,23 +99,23 @@ final class SwitchCommands
         final boolean isDirect = shards.isSharded() && !shards.mayLogCopy();
         final int before = isDirect ? all >> DIRECT_SHIFT : (all | all >> DIRECT_SHIFT) & COPIED;
         // The venue releases its own hold first, and the trader's by a second release.
-        final int by = admin.isOfTrader() || !isEngaged && BY_TRADER == before ? BY_TRADER : BY_VENUE;
+        final int by = context.isOfTrader() || !isEngaged && BY_TRADER == before ? BY_TRADER : BY_VENUE;
         final int own = isEngaged ? before | by : before & ~by;
         final int after = isDirect ? all & COPIED | own << DIRECT_SHIFT : own;
-        final RejectReason owner =
-            admin.isOfTrader() ? checkOwnSwitch(scope, ownerId, isEngaged) : admin.checkOwner(scope, ownerId);
+        final RejectReason owner = context.isOfTrader() ?
+            checkOwnSwitch(scope, ownerId, isEngaged) : LimitCommands.checkOwner(venue, scope, ownerId);
         final RejectReason reason =
             NONE != owner ? owner :
             all == after ? (0 == shards.ownId && isDirect && !isEngaged && 0 != all ? RejectReason.SHARD_NOT_READY :
                 RejectReason.ALREADY_SO) :
             isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id) ? RejectReason.LAST_OPERATOR :
             NONE;
-        if (admin.answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
+        if (context.answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
         {
             set(scope, id, after);
             if (shards.isSharded() && !isDirect)
             {
-                admin.logCopy(Commands.bytes(Commands.begin(new SetSwitchEncoder())
+                context.logCopy(Commands.bytes(Commands.begin(new SetSwitchEncoder())
                     .scope(scope).ownerId(id).engagedBy((short)after).stopKey(Math.max(0, stopKey))));
             }
         }
@@ -96,7 +127,7 @@ final class SwitchCommands
         switches.set(scope, id, after);
         if ((0 == before) != (0 == after))
         {
-            admin.events.begin(new KillSwitchSetEncoder()).ownerId(id).scope(scope)
+            context.events.begin(new KillSwitchSetEncoder()).ownerId(id).scope(scope)
                 .engaged((short)(0 == after ? 0 : 1));
         }
         if (0 == before && 0 != after)
@@ -110,8 +141,8 @@ final class SwitchCommands
 
     private RejectReason checkOwnSwitch(final Scope scope, final long ownerId, final boolean isEngaged)
     {
-        final boolean isOwn = Scope.ACCOUNT == scope ? admin.ownsAccount(ownerId) :
-            Scope.PARTICIPANT == scope && admin.participantId == ownerId;
+        final boolean isOwn = Scope.ACCOUNT == scope ? context.ownsAccount(ownerId) :
+            Scope.PARTICIPANT == scope && context.participantId() == ownerId;
 
         return !isOwn && Scope.ACCOUNT == scope ? RejectReason.ACCOUNT_NOT_OWNED :
             !isOwn || !isEngaged && switches.isKilledByVenue(scope, (int)ownerId) ? RejectReason.NOT_PERMITTED : NONE;

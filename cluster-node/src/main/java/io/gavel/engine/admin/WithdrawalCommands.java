@@ -7,6 +7,7 @@ import io.gavel.engine.account.FundingDays;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.schema.CancelWithdrawalDecoder;
@@ -41,17 +42,17 @@ final class WithdrawalCommands
     /** Of a trader in an asset. Payments are kept for good, so nobody may make them without end. */
     static final int REQUESTS_PER_DAY_MAX = 256;
 
-    private final AdminAdapter admin;
+    private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
     private final Ledger ledger;
     private final Bookings bookings;
 
-    WithdrawalCommands(final AdminAdapter admin, final Bookings bookings)
+    WithdrawalCommands(final CommandContext context, final Bookings bookings)
     {
-        this.admin = admin;
+        this.context = context;
         this.bookings = bookings;
-        venue = admin.venue;
+        venue = context.venue;
         custody = venue.custody();
         ledger = venue.accounts().balances();
     }
@@ -61,25 +62,25 @@ final class WithdrawalCommands
     {
         final RejectReason form = checkForm(command);
         final Payment known =
-            NONE == form ? custody.payments().withdrawal(admin.participantId, command.clientId()) : null;
+            NONE == form ? custody.payments().withdrawal(context.participantId(), command.clientId()) : null;
         if (null != known)
         {
             final Payment.Instruction first = known.instruction();
             final boolean isSame = first.moves(command.accountId(), command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
-            admin.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
+            context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
             return;
         }
         final RejectReason asset = NONE == form ? bookings.checkAsset(command.assetId()) : form;
         final Payment.Instruction wanted = NONE != asset ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
-            admin.participantId, (int)command.accountId(), command.assetId(), command.amountMinor(),
+            context.participantId(), (int)command.accountId(), command.assetId(), command.amountMinor(),
             terms(command.assetId()).feeMinor(), command.clientId(), command.address(), command.tag());
         final long paymentId = bookings.nextPaymentId();
-        if (admin.answer(paymentId, NONE != asset ? asset : checkRequest(wanted)))
+        if (context.answer(paymentId, NONE != asset ? asset : checkRequest(wanted)))
         {
             // By the day's sum, so that small parts don't get around the approval.
             final boolean needsApproval = FundingTerms.exceeds(terms(wanted.assetId()).approvalAboveMinor(),
-                bookings.today(admin.participantId, wanted.assetId()).outMinor(), wanted.amountMinor());
+                bookings.today(context.participantId(), wanted.assetId()).outMinor(), wanted.amountMinor());
             final Payment added =
                 bookings.add(paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "");
             ledger.hold(row(wanted), wanted.withFeeMinor());
@@ -95,8 +96,8 @@ final class WithdrawalCommands
     private RejectReason checkForm(final RequestWithdrawalDecoder command)
     {
         return !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
-            !admin.ownsAccount(command.accountId()) ? RejectReason.ACCOUNT_NOT_OWNED :
-            !admin.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
+            !context.ownsAccount(command.accountId()) ? RejectReason.ACCOUNT_NOT_OWNED :
+            !bookings.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
             !Bookings.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
             Bookings.isDestination(command, RequestWithdrawalDecoder.addressEncodingOffset()) &&
             Bookings.isText(command, RequestWithdrawalDecoder.clientIdEncodingOffset(),
@@ -118,7 +119,7 @@ final class WithdrawalCommands
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :
-            wanted.withFeeMinor() > freeMinor ? admin.lacks(wanted.accountId(), wanted.assetId()) :
+            wanted.withFeeMinor() > freeMinor ? context.lacks(wanted.accountId(), wanted.assetId()) :
             bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
 
@@ -132,7 +133,7 @@ final class WithdrawalCommands
         return bookings.isUnreconciled(wanted.assetId()) ? NOT_RECONCILED :
             switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
             switches.isKilled(Scope.PARTICIPANT, wanted.participantId()) ||
-                switches.isKilled(Scope.PARTICIPANT, admin.connection.participantId()) ?
+                switches.isKilled(Scope.PARTICIPANT, context.connection().participantId()) ?
                 RejectReason.PARTICIPANT_KILLED :
             switches.isKilled(Scope.ACCOUNT, wanted.accountId()) ? RejectReason.ACCOUNT_KILLED :
             venue.participants().get(wanted.participantId()).isDisabled() ? RejectReason.PARTICIPANT_DISABLED :
@@ -161,7 +162,7 @@ final class WithdrawalCommands
     void onCancel(final CancelWithdrawalDecoder command)
     {
         final Payment found = withdrawal(command.paymentId());
-        decide(null != found && found.instruction().participantId() == admin.participantId ? found : null,
+        decide(null != found && found.instruction().participantId() == context.participantId() ? found : null,
             PaymentStatus.CANCELED);
     }
 
@@ -169,14 +170,14 @@ final class WithdrawalCommands
     void onDecide(final DecideWithdrawalDecoder command)
     {
         final Payment found = withdrawal(command.paymentId());
-        if (null != found && found.instruction().participantId() == admin.participantId)
+        if (null != found && found.instruction().participantId() == context.participantId())
         {
             // The trader was made staff since the request.
-            admin.answer(0, RejectReason.NOT_PERMITTED);
+            context.answer(0, RejectReason.NOT_PERMITTED);
         }
         else if (command.approved() > 1)
         {
-            admin.answer(0, RejectReason.INVALID_STATUS);
+            context.answer(0, RejectReason.INVALID_STATUS);
         }
         else
         {
@@ -201,7 +202,7 @@ final class WithdrawalCommands
             !withdrawal.isUntaken() ? WRONG_PAYMENT_STATUS :
             NONE != bookings.checkAsset(assetId) ? bookings.checkAsset(assetId) :
             bookings.isUnreconciled(assetId) ? NOT_RECONCILED : NONE;
-        if (admin.answer(null == withdrawal ? 0 : withdrawal.paymentId(), reason) && status != withdrawal.status())
+        if (context.answer(null == withdrawal ? 0 : withdrawal.paymentId(), reason) && status != withdrawal.status())
         {
             carryOut(bookings.change(withdrawal, status, FundingTerms.NONE, ""));
         }
@@ -211,7 +212,7 @@ final class WithdrawalCommands
     void onReport(final ReportWithdrawalDecoder command)
     {
         final Payment found = withdrawal(command.paymentId());
-        final PaymentStatus status = AdminAdapter.known(PaymentStatus.values(), command.statusRaw());
+        final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final RejectReason custodian =
             null == found ? UNKNOWN_PAYMENT : bookings.checkCustodian(found.instruction().assetId());
         final RejectReason form = checkReported(status, command, ReportWithdrawalDecoder.referenceEncodingOffset());
@@ -224,7 +225,7 @@ final class WithdrawalCommands
             TAKEN == found.status() ? checkFee(found.instruction(), status) :
             FAILED != status || REQUESTED != found.status() ? WRONG_PAYMENT_STATUS :
             bookings.isUnreconciled(found.instruction().assetId()) ? NOT_RECONCILED : NONE;
-        if (admin.answer(command.paymentId(), reason) && status != found.status())
+        if (context.answer(command.paymentId(), reason) && status != found.status())
         {
             advance(found, status, command.reference());
         }
@@ -245,7 +246,7 @@ final class WithdrawalCommands
     private RejectReason checkTake(final Payment withdrawal)
     {
         final Payment.Instruction instruction = withdrawal.instruction();
-        if (TAKEN == withdrawal.status() && withdrawal.custodianId() == admin.participantId)
+        if (TAKEN == withdrawal.status() && withdrawal.custodianId() == context.participantId())
         {
             return bookings.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : NONE;
         }
@@ -278,7 +279,7 @@ final class WithdrawalCommands
             bookings.countForCustodian(
                 withdrawal.instruction().assetId(), withdrawal.instruction().amountMinor(), false);
         }
-        carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : admin.participantId,
+        carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : context.participantId(),
             reference.isEmpty() ? withdrawal.reference() : reference));
     }
 
@@ -311,7 +312,7 @@ final class WithdrawalCommands
         final int to = ledger.obtain(feeAccountId, withdrawal.assetId());
         ledger.debit(row(withdrawal), withdrawal.feeMinor(), 0);
         ledger.credit(to, withdrawal.feeMinor());
-        admin.events.begin(new TransferredEncoder()).fromAccountId(withdrawal.accountId()).toAccountId(feeAccountId)
+        context.events.begin(new TransferredEncoder()).fromAccountId(withdrawal.accountId()).toAccountId(feeAccountId)
             .amountMinor(withdrawal.feeMinor()).fromBalanceMinor(ledger.balance(row(withdrawal)))
             .toBalanceMinor(ledger.balance(to)).assetId(withdrawal.assetId());
     }
@@ -322,7 +323,7 @@ final class WithdrawalCommands
      */
     void onRestate(final RestateWithdrawalDecoder command)
     {
-        final PaymentStatus status = AdminAdapter.known(PaymentStatus.values(), command.statusRaw());
+        final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final RejectReason form = checkForm(command, status);
         final Payment known = custody.payments().get(command.paymentId());
         if (NONE != form || null == known)
@@ -333,13 +334,13 @@ final class WithdrawalCommands
         if (known.isDeposit() ||
             !known.instruction().moves(command.accountId(), command.assetId(), command.amountMinor()))
         {
-            admin.answer(0, UNKNOWN_PAYMENT);
+            context.answer(0, UNKNOWN_PAYMENT);
         }
         else if (!known.holdsFunds())
         {
             restateEnded(known, status, command.reference());
         }
-        else if (admin.answer(known.paymentId(), checkFee(known.instruction(), status)) && status != known.status())
+        else if (context.answer(known.paymentId(), checkFee(known.instruction(), status)) && status != known.status())
         {
             advance(known, status, command.reference());
         }
@@ -354,9 +355,9 @@ final class WithdrawalCommands
             isTakenAfterAll ? checkCharge(known.instruction(), status) :
             COMPLETED != known.status() || TAKEN == status ? NONE :
             COMPLETED == status ? checkRepeat(known, reference) : WRONG_PAYMENT_STATUS;
-        if (admin.answer(known.paymentId(), reason) && isTakenAfterAll)
+        if (context.answer(known.paymentId(), reason) && isTakenAfterAll)
         {
-            charge(bookings.change(known, status, admin.participantId, reference));
+            charge(bookings.change(known, status, context.participantId(), reference));
         }
     }
 
@@ -383,12 +384,12 @@ final class WithdrawalCommands
         final Payment.Instruction lost = NONE != form ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
             venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(),
             command.feeMinor(), command.clientId(), command.address(), command.tag());
-        if (!admin.answer(command.paymentId(), NONE != form ? form : checkLost(command.paymentId(), lost, status)))
+        if (!context.answer(command.paymentId(), NONE != form ? form : checkLost(command.paymentId(), lost, status)))
         {
             return;
         }
         final Payment restated =
-            bookings.add(command.paymentId(), lost, status, admin.participantId, command.reference());
+            bookings.add(command.paymentId(), lost, status, context.participantId(), command.reference());
         if (FAILED != status)
         {
             charge(restated);

@@ -1,0 +1,99 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.Limits;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Accounts;
+import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.order.MassCancel;
+import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.participant.Participant;
+import io.gavel.schema.*;
+
+import static io.gavel.schema.RejectReason.*;
+
+/** Opens accounts, and sets their status. */
+final class AccountCommands
+{
+    private final CommandContext context;
+    private final Venue venue;
+    private final EventEncoder events;
+    private final MassCancels massCancels;
+
+    AccountCommands(final CommandContext context, final MassCancels massCancels)
+    {
+        this.context = context;
+        this.massCancels = massCancels;
+        venue = context.venue;
+        events = context.events;
+    }
+
+    /** Emits AdminReport and AccountAdded, and AccountStatusChanged where it may not trade yet. */
+    void onAddAccount(final AddAccountDecoder command)
+    {
+        final Accounts accounts = venue.accounts();
+        final Participant owner = venue.participants().get(command.participantId());
+        final AccountStatus status = CommandContext.NULL_RAW == command.statusRaw() ? AccountStatus.VERIFIED :
+            CommandContext.known(AccountStatus.values(), command.statusRaw());
+        final RejectReason reason =
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.ACCOUNT_BYTES) ? TOO_MANY :
+            null == owner ? UNKNOWN_PARTICIPANT :
+            accounts.count() >= Limits.ACCOUNTS_MAX ? TOO_MANY :
+            AccountStatus.NULL_VAL == status ||
+                !context.isCopy() && AccountStatus.PENDING != status && AccountStatus.VERIFIED != status ?
+                INVALID_STATUS : NONE;
+        if (context.answer(accounts.count() + 1L, reason))
+        {
+            addAccount(owner, status);
+        }
+    }
+
+    /** Emits AccountAdded, and AccountStatusChanged where it may not trade yet. */
+    void addAccount(final Participant owner, final AccountStatus status)
+    {
+        final int accountId = venue.accounts().add(owner.participantId(), status);
+        owner.accountIds().addInt(accountId);
+        events.begin(new AccountAddedEncoder()).accountId(accountId).participantId(owner.participantId());
+        if (AccountStatus.VERIFIED != status)
+        {
+            events.accountStatusChanged(accountId, owner.participantId(), status);
+        }
+    }
+
+    /** Emits AdminReport, AccountStatusChanged, and what is cancelled where the account may trade no more. */
+    void onSetAccountStatus(final SetAccountStatusDecoder command)
+    {
+        final Accounts accounts = venue.accounts();
+        final int accountId = (int)command.accountId();
+        final AccountStatus status = CommandContext.known(AccountStatus.values(), command.statusRaw());
+        final RejectReason reason =
+            !accounts.exists(command.accountId()) ? UNKNOWN_ACCOUNT :
+            AccountStatus.NULL_VAL == status ? INVALID_STATUS :
+            AccountStatus.CLOSED == accounts.status(accountId) ? ACCOUNT_CLOSED :
+            status == accounts.status(accountId) ? ALREADY_SO :
+            AccountStatus.CLOSED != status || context.isCopy() ? NONE :
+            !accounts.isEmpty(accountId) || accountId == venue.fees().accountId() ? ACCOUNT_NOT_EMPTY :
+            venue.behaviour().version() >= Behaviour.TENTH && accounts.hasDebt(accountId) ? ACCOUNT_NOT_EMPTY :
+            // Only a client of all shards can have seen that it is empty everywhere.
+            venue.shards().isSharded() && !venue.shards().usesAllShards(context.connection()) ? WRONG_SHARD : NONE;
+        if (context.answer(0, reason))
+        {
+            setStatus(accountId, status);
+        }
+    }
+
+    /** Emits AccountStatusChanged, and what is cancelled where the account may trade no more. */
+    void setStatus(final int accountId, final AccountStatus status)
+    {
+        final Accounts accounts = venue.accounts();
+        accounts.status(accountId, status);
+        events.accountStatusChanged(accountId, accounts.participantId(accountId), status);
+        if (AccountStatus.VERIFIED != status && accounts.openOrders(accountId) > 0)
+        {
+            massCancels.begin(
+                new MassCancel().account(accountId).because(ExecType.CANCELED, CancelReason.ACCOUNT_STATUS));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.Venue;
+import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.risk.LimitTable;
+import io.gavel.schema.*;
+
+import static io.gavel.engine.admin.ListingCommands.isListed;
+import static io.gavel.schema.RejectReason.*;
+
+/** Sets risk limits. */
+final class LimitCommands
+{
+    // Orders a second, and at once.
+    private static final long RATE_MAX = 1_000_000;
+
+    private final CommandContext context;
+    private final Venue venue;
+    private final EventEncoder events;
+    private final CapacityCommands capacity;
+
+    LimitCommands(final CommandContext context, final CapacityCommands capacity)
+    {
+        this.context = context;
+        this.capacity = capacity;
+        venue = context.venue;
+        events = context.events;
+    }
+
+    /** Emits AdminReport and LimitSet. */
+    void onSetLimit(final SetLimitDecoder command)
+    {
+        final Scope scope = CommandContext.known(Scope.values(), command.scopeRaw());
+        final LimitType type = CommandContext.known(LimitType.values(), command.limitTypeRaw());
+        final LimitTable limits = Scope.ACCOUNT == scope ? venue.accountLimits() : venue.participantLimits();
+        final int ownerId = (int)command.ownerId();
+        final int instrumentId = command.instrumentId();
+        final long value = command.value();
+        final int burst = LimitType.ORDER_RATE == type && value >= 0 ? command.burst() : 0;
+        final RejectReason owner = Scope.MARKET == scope ? INVALID_SCOPE : checkOwner(venue, scope, command.ownerId());
+        final Instrument instrument = venue.instruments().get(instrumentId);
+        final RejectReason reason =
+            0 != instrumentId && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
+            NONE != owner ? owner :
+            !isLimit(scope, type, value, burst, instrumentId) ? INVALID_LIMIT :
+            !limits.canSet(ownerId, instrumentId, type) || value >= 0 && !capacity.hasRoomForLimit() ? TOO_MANY : NONE;
+        if (context.answer(0, reason))
+        {
+            if (Scope.PARTICIPANT == scope && LimitType.MAX_POSITION_LOTS == type)
+            {
+                venue.accounts().balances().countPosition(
+                    ownerId, venue.participants().get(ownerId).accountIds());
+            }
+            limits.set(ownerId, instrumentId, type, value, burst);
+            events.begin(new LimitSetEncoder()).value(value).ownerId(ownerId).instrumentId(instrumentId).burst(burst)
+                .scope(scope).limitType(type);
+        }
+    }
+
+    private boolean isLimit(
+        final Scope scope, final LimitType type, final long value, final int burst, final int instrumentId)
+    {
+        return value >= -1 && switch (type)
+        {
+            case MAX_OPEN_ORDERS -> 0 == instrumentId;
+            case ORDER_RATE -> 0 == instrumentId &&
+                (value < 0 || value <= RATE_MAX && burst >= 1 && burst <= RATE_MAX);
+            case RESTRICTED -> value <= 1;
+            case CL_ORD_ID_WINDOW -> venue.behaviour().version() >= Behaviour.FIFTH && Scope.PARTICIPANT == scope &&
+                0 == instrumentId && 0 != value;
+            case NULL_VAL -> false;
+            default -> true;
+        };
+    }
+
+    /** Why a limit or a kill switch can't have this owner; else NONE. */
+    static RejectReason checkOwner(final Venue venue, final Scope scope, final long ownerId)
+    {
+        return switch (scope)
+        {
+            case ACCOUNT -> venue.accounts().exists(ownerId) ? NONE : UNKNOWN_ACCOUNT;
+            case PARTICIPANT ->
+                ownerId >= 0 && ownerId < venue.participants().count() ? NONE : UNKNOWN_PARTICIPANT;
+            case MARKET -> 0 == ownerId ? NONE : INVALID_SCOPE;
+            default -> INVALID_SCOPE;
+        };
+    }
+}
