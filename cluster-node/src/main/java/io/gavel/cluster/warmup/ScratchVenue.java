@@ -1,6 +1,5 @@
 package io.gavel.cluster.warmup;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.session.CommandBatch;
@@ -16,6 +15,9 @@ import java.util.SplittableRandom;
  */
 final class ScratchVenue extends SetUpCommands
 {
+    /** The newest of this build, which a new venue has too. */
+    static final int BEHAVIOUR = SchemaVersion.behaviourOf(SchemaVersion.NEWEST.number());
+
     private static final long CAPACITY_BYTES = 1L << 30;
     private static final int TRADERS = 4;
     private static final int INSTRUMENTS = 8;
@@ -48,8 +50,8 @@ final class ScratchVenue extends SetUpCommands
     {
         super("warm-up");
         random = new SplittableRandom(seed);
-        exchange = new Exchange(output, Behaviour.EIGHTH);
-        exchange.onNewLeadershipTerm(timeNs, Behaviour.EIGHTH);
+        exchange = new Exchange(output, BEHAVIOUR);
+        exchange.onNewLeadershipTerm(timeNs, BEHAVIOUR);
         exchange.venue().capacity().bytes(CAPACITY_BYTES);
         exchange.onSessionOpened(OPERATOR_SESSION, 0, timeNs);
         resume(OPERATOR_SESSION);

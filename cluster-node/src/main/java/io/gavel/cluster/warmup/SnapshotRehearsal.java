@@ -1,6 +1,5 @@
 package io.gavel.cluster.warmup;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
@@ -53,7 +52,7 @@ public final class SnapshotRehearsal
                 records.bytes.putBytes(records.length + Integer.BYTES, buffer, offset, length);
                 records.length += Integer.BYTES + length;
             });
-            final Exchange loaded = new Exchange(EngineOutput.NONE, Behaviour.EIGHTH);
+            final Exchange loaded = new Exchange(EngineOutput.NONE, ScratchVenue.BEHAVIOUR);
             records.load(loaded);
             if (loaded.stateHash() != hash)
             {

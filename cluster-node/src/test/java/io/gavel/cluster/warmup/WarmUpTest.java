@@ -1,6 +1,8 @@
 package io.gavel.cluster.warmup;
 
 import io.gavel.monitoring.JsonObject;
+import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.EngineOutput;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -35,6 +37,13 @@ class WarmUpTest
         // The accounts have means for all of it, and the ids are right.
         assertNull(reports.get(ExecType.REJECTED), reports.toString());
         assertTrue(venue.exchange().venue().orders().openCount() > 0);
+    }
+
+    @Test
+    void shouldRunTheNewestBehaviour()
+    {
+        assertEquals(NodeBuild.newestBehaviour(),
+            new ScratchVenue(EngineOutput.NONE, 1).exchange().venue().behaviour().version());
     }
 
     @Test
