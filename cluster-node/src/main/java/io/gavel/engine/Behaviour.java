@@ -1,6 +1,8 @@
 package io.gavel.engine;
 
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,6 +59,12 @@ public final class Behaviour
     public int version()
     {
         return version;
+    }
+
+    /** Whether the rules in force have a feature. */
+    public boolean has(final Feature feature)
+    {
+        return version >= feature.behaviour();
     }
 
     /** The newest messages that the venue accepts, and the form of its events and snapshots. */

@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
@@ -11,6 +10,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 
 import static io.gavel.schema.RejectReason.*;
 
@@ -75,7 +75,7 @@ final class AccountCommands
             status == accounts.status(accountId) ? ALREADY_SO :
             AccountStatus.CLOSED != status || context.isCopy() ? NONE :
             !accounts.isEmpty(accountId) || accountId == venue.fees().accountId() ? ACCOUNT_NOT_EMPTY :
-            venue.behaviour().version() >= Behaviour.TENTH && accounts.hasDebt(accountId) ? ACCOUNT_NOT_EMPTY :
+            venue.behaviour().has(Feature.FUNDING) && accounts.hasDebt(accountId) ? ACCOUNT_NOT_EMPTY :
             // Only a client of all shards can have seen that it is empty everywhere.
             venue.shards().isSharded() && !venue.shards().usesAllShards(context.connection()) ? WRONG_SHARD : NONE;
         if (context.answer(0, reason))

@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
@@ -18,6 +17,7 @@ import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.PayDividendDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SplitAssetDecoder;
+import io.gavel.venue.Feature;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -190,7 +190,7 @@ final class ActionCommands
 
     private boolean isLogged()
     {
-        return venue.behaviour().version() >= Behaviour.EIGHTH;
+        return venue.behaviour().has(Feature.ACTION_LOG);
     }
 
     private boolean hasRoomInLog()

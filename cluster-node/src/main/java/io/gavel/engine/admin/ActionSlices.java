@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
@@ -21,6 +20,7 @@ import io.gavel.schema.EntitlementEncoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Feature;
 
 import java.math.RoundingMode;
 
@@ -172,7 +172,7 @@ final class ActionSlices
                 .paidMinor(action.paidMinor).balanceMinor(ledger.balance(action.payerRow(ledger)));
         }
         events.begin(new CorporateActionEndedEncoder()).actionId(action.actionId).assetId(action.terms.assetId());
-        if (venue.behaviour().version() >= Behaviour.EIGHTH)
+        if (venue.behaviour().has(Feature.ACTION_LOG))
         {
             venue.assets().actionLog().end(venue.eventSeq());
         }

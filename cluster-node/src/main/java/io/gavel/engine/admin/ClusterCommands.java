@@ -8,6 +8,7 @@ import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 
 import static io.gavel.schema.RejectReason.*;
 
@@ -44,13 +45,13 @@ final class ClusterCommands
             next != behaviour.version() + 1 ? BEHAVIOUR_NOT_NEXT :
             next > Math.min(command.knownUpTo(), behaviour.leaderVersionMax()) ? BEHAVIOUR_NOT_KNOWN :
             // Each action is in the log whole, or not at all.
-            Behaviour.EIGHTH == next && venue.corporateAction().isUnderWay ? ACTION_UNDER_WAY : NONE;
+            Feature.ACTION_LOG.behaviour() == next && venue.corporateAction().isUnderWay ? ACTION_UNDER_WAY : NONE;
         if (NONE == reason)
         {
             // A build that is too old stops here, before it has answered anything.
             behaviour.activate(next);
             venue.lineage().name(venue.timeNs());
-            if (Behaviour.FIFTH == next)
+            if (Feature.CAPACITY.behaviour() == next)
             {
                 venue.capacity().begin(venue);
             }

@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
@@ -15,6 +14,7 @@ import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 
 import java.math.RoundingMode;
 
@@ -260,7 +260,7 @@ final class LedgerCommands
             null != instruments.get(namedId) &&
             instruments.newestId(namedId) != instruments.newestId(trade.instrumentId());
         // This shard does not know whether the asset was split while it was away.
-        final boolean isBeforeMove = venue.behaviour().version() >= Behaviour.ELEVENTH &&
+        final boolean isBeforeMove = venue.behaviour().has(Feature.FINAL_MOVES) &&
             instruments.hasBeenElsewhereSince(trade.instrumentId());
 
         return isOtherSymbol || isBeforeMove ? UNKNOWN_TRADE :
@@ -340,7 +340,7 @@ final class LedgerCommands
         {
             instrument.trading().day().onCorrection(trade.priceTicks(), trade.lots(), priceTicks, lots);
             context.events.dayStatistics(
-                instrument, instrument.trading().isDayOver && venue.behaviour().version() >= Behaviour.SECOND);
+                instrument, instrument.trading().isDayOver && venue.behaviour().has(Feature.FINAL_STATISTICS));
         }
     }
 

@@ -1,12 +1,12 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Venue;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 
 import static io.gavel.engine.admin.ListingCommands.isListed;
 import static io.gavel.schema.RejectReason.*;
@@ -69,7 +69,7 @@ final class LimitCommands
             case ORDER_RATE -> 0 == instrumentId &&
                 (value < 0 || value <= RATE_MAX && burst >= 1 && burst <= RATE_MAX);
             case RESTRICTED -> value <= 1;
-            case CL_ORD_ID_WINDOW -> venue.behaviour().version() >= Behaviour.FIFTH && Scope.PARTICIPANT == scope &&
+            case CL_ORD_ID_WINDOW -> venue.behaviour().has(Feature.CL_ORD_ID_WINDOWS) && Scope.PARTICIPANT == scope &&
                 0 == instrumentId && 0 != value;
             case NULL_VAL -> false;
             default -> true;

@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
@@ -13,6 +12,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.session.Connections;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
@@ -54,7 +54,7 @@ final class ParticipantCommands
             !context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) ? TOO_MANY :
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
-            participants.hasName(name) || hasSecondRules() && !context.isCopy() && participants.hasNameLike(name) ?
+            participants.hasName(name) || hasAccessControl() && !context.isCopy() && participants.hasNameLike(name) ?
             DUPLICATE_NAME :
             !isIterations(command.iterations()) ? INVALID_CREDENTIAL :
             NONE != checkRole(role, command.ofParticipantId()) ? checkRole(role, command.ofParticipantId()) :
@@ -80,7 +80,7 @@ final class ParticipantCommands
     private Role role(final int raw)
     {
         final Role role = CommandContext.known(Role.values(), raw);
-        return Roles.isOutsideSystem(role) && venue.behaviour().version() < Behaviour.TENTH ? Role.NULL_VAL : role;
+        return Roles.isOutsideSystem(role) && !venue.behaviour().has(Feature.FUNDING) ? Role.NULL_VAL : role;
     }
 
     /** Emits AdminReport and PasswordSet, and ends the participant's other sessions. */
@@ -172,14 +172,14 @@ final class ParticipantCommands
             // A gateway may send for it.
             return isKilled(sender.participantId()) || isKilled(context.connection().participantId());
         }
-        return hasSecondRules() && Permissions.seesAll(sender.role()) && isKilled(sender.participantId()) &&
+        return hasAccessControl() && Permissions.seesAll(sender.role()) && isKilled(sender.participantId()) &&
             (Role.OPERATOR != sender.role() || hasActingOperatorBeside(sender.participantId()));
     }
 
     /** Whether the participant is an enabled operator, and no other one could act in its place. */
     boolean isLastOperator(final int participantId)
     {
-        return hasSecondRules() && !context.isCopy() && isEnabledOperator(participantId) &&
+        return hasAccessControl() && !context.isCopy() && isEnabledOperator(participantId) &&
             !hasActingOperatorBeside(participantId);
     }
 
@@ -205,9 +205,9 @@ final class ParticipantCommands
         return venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, participantId);
     }
 
-    private boolean hasSecondRules()
+    private boolean hasAccessControl()
     {
-        return venue.behaviour().version() >= Behaviour.SECOND;
+        return venue.behaviour().has(Feature.ACCESS_CONTROL);
     }
 
     // Its drop copy readers are locked out with it.

@@ -1,6 +1,5 @@
 package io.gavel.engine.command;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.SymbolTable;
@@ -15,6 +14,7 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.AdminReportEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
 
@@ -80,7 +80,7 @@ public final class CommandContext
     /** Whether the command, which lies in this buffer, gives a valid reason. Only then does its report repeat that. */
     public boolean takeWhy(final DirectBuffer buffer)
     {
-        final boolean isValid = venue.behaviour().version() >= Behaviour.FIFTH ? Why.isValid(buffer, whyOffset()) :
+        final boolean isValid = venue.behaviour().has(Feature.UTF8_REASONS) ? Why.isValid(buffer, whyOffset()) :
             SymbolTable.isText(WHY_LETTERS, buffer, whyOffset(), AdminReportEncoder.whyEncodingLength());
         why = isValid ? buffer : null;
         return isValid;

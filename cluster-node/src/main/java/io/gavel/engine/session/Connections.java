@@ -1,6 +1,5 @@
 package io.gavel.engine.session;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Lineage;
@@ -16,6 +15,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.ShardMap;
 
 import java.util.function.IntPredicate;
@@ -107,7 +107,7 @@ public final class Connections implements ExpiryQueue.Terms
         final long olderSessionId = connection.ownerSessionId();
         connection.owner().set(sessionId);
         session.resume(connection);
-        if (venue.behaviour().version() >= Behaviour.NINTH)
+        if (venue.behaviour().has(Feature.SHARDS))
         {
             venue.shards().onResume(connection, 0 != (resume.sdkVersion() & ShardMap.ALL_SHARDS_BIT));
         }

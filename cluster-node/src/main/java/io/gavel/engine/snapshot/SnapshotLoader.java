@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.InvariantViolation;
@@ -35,6 +34,7 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -278,7 +278,7 @@ public final class SnapshotLoader
         access.ofParticipantId = from.ofParticipantId();
         access.isDisabled = 1 == from.disabled();
         access.isOnboarded = 1 == from.onboarded();
-        if (!isFirst || venue.behaviour().version() >= Behaviour.SECOND)
+        if (!isFirst || venue.behaviour().has(Feature.ACCESS_CONTROL))
         {
             output.onCredential(credential);
         }

@@ -1,0 +1,34 @@
+package io.gavel.venue;
+
+/** A rule that a venue has from some behaviour version on. Code asks for it by this name, and not by the number. */
+public enum Feature
+{
+    /** Passwords and roles can change, a kill switch stops staff too, and names differ by more than their case. */
+    ACCESS_CONTROL(2),
+    /** A bust leaves the statistics of a closed day as they are. */
+    FINAL_STATISTICS(2),
+    CAPACITY(5),
+    CL_ORD_ID_WINDOWS(5),
+    /** The reason that an admin command gives may be any UTF-8. */
+    UTF8_REASONS(5),
+    /** The log of corporate actions. */
+    ACTION_LOG(8),
+    SHARDS(9),
+    /** Payments, and the roles of custodians and sign-up services. */
+    FUNDING(10),
+    /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
+    FINAL_MOVES(11);
+
+    private final int behaviour;
+
+    Feature(final int behaviour)
+    {
+        this.behaviour = behaviour;
+    }
+
+    /** The behaviour version that brings it. */
+    public int behaviour()
+    {
+        return behaviour;
+    }
+}
