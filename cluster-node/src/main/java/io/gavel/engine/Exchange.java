@@ -91,7 +91,7 @@ public final class Exchange
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
-        shards = new ShardAdapter(venue, output, events, replies, admin.shardCommands());
+        shards = new ShardAdapter(venue, output, events, replies, admin);
         replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);

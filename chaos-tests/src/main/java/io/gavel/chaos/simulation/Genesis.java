@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.engine.Behaviour;
-import io.gavel.engine.admin.Commands;
+import io.gavel.engine.shard.Commands;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import java.nio.ByteOrder;

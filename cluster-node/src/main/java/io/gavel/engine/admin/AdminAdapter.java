@@ -14,6 +14,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.ShardCommands;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
@@ -108,7 +109,7 @@ public final class AdminAdapter
         actionSlices.step();
     }
 
-    public ShardCommands shardCommands()
+    ShardCommands shardCommands()
     {
         return shards;
     }

@@ -13,6 +13,8 @@ import io.gavel.engine.account.Payments;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.ApiKeys;
+import io.gavel.engine.shard.Commands;
+import io.gavel.engine.shard.FundsMoves;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AddDestinationDecoder;
 import io.gavel.schema.BalanceAdjustedEncoder;

@@ -19,6 +19,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.shard.ShardCommands;
 import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,87 +1,30 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Peer;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
-import io.gavel.engine.account.Funds;
-import io.gavel.engine.account.RequestKeys;
-import io.gavel.engine.admin.ShardReplies.Asker;
 import io.gavel.engine.event.EventEncoder;
-import io.gavel.engine.fee.FeeTiers;
-import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
-import io.gavel.schema.ApplyCopiesDecoder;
-import io.gavel.schema.AwaitCopiesDecoder;
-import io.gavel.schema.AwaitFundsDecoder;
-import io.gavel.schema.CopyQueryDecoder;
-import io.gavel.schema.FundsQueryDecoder;
-import io.gavel.schema.MergePointDecoder;
-import io.gavel.schema.ReceiveFundsDecoder;
-import io.gavel.schema.ReceiveVolumesDecoder;
-import io.gavel.schema.RejectReason;
-import io.gavel.schema.RequestKeyQueryDecoder;
-import io.gavel.schema.Role;
-import io.gavel.schema.Scope;
-import io.gavel.schema.SendFundsDecoder;
-import io.gavel.schema.ShardMapQueryDecoder;
-import io.gavel.schema.ShardStatusQueryDecoder;
-import io.gavel.schema.ShardStepDecoder;
-import io.gavel.schema.ShardStepType;
-import io.gavel.schema.TotalsQueryDecoder;
-import io.gavel.schema.VolumeQueryDecoder;
-import io.gavel.venue.FundsTotal;
+import io.gavel.engine.shard.ShardMessages;
+import io.gavel.schema.*;
 import io.gavel.venue.Roles;
 
-import java.util.Arrays;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-
-import static io.gavel.schema.RejectReason.INVALID_SHARD;
-import static io.gavel.schema.RejectReason.NONE;
-import static io.gavel.schema.RejectReason.NOT_PERMITTED;
-import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
-
-/**
- * Executes the messages that keep shards together. They have no client sequence, as each is safe to send again, late,
- * or by two couriers at once.
- */
+/** Hands a message of shards to {@link ShardMessages}, if its sender may send it. */
 public final class ShardAdapter
 {
-    private static final long COURIER_WAIT_NS_MAX = 4_000_000_000L;
-
     private final Venue venue;
-    private final Shards shards;
-    private final ShardCommands commands;
     private final SessionReplies rejections;
-    private final ShardReplies replies;
-    private final FundsMoves moves;
-    private final Merges merges;
-    private final CopyPages pages;
-    private final Waiters waiters = new Waiters();
-
-    // Of the message that is being executed.
-    private Asker asker;
-    private Participant sender;
-    // For monitoring, and no part of the state.
-    private long courierSessionId;
-    private long courierUntilNs;
+    private final ShardMessages messages;
 
     public ShardAdapter(
         final Venue venue, final EngineOutput output, final EventEncoder events, final SessionReplies rejections,
-        final ShardCommands commands)
+        final AdminAdapter admin)
     {
         this.venue = venue;
-        this.commands = commands;
         this.rejections = rejections;
-        shards = venue.shards();
-        replies = new ShardReplies(venue, output);
-        moves = new FundsMoves(venue, events);
-        merges = new Merges(venue, events);
-        pages = new CopyPages(venue);
+        messages = new ShardMessages(venue, output, events, admin.shardCommands());
     }
 
     public static boolean takes(final int templateId)
@@ -92,16 +35,17 @@ public final class ShardAdapter
     /** A message that was found whole, of a session that is open. */
     public void onMessage(final InboundMessage frame, final Session session)
     {
-        asker = new Asker(session.sessionId(), frame.firstField());
         final Participant own = venue.participants().get(session.participantId());
-        sender = null == own ? null : venue.participants().get(frame.onBehalfOf(own.participantId()));
+        final Participant sender = null == own ? null : venue.participants().get(frame.onBehalfOf(own.participantId()));
         final RejectReason acting =
             null == own ? RejectReason.UNKNOWN_PARTICIPANT : Permissions.checkActingFor(sender, own);
         final RejectReason reason =
-            NONE != acting ? acting : mayUse(frame.templateId()) ? execute(frame) : NOT_PERMITTED;
-        if (NONE != reason)
+            RejectReason.NONE != acting ? acting :
+            !mayUse(sender, frame.templateId()) ? RejectReason.NOT_PERMITTED :
+            messages.onMessage(frame, session.sessionId(), sender);
+        if (RejectReason.NONE != reason)
         {
-            rejections.queryRejected(asker.sessionId(), asker.correlationId(), reason);
+            rejections.queryRejected(session.sessionId(), frame.firstField(), reason);
         }
         onNews();
     }
@@ -109,30 +53,21 @@ public final class ShardAdapter
     /** Answers the questions that have waited for a change. */
     public void onNews()
     {
-        waiters.answerWhereNews();
+        messages.onNews();
     }
 
     public void onSessionClosed(final long sessionId)
     {
-        waiters.onSessionClosed(sessionId);
+        messages.onSessionClosed(sessionId);
     }
 
     /** This shard begins an epoch with its next event. */
     public void onRestore()
     {
-        if (shards.isSharded())
-        {
-            shards.restored(true);
-            // The resume that ended this halt may be lost, and then its copy has to do that.
-            shards.directHaltKey = 0;
-            if (0 == shards.ownId)
-            {
-                merges.onOwnRestore();
-            }
-        }
+        messages.onRestore();
     }
 
-    private boolean mayUse(final int templateId)
+    private boolean mayUse(final Participant sender, final int templateId)
     {
         final Role role = sender.role();
         final boolean isOperator =
@@ -149,352 +84,5 @@ public final class ShardAdapter
             case MergePointDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
             default -> isOperator;
         };
-    }
-
-    // Gives NONE where the message is answered otherwise than by a rejection.
-    private RejectReason execute(final InboundMessage frame)
-    {
-        switch (frame.templateId())
-        {
-            case ShardMapQueryDecoder.TEMPLATE_ID ->
-                replies.map(asker, frame.decode(new ShardMapQueryDecoder()).afterAssetId());
-            case ShardStatusQueryDecoder.TEMPLATE_ID ->
-            {
-                noteCourier(false);
-                replies.status(asker, moves);
-            }
-            case TotalsQueryDecoder.TEMPLATE_ID ->
-                replies.totals(asker, frame.decode(new TotalsQueryDecoder()).afterAssetId());
-            case AwaitCopiesDecoder.TEMPLATE_ID ->
-            {
-                final long count = frame.decode(new AwaitCopiesDecoder()).count();
-                await(() -> shards.copies.cursor() >= count, (to) -> replies.result(to, shards.copies.cursor(), NONE));
-            }
-            case RequestKeyQueryDecoder.TEMPLATE_ID ->
-            {
-                final long key = frame.decode(new RequestKeyQueryDecoder()).requestKey();
-                final int ownerId = Role.TRADER == sender.role() ? sender.participantId() : RequestKeys.OF_OPERATORS;
-                replies.result(asker, key > 0 && venue.requestKeys(ownerId).contains(key) ? 1 : 0, NONE);
-            }
-            case VolumeQueryDecoder.TEMPLATE_ID ->
-                replies.volumes(asker, frame.decode(new VolumeQueryDecoder()).fromParticipantId());
-            default ->
-            {
-                return decide(frame);
-            }
-        }
-
-        return NONE;
-    }
-
-    private RejectReason decide(final InboundMessage frame)
-    {
-        return switch (frame.templateId())
-        {
-            case CopyQueryDecoder.TEMPLATE_ID -> onCopyQuery(frame.decode(new CopyQueryDecoder()));
-            case ApplyCopiesDecoder.TEMPLATE_ID -> onApplyCopies(frame.decode(new ApplyCopiesDecoder()));
-            case ShardStepDecoder.TEMPLATE_ID -> onStep(frame.decode(new ShardStepDecoder()));
-            case SendFundsDecoder.TEMPLATE_ID -> onSendFunds(frame.decode(new SendFundsDecoder()));
-            case AwaitFundsDecoder.TEMPLATE_ID -> onAwaitFunds(frame.decode(new AwaitFundsDecoder()));
-            case FundsQueryDecoder.TEMPLATE_ID -> onFundsQuery(frame.decode(new FundsQueryDecoder()));
-            case ReceiveFundsDecoder.TEMPLATE_ID -> onReceiveFunds(frame.decode(new ReceiveFundsDecoder()));
-            case ReceiveVolumesDecoder.TEMPLATE_ID -> onReceiveVolumes(frame.decode(new ReceiveVolumesDecoder()));
-            default -> onMergePoint(frame.decode(new MergePointDecoder()));
-        };
-    }
-
-    // Only a courier's questions wait, each for three seconds. Between them it asks for the status far more often.
-    private void noteCourier(final boolean waits)
-    {
-        if (waits)
-        {
-            courierSessionId = asker.sessionId();
-            courierUntilNs = venue.timeNs() + COURIER_WAIT_NS_MAX;
-        }
-        if (courierSessionId == asker.sessionId() && venue.timeNs() < courierUntilNs)
-        {
-            shards.courierCalls++;
-        }
-    }
-
-    private void await(final BooleanSupplier hasNews, final Consumer<Asker> answer)
-    {
-        final Asker to = asker;
-        waiters.add(to.sessionId(), to.correlationId(), hasNews, () -> answer.accept(to));
-    }
-
-    private RejectReason onCopyQuery(final CopyQueryDecoder query)
-    {
-        final long cursor = query.cursor();
-        final boolean waits = 0 != query.waits();
-        noteCourier(0 != query.waits());
-        if (query.targetShardId() < 0 || query.targetShardId() >= shards.count())
-        {
-            return INVALID_SHARD;
-        }
-        if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
-            query.moveId() != shards.moveId || shards.moveSourceId != shards.ownId || !shards.isReady() :
-            cursor >= 0 && (cursor < shards.copies.firstCursor() || cursor > shards.copies.cursor())))
-        {
-            return SHARD_NOT_READY;
-        }
-        if (0 != query.moveId() || cursor < 0)
-        {
-            final Peer target = shards.get(query.targetShardId());
-            replies.copies(
-                asker, target.filledAtCopy, 0 != query.moveId() ? pages.terms(cursor) : pages.filling(cursor, target));
-        }
-        else
-        {
-            await(() -> !waits || shards.copies.cursor() != cursor,
-                (to) -> replies.copies(
-                to, cursor, cursor < shards.copies.firstCursor() ? new byte[0] : pages.changes(cursor)));
-        }
-
-        return NONE;
-    }
-
-    private RejectReason onApplyCopies(final ApplyCopiesDecoder message)
-    {
-        // A restore may have lost the fence that would keep an older page out.
-        if (message.targetVenueId() != venue.lineage().venueId() || message.targetEpoch() != venue.lineage().epoch() ||
-            !shards.isSharded() && !commands.join(message.sourceVenueId(), message.sourceShardId(), message.digest()))
-        {
-            return INVALID_SHARD;
-        }
-        final Peer source = shards.find(message.sourceVenueId());
-        // Only a restore has shard 0 take changes from another shard.
-        final boolean takesChanges = 0 != shards.ownId || shards.isRestored();
-        if (null == source || source.shardId == shards.ownId || !admits(source, message.sourceEpoch()))
-        {
-            return INVALID_SHARD;
-        }
-        final byte[] page = new byte[message.commandsLength()];
-        message.getCommands(page, 0, page.length);
-        if (0 != message.moveId())
-        {
-            final boolean isNext = message.moveId() == shards.moveId && message.cursor() == shards.termsCursor &&
-                shards.isHome(shards.movingAssetId);
-            final RejectReason reason = isNext ? commands.takeTerms(page, asker.sessionId()) : NONE;
-            replies.result(asker, shards.termsCursor, reason);
-        }
-        else
-        {
-            final boolean isNext = takesChanges && message.cursor() == shards.copies.cursor();
-            final RejectReason reason = !isNext ? NONE :
-                message.digest() == shards.copies.digest(message.cursor()) ?
-                commands.takeChanges(page, asker.sessionId()) : INVALID_SHARD;
-            replies.result(asker, shards.copies.cursor(), reason);
-        }
-
-        return NONE;
-    }
-
-    // The first message of a shard's new epoch fences its earlier ones, whose sendings were numbered otherwise.
-    private static boolean admits(final Peer source, final int epoch)
-    {
-        if (epoch > source.fencedEpoch)
-        {
-            source.fencedEpoch = epoch;
-            source.receivedSeq = 0;
-        }
-
-        return epoch == source.fencedEpoch;
-    }
-
-    private RejectReason onStep(final ShardStepDecoder step)
-    {
-        final long value = step.value();
-        final int type = step.stepRaw();
-        long result = 0;
-        if (ShardStepType.SWEEP.value() == type)
-        {
-            result = moves.sweep(value);
-        }
-        else if (ShardStepType.FIND_BLIND_TRADER.value() == type)
-        {
-            result = nextBlindTrader(value);
-        }
-        else if (ShardStepType.END_RESTORE.value() == type && value == venue.lineage().epoch())
-        {
-            commands.endRestore();
-        }
-        else if (0 == shards.ownId && ShardStepType.CONFIRM_COPIES.value() == type && shards.isOther(step.shardId()))
-        {
-            commands.confirmCopies(shards.get(step.shardId()), value);
-        }
-        else if (0 == shards.ownId && ShardStepType.END_MOVE.value() == type && shards.mayLogCopy())
-        {
-            commands.endMove(value);
-        }
-        else
-        {
-            return shards.isRestored() ? SHARD_NOT_READY : INVALID_SHARD;
-        }
-        replies.result(asker, result, NONE);
-
-        return NONE;
-    }
-
-    private int nextBlindTrader(final long afterId)
-    {
-        for (int id = 1; id < venue.participants().count(); id++)
-        {
-            final Participant each = venue.participants().get(id);
-            if (id > afterId && Role.TRADER == each.role() && shards.hasBlindClient(each, venue.timeNs()))
-            {
-                return id;
-            }
-        }
-
-        return 0;
-    }
-
-    private RejectReason checkBalance(final long accountId, final int assetId, final int targetId)
-    {
-        // To take a deposit back, a custodian gathers its asset on shard 0.
-        if (Role.CUSTODIAN == sender.role())
-        {
-            return 0 == targetId && venue.custody().custodianOf(assetId) == sender.participantId() &&
-                !venue.killSwitches().isKilled(Scope.PARTICIPANT, sender.participantId()) ?
-                moves.checkKnown(accountId, assetId) : NOT_PERMITTED;
-        }
-        final RejectReason known = moves.checkKnown(accountId, assetId);
-
-        return NONE != known || venue.accounts().participantId((int)accountId) == sender.participantId() ||
-            Role.OPERATOR == sender.role() ? known : RejectReason.ACCOUNT_NOT_OWNED;
-    }
-
-    private RejectReason onSendFunds(final SendFundsDecoder message)
-    {
-        final int accountId = (int)message.accountId();
-        final int assetId = message.assetId();
-        final RejectReason own = checkBalance(message.accountId(), assetId, message.targetShardId());
-        final RejectReason reason = NONE != own ? own : message.amountMinor() < 0 ? RejectReason.INVALID_AMOUNT :
-            moves.checkSend(accountId, assetId, message.targetShardId());
-        if (NONE == reason)
-        {
-            replies.totalsOf(asker, accountId, assetId,
-                moves.send(accountId, assetId, message.targetShardId(), message.amountMinor(),
-                0 != message.automatic()));
-        }
-
-        return reason;
-    }
-
-    private RejectReason onAwaitFunds(final AwaitFundsDecoder query)
-    {
-        final int accountId = (int)query.accountId();
-        final int assetId = query.assetId();
-        final int sourceId = query.sourceShardId();
-        final FundsTotal total = new FundsTotal(query.totalHigh(), query.totalLow());
-        final Funds funds = venue.accounts().funds();
-        final RejectReason reason =
-            shards.isOther(sourceId) ? checkBalance(query.accountId(), assetId, shards.ownId) : INVALID_SHARD;
-        if (NONE == reason)
-        {
-            await(() -> 0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
-                (to) -> replies.totalsOf(to, accountId, assetId, 0));
-        }
-
-        return reason;
-    }
-
-    private RejectReason onFundsQuery(final FundsQueryDecoder query)
-    {
-        if (!shards.isOther(query.shardId()))
-        {
-            return INVALID_SHARD;
-        }
-        noteCourier(0 != query.waits());
-        final Peer other = shards.get(query.shardId());
-        final long cursor = query.cursor();
-        final boolean waits = 0 != query.waits();
-        if (0 != query.all())
-        {
-            replies.rows(asker, other.shardId, cursor);
-        }
-        else
-        {
-            await(() -> !waits || other.sentSeq != cursor, (to) -> replies.sendings(to, other, cursor));
-        }
-
-        return NONE;
-    }
-
-    private RejectReason onReceiveFunds(final ReceiveFundsDecoder message)
-    {
-        final int sourceId = message.sourceShardId();
-        if (!shards.isOther(sourceId) || !admits(shards.get(sourceId), message.sourceEpoch()))
-        {
-            return INVALID_SHARD;
-        }
-        final Peer source = shards.get(sourceId);
-        final boolean isRepeat = 0 != message.repeat();
-        long creditedSeq = message.upToSeq();
-        RejectReason first = NONE;
-        // A row that has to wait holds up no other.
-        for (final ReceiveFundsDecoder.RowsDecoder row : message.rows())
-        {
-            final FundsTotal total = new FundsTotal(row.totalHigh(), row.totalLow());
-            final RejectReason reason = isRepeat ? moves.repeatSend(row.accountId(), row.assetId(), sourceId, total) :
-                moves.receive(row.accountId(), row.assetId(), sourceId, total);
-            if (NONE != reason && NONE == first)
-            {
-                first = reason;
-                creditedSeq = row.sendSeq() - 1;
-            }
-        }
-        if (!isRepeat && message.afterSeq() <= source.receivedSeq)
-        {
-            source.receivedSeq = Math.max(source.receivedSeq, creditedSeq);
-        }
-        replies.result(asker, source.receivedSeq, first);
-
-        return NONE;
-    }
-
-    private RejectReason onReceiveVolumes(final ReceiveVolumesDecoder message)
-    {
-        final FeeTiers tiers = venue.fees().tiers();
-        final int fromId = message.fromParticipantId();
-        final ReceiveVolumesDecoder.VolumesDecoder rows = message.volumes();
-        if (!shards.isOther(message.sourceShardId()) || fromId < 0)
-        {
-            return INVALID_SHARD;
-        }
-        // The copies of the tiers, or of new participants, have not come yet.
-        if (0 == tiers.assetId() || message.assetId() != tiers.assetId() ||
-            fromId > venue.participants().count() - rows.count())
-        {
-            return SHARD_NOT_READY;
-        }
-        final long[] sums = new long[rows.count()];
-        Arrays.setAll(sums, (i) -> rows.next().volumeMinor());
-        replies.result(asker, tiers.onSums(message.sourceShardId(), message.rollNs(), fromId, sums,
-            TradedVolumes.NO_MORE == message.nextParticipantId()), NONE);
-
-        return NONE;
-    }
-
-    private RejectReason onMergePoint(final MergePointDecoder point)
-    {
-        if (0 != shards.ownId || point.shardId() < 0 || point.shardId() >= shards.count())
-        {
-            return INVALID_SHARD;
-        }
-        final Peer peer = shards.get(point.shardId());
-        final int epoch = shards.merged.current();
-        if (0 != peer.shardId)
-        {
-            merges.onMergePoint(point, peer);
-        }
-        if (epoch != shards.merged.current())
-        {
-            commands.tellMap();
-        }
-        replies.runs(asker, peer, point.fromSeq(), merges.mergedSeq());
-
-        return NONE;
     }
 }

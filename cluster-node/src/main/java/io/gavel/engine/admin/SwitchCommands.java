@@ -6,6 +6,7 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.shard.Commands;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;

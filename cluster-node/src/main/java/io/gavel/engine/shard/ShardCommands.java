@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.shard;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.Peer;
@@ -55,7 +55,7 @@ public final class ShardCommands
     private RejectReason refusal;
 
     /** What the move of an asset does to its instruments. */
-    interface Listings
+    public interface Listings
     {
         /** Gives an instrument a successor on the asset's new shard, which is halted until it has the old terms. */
         void move(Instrument old);
@@ -65,7 +65,7 @@ public final class ShardCommands
     }
 
     /** @param dispatch has a command's handler execute it, and gives the reason that it has answered with. */
-    ShardCommands(
+    public ShardCommands(
         final CommandContext context, final Listings listings, final Function<InboundMessage, RejectReason> dispatch)
     {
         this.context = context;
@@ -78,7 +78,7 @@ public final class ShardCommands
     }
 
     /** Why this shard can't take a client's command now; else NONE. */
-    RejectReason check(final InboundMessage command)
+    public RejectReason check(final InboundMessage command)
     {
         return switch (command.reach())
         {
@@ -100,7 +100,7 @@ public final class ShardCommands
     }
 
     /** Keeps what a client's command has changed for the other shards, if they are to get it. */
-    void onAnswered(final InboundMessage command, final RejectReason reason)
+    public void onAnswered(final InboundMessage command, final RejectReason reason)
     {
         if (NONE == reason || ALREADY_SO == reason)
         {
@@ -202,7 +202,7 @@ public final class ShardCommands
     }
 
     /** Emits AdminReport and ShardsChanged. A shard that is there gets the members. */
-    void onAddShard(final AddShardDecoder command)
+    public void onAddShard(final AddShardDecoder command)
     {
         final Peer known = shards.find(command.venueId());
         final String members = command.members();
@@ -276,7 +276,7 @@ public final class ShardCommands
     }
 
     /** Emits AdminReport and ShardsChanged. */
-    void onRemoveShard()
+    public void onRemoveShard()
     {
         // A restore may have lost the end of its filling,
         // and reconciling has then repeated the funds that it got.
@@ -290,7 +290,7 @@ public final class ShardCommands
     }
 
     /** Emits AdminReport, ShardsChanged, and what comes of giving each of the asset's instruments a successor. */
-    void onMoveAsset(final MoveAssetDecoder command)
+    public void onMoveAsset(final MoveAssetDecoder command)
     {
         final int assetId = command.assetId();
         final int targetId = command.shardId();
@@ -330,7 +330,7 @@ public final class ShardCommands
         listed.forEach(listings::move);
     }
 
-    void onSetHome(final SetHomeDecoder command)
+    public void onSetHome(final SetHomeDecoder command)
     {
         final boolean isShard = command.shardId() >= 0 && command.shardId() < shards.count();
         if (context.answer(
@@ -357,7 +357,7 @@ public final class ShardCommands
     }
 
     /** Ends a move or a filling. Emits LimitSet for the limits that the source has kept, and ShardsChanged. */
-    void onEndMove()
+    public void onEndMove()
     {
         if (0 != shards.moveId)
         {
@@ -394,7 +394,7 @@ public final class ShardCommands
     }
 
     /** Emits AdminReport and DebtChanged. */
-    void onSettleDebt(final SettleDebtDecoder command)
+    public void onSettleDebt(final SettleDebtDecoder command)
     {
         final int accountId = (int)command.accountId();
         final int assetId = command.assetId();

@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.shard;
 
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.venue.SchemaVersion;

@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.shard;
 
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
@@ -162,7 +162,7 @@ public final class FundsMoves
     }
 
     /** Why an account can't be lent an amount on shard 0; else NONE. */
-    RejectReason checkLend(final int accountId, final int assetId, final long amountMinor)
+    public RejectReason checkLend(final int accountId, final int assetId, final long amountMinor)
     {
         return amountMinor > Ledger.TOTAL_MAX - funds.debtMinorIn(assetId) ||
             !venue.accounts().canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
@@ -170,7 +170,7 @@ public final class FundsMoves
     }
 
     /** On shard 0: credits an amount, and makes it the account's debt. Emits DebtChanged. */
-    void lend(final int accountId, final int assetId, final long amountMinor)
+    public void lend(final int accountId, final int assetId, final long amountMinor)
     {
         changeDebt(funds.obtain(accountId, assetId, 0), amountMinor);
     }

@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.shard;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Ints;

@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.shard;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,2 @@
+/** What keeps the shards of a venue together: their map, the copies of commands, and funds in transit. */
+package io.gavel.engine.shard;
