@@ -7,6 +7,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.funding.Bookings;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;

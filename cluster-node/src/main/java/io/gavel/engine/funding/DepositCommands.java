@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.funding;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Payment;
@@ -15,13 +15,13 @@ import static io.gavel.schema.PaymentStatus.REVERSED;
 import static io.gavel.schema.RejectReason.NONE;
 
 /** Books what a custodian reports of a deposit. A deposit only goes forward: pending, credited, reversed. */
-final class DepositCommands
+public final class DepositCommands
 {
     private final CommandContext context;
     private final Venue venue;
     private final Bookings bookings;
 
-    DepositCommands(final CommandContext context, final Bookings bookings)
+    public DepositCommands(final CommandContext context, final Bookings bookings)
     {
         this.context = context;
         this.bookings = bookings;
@@ -29,7 +29,7 @@ final class DepositCommands
     }
 
     /** Emits AdminReport. Where the status is news, also PaymentChanged and the events of what moves. */
-    void onReport(final ReportDepositDecoder command)
+    public void onReport(final ReportDepositDecoder command)
     {
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final RejectReason form = checkForm(command, status);

@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.funding;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
@@ -22,14 +22,14 @@ import io.gavel.schema.SetFundingTermsDecoder;
 import static io.gavel.schema.RejectReason.NONE;
 
 /** The commands on what payments depend on: an asset's terms, traders' destinations, and the end of a restore. */
-final class FundingCommands
+public final class FundingCommands
 {
     private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
     private final Bookings bookings;
 
-    FundingCommands(final CommandContext context, final Bookings bookings)
+    public FundingCommands(final CommandContext context, final Bookings bookings)
     {
         this.context = context;
         this.bookings = bookings;
@@ -38,7 +38,7 @@ final class FundingCommands
     }
 
     /** Emits AdminReport and FundingTermsSet. Open withdrawals keep their fee. */
-    void onSetTerms(final SetFundingTermsDecoder command)
+    public void onSetTerms(final SetFundingTermsDecoder command)
     {
         final FundingTerms terms =
             FundingTerms.of(command.buffer(), command.offset() + SetFundingTermsDecoder.minimumMinorEncodingOffset());
@@ -63,7 +63,7 @@ final class FundingCommands
     }
 
     /** Emits AdminReport and DestinationChanged. A repeat does not begin the waiting time again. */
-    void onAddDestination(final AddDestinationDecoder command)
+    public void onAddDestination(final AddDestinationDecoder command)
     {
         final int ownerId = context.participantId();
         final int assetId = command.assetId();
@@ -88,7 +88,7 @@ final class FundingCommands
     }
 
     /** Emits AdminReport and DestinationChanged. */
-    void onRemoveDestination(final RemoveDestinationDecoder command)
+    public void onRemoveDestination(final RemoveDestinationDecoder command)
     {
         final int ownerId = command.participantId();
         final Destination known =
@@ -110,7 +110,7 @@ final class FundingCommands
     }
 
     /** Emits AdminReport and ReconciliationEnded. The epoch keeps it from ending the wait of a later restore. */
-    void onEndReconciliation(final EndReconciliationDecoder command)
+    public void onEndReconciliation(final EndReconciliationDecoder command)
     {
         final int assetId = command.assetId();
         final RejectReason asset = bookings.checkCustodian(assetId);

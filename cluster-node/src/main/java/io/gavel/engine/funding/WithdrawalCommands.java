@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.funding;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
@@ -37,7 +37,7 @@ import static io.gavel.schema.RejectReason.WRONG_PAYMENT_STATUS;
  *
  * <p>Invariant: the amount and the fee of each withdrawal that {@link Payment#holdsFunds()} are held on its account.
  */
-final class WithdrawalCommands
+public final class WithdrawalCommands
 {
     /** Of a trader in an asset. Payments are kept for good, so nobody may make them without end. */
     static final int REQUESTS_PER_DAY_MAX = 256;
@@ -48,7 +48,7 @@ final class WithdrawalCommands
     private final Ledger ledger;
     private final Bookings bookings;
 
-    WithdrawalCommands(final CommandContext context, final Bookings bookings)
+    public WithdrawalCommands(final CommandContext context, final Bookings bookings)
     {
         this.context = context;
         this.bookings = bookings;
@@ -58,7 +58,7 @@ final class WithdrawalCommands
     }
 
     /** Emits AdminReport and PaymentChanged. */
-    void onRequest(final RequestWithdrawalDecoder command)
+    public void onRequest(final RequestWithdrawalDecoder command)
     {
         final RejectReason form = checkForm(command);
         final Payment known =
@@ -159,7 +159,7 @@ final class WithdrawalCommands
     }
 
     /** Emits AdminReport and PaymentChanged, and DebtChanged where the released money pays a debt. */
-    void onCancel(final CancelWithdrawalDecoder command)
+    public void onCancel(final CancelWithdrawalDecoder command)
     {
         final Payment found = withdrawal(command.paymentId());
         decide(null != found && found.instruction().participantId() == context.participantId() ? found : null,
@@ -167,7 +167,7 @@ final class WithdrawalCommands
     }
 
     /** Emits what a cancel does. */
-    void onDecide(final DecideWithdrawalDecoder command)
+    public void onDecide(final DecideWithdrawalDecoder command)
     {
         final Payment found = withdrawal(command.paymentId());
         if (null != found && found.instruction().participantId() == context.participantId())
@@ -209,7 +209,7 @@ final class WithdrawalCommands
     }
 
     /** Emits AdminReport. Where the status is news, also PaymentChanged and the events of what moves. */
-    void onReport(final ReportWithdrawalDecoder command)
+    public void onReport(final ReportWithdrawalDecoder command)
     {
         final Payment found = withdrawal(command.paymentId());
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
@@ -321,7 +321,7 @@ final class WithdrawalCommands
      * Emits what a report does. The money has left or is leaving, so no switch or limit stops this. A withdrawal whose
      * request the restore has lost is made again under its id, and what the account lacks becomes its debt.
      */
-    void onRestate(final RestateWithdrawalDecoder command)
+    public void onRestate(final RestateWithdrawalDecoder command)
     {
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final RejectReason form = checkForm(command, status);

@@ -1,4 +1,4 @@
-package io.gavel.engine.admin;
+package io.gavel.engine.funding;
 
 import io.gavel.engine.Ints;
 import io.gavel.engine.Shards;
@@ -30,7 +30,7 @@ import java.util.function.IntConsumer;
 import static io.gavel.schema.RejectReason.NONE;
 
 /** The checks and the changes that deposits and withdrawals have in common. */
-final class Bookings
+public final class Bookings
 {
     private final CommandContext context;
     private final Venue venue;
@@ -40,7 +40,7 @@ final class Bookings
     private final IntConsumer suspension;
 
     /** @param suspension suspends the account of an id, and cancels its orders. */
-    Bookings(final CommandContext context, final IntConsumer suspension)
+    public Bookings(final CommandContext context, final IntConsumer suspension)
     {
         this.context = context;
         this.suspension = suspension;
@@ -51,7 +51,7 @@ final class Bookings
     }
 
     /** Whether a field of a command has printable characters without spaces, and at least one. */
-    static boolean isText(final MessageDecoderFlyweight command, final int fieldOffset, final int length)
+    public static boolean isText(final MessageDecoderFlyweight command, final int fieldOffset, final int length)
     {
         return SymbolTable.isText(SymbolTable.PRINTABLE, command.buffer(), command.offset() + fieldOffset, length);
     }
