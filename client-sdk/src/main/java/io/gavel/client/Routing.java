@@ -12,31 +12,14 @@ import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
 import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Reach;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** What a command says of the shards that it is for, read from its bytes. */
 final class Routing
 {
-    /** Where a command goes. */
-    enum Way
-    {
-        /** To shard 0 alone. */
-        FIRST,
-        /** To shard 0, which has it copied. */
-        COPIED,
-        BY_INSTRUMENT,
-        BY_ASSET,
-        BY_ORDER,
-        /** To the shard of a trade, which only its sender knows. */
-        BY_TRADE,
-        /** To each shard, and all have to answer. */
-        ALL,
-        /** To each shard, and the answers of those that can be reached are enough. */
-        URGENT
-    }
-
-    Way way;
+    Reach reach;
     int instrumentId;
     int assetId;
     long requestKey;
@@ -87,7 +70,7 @@ final class Routing
             case NewOrderSingleDecoder.TEMPLATE_ID ->
             {
                 final NewOrderSingleDecoder order = read(new NewOrderSingleDecoder());
-                byInstrument(order.instrumentId(), Way.FIRST);
+                byInstrument(order.instrumentId(), Reach.LOCAL);
                 priceTicks = order.priceTicks();
                 lots = order.quantityLots();
                 newClOrdId = order.clOrdId();
@@ -107,10 +90,10 @@ final class Routing
             }
             case MassCancelRequestDecoder.TEMPLATE_ID ->
             {
-                byInstrument(read(new MassCancelRequestDecoder()).instrumentId(), Way.ALL);
+                byInstrument(read(new MassCancelRequestDecoder()).instrumentId(), Reach.EACH);
                 cancelsMany = true;
             }
-            default -> way = Way.ALL;
+            default -> reach = Reach.EACH;
         }
     }
 
@@ -118,16 +101,7 @@ final class Routing
     {
         final AdminCommand command = AdminCommand.of(header.templateId());
         final int body = header.encodedLength();
-        way = switch (command.reach(message, body))
-        {
-            case LOCAL, FIRST_ONLY -> Way.FIRST;
-            case BY_INSTRUMENT -> Way.BY_INSTRUMENT;
-            case BY_ASSET -> Way.BY_ASSET;
-            case BY_TRADE -> Way.BY_TRADE;
-            case EACH -> Way.ALL;
-            case COPIED, ONLY_AS_COPY -> Way.COPIED;
-            case URGENT -> Way.URGENT;
-        };
+        reach = command.reach(message, body);
         instrumentId = command.instrumentId(message, body);
         assetId = command.assetId(message, body);
         requestKey = command.requestKey(message, body);
@@ -138,15 +112,15 @@ final class Routing
         }
     }
 
-    private void byInstrument(final int id, final Way without)
+    private void byInstrument(final int id, final Reach without)
     {
         instrumentId = id;
-        way = id == 0 ? without : Way.BY_INSTRUMENT;
+        reach = id == 0 ? without : Reach.BY_INSTRUMENT;
     }
 
     private void byOrder(final long id, final String clientId)
     {
-        way = Way.BY_ORDER;
+        reach = Reach.BY_ORDER;
         orderId = id;
         clOrdId = clientId;
     }
@@ -168,13 +142,13 @@ final class Routing
     Object newId()
     {
         return !newClOrdId.isEmpty() ? newClOrdId :
-            way == Way.BY_ASSET && templateId() == TransferDecoder.TEMPLATE_ID ? Lanes.TRANSFER : null;
+            reach == Reach.BY_ASSET && templateId() == TransferDecoder.TEMPLATE_ID ? Lanes.TRANSFER : null;
     }
 
     /** The id by which it names the order that it replaces; else null. */
     Object replacedId()
     {
-        return templateId() == OrderCancelReplaceRequestDecoder.TEMPLATE_ID && way == Way.BY_ORDER ? names() : null;
+        return templateId() == OrderCancelReplaceRequestDecoder.TEMPLATE_ID && reach == Reach.BY_ORDER ? names() : null;
     }
 
     /** What {@link Lanes.Step#names} wants. */

@@ -13,6 +13,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCancelOnDisconnectDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
+import io.gavel.venue.Reach;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
@@ -66,7 +67,7 @@ final class Trip<T extends Report> implements Lanes.Step
     /** Sends it, behind its participant's earlier commands unless it stops trading. */
     void begin()
     {
-        if (routing.way == Routing.Way.URGENT)
+        if (routing.reach == Reach.URGENT)
         {
             start();
         }
@@ -104,7 +105,7 @@ final class Trip<T extends Report> implements Lanes.Step
     @Override
     public CompletableFuture<?> start()
     {
-        if (routing.way != Routing.Way.BY_ASSET)
+        if (routing.reach != Reach.BY_ASSET)
         {
             transferred = lane.earlier(Lanes.TRANSFER);
         }
@@ -142,9 +143,9 @@ final class Trip<T extends Report> implements Lanes.Step
     {
         final boolean isKnown = cores.fresh().isDone() && !cores.fresh().isCompletedExceptionally();
         final int shardId = !isKnown ? ANY :
-            routing.way == Routing.Way.BY_ORDER && routing.orderId != 0 ?
+            routing.reach == Reach.BY_ORDER && routing.orderId != 0 ?
             cores.placement().map().shardOfOrder(routing.orderId) :
-            routing.way == Routing.Way.BY_INSTRUMENT && instrument != null ?
+            routing.reach == Reach.BY_INSTRUMENT && instrument != null ?
             cores.placement().shardOf(instrument) : ANY;
 
         return givenShardId == ANY && shardId != ANY && cores.isConnected(shardId) ? shardId : ANY;
@@ -152,7 +153,7 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<?> startSlowly()
     {
-        final boolean isUrgent = routing.way == Routing.Way.URGENT;
+        final boolean isUrgent = routing.reach == Reach.URGENT;
         if (!isUrgent)
         {
             onQueued();
@@ -190,10 +191,10 @@ final class Trip<T extends Report> implements Lanes.Step
     {
         final Listing listed = instrument != null ? instrument : cores.core(0).cache().get(routing.instrumentId);
 
-        return switch (routing.way)
+        return switch (routing.reach)
         {
-            case FIRST, COPIED -> completedFuture(0);
-            case ALL, URGENT -> completedFuture(ANY);
+            case LOCAL, FIRST_ONLY, COPIED, ONLY_AS_COPY -> completedFuture(0);
+            case EACH, URGENT -> completedFuture(ANY);
             case BY_ASSET -> shardOfPayment(placement.home(routing.assetId));
             case BY_INSTRUMENT -> completedFuture(listed == null ? 0 : placement.shardOf(listed));
             case BY_ORDER -> routing.orderId != 0 ? completedFuture(placement.map().shardOfOrder(routing.orderId)) :
@@ -252,7 +253,7 @@ final class Trip<T extends Report> implements Lanes.Step
     private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
     {
         return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
-            .thenCompose((report) -> routing.way == Routing.Way.COPIED && !report.isRejected() ?
+            .thenCompose((report) -> routing.reach == Reach.COPIED && !report.isRejected() ?
             router.copied.ask().handle((done, failure) -> report) : completedFuture(report))
             .thenCompose((report) -> placed(shardId, report));
     }
@@ -332,7 +333,7 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)
     {
-        final boolean isUrgent = routing.way == Routing.Way.URGENT;
+        final boolean isUrgent = routing.reach == Reach.URGENT;
         if (routing.templateId() == SetCancelOnDisconnectDecoder.TEMPLATE_ID && onBehalfOf == Message.ONESELF)
         {
             router.onCancelOnDisconnect(bytes);

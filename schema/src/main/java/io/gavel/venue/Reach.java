@@ -1,6 +1,6 @@
 package io.gavel.venue;
 
-/** Where an {@link AdminCommand} takes effect on a venue with shards. */
+/** Where a command takes effect on a venue with shards. {@link AdminCommand} has that of each admin command. */
 public enum Reach
 {
     /** On the shard that gets it. That is shard 0 unless the sender names another. */
@@ -9,6 +9,8 @@ public enum Reach
     BY_INSTRUMENT,
     /** On the home shard of its asset, or on the shard that has executed its request key before. */
     BY_ASSET,
+    /** On the shard of the order that it cancels or replaces. */
+    BY_ORDER,
     /** On the shard of a trade, which only its sender knows. */
     BY_TRADE,
     /** On each shard, as its sender sends it to all of them. */
@@ -28,7 +30,7 @@ public enum Reach
         return switch (this)
         {
             case COPIED, URGENT, ONLY_AS_COPY -> true;
-            case LOCAL, BY_INSTRUMENT, BY_ASSET, BY_TRADE, EACH, FIRST_ONLY -> false;
+            case LOCAL, BY_INSTRUMENT, BY_ASSET, BY_ORDER, BY_TRADE, EACH, FIRST_ONLY -> false;
         };
     }
 }

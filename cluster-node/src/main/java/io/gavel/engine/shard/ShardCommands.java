@@ -82,7 +82,7 @@ public final class ShardCommands
     {
         return switch (command.reach())
         {
-            case LOCAL, BY_INSTRUMENT, BY_ASSET, BY_TRADE, EACH, URGENT -> NONE;
+            case LOCAL, BY_INSTRUMENT, BY_ASSET, BY_ORDER, BY_TRADE, EACH, URGENT -> NONE;
             case FIRST_ONLY -> 0 == shards.ownId ? NONE : RejectReason.WRONG_SHARD;
             case COPIED -> shards.isSharded() ? checkCopied(command.adminCommand()) : NONE;
             case ONLY_AS_COPY -> RejectReason.NOT_PERMITTED;
