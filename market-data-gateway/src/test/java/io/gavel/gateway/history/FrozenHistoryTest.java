@@ -9,6 +9,7 @@ import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +17,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +84,26 @@ class FrozenHistoryTest
             final var renamed = reader.corporateActions(new CorporateActions.Range(2, 0, 10)).get(0);
             assertEquals(List.of(1798716606960609749L, 3, "AAPL", "APEX"),
                 List.of(renamed.timeNs(), renamed.assetId(), renamed.asset(), renamed.newAsset()));
+        }
+    }
+
+    @Test
+    void shouldGoOnWithTheRollOfDaysThatAReleaseStored(@TempDir final Path directory) throws IOException, SQLException
+    {
+        FrozenArchive.unpack("9e918651-shards/gateway.tar.gz", directory);
+        final HistoryStore store = new SqliteStore(directory.resolve(History.FILE_NAME));
+        try (Connection connection = store.connect())
+        {
+            assertTrue(store.claim(connection));
+            assertEquals(List.of(46L), Sql.numbers(connection, "SELECT event_seq FROM day_roll"));
+            final DayRolls rolls = DayRolls.read(connection);
+            // 09:30 in New York, in winter and in summer.
+            for (final String roll : List.of("2027-01-04T14:30:00Z", "2027-07-01T13:30:00Z"))
+            {
+                final long rollNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(roll));
+                final long date = TimeUnit.NANOSECONDS.toDays(rollNs);
+                assertEquals(List.of(date - 1, date), List.of(rolls.dateOf(rollNs - 1), rolls.dateOf(rollNs)), roll);
+            }
         }
     }
 

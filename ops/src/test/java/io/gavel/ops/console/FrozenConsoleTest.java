@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.FrozenStores;
+import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.released.FrozenArchive;
 import io.gavel.schema.Role;
@@ -78,6 +79,21 @@ class FrozenConsoleTest
             assertEquals(33, trail.find("", 0, 100).size());
             assertEquals("Restore", trail.find("epoch=230", 0, 100).get(0).action());
             assertEquals(FrozenStores.reached("9e918651"), trail.reached());
+        }
+    }
+
+    @Test
+    void shouldKnowHowFarAReleaseHasReadEachShard() throws IOException
+    {
+        FrozenArchive.unpack("9e918651-shards/console.tar.gz", directory);
+        try (AuditTrail trail = new AuditTrail(directory.resolve("console/audit.db")))
+        {
+            assertEquals(55, trail.reached(0).eventSeq());
+            assertEquals(new Checkpoint(27, 1_536, 1798731687734145288L, 1798731670381L, 0), trail.reached(1));
+            assertEquals(List.of(new AuditTrail.Entry(1798731687734145288L, "operator", "connection 15 on shard 1",
+                "Halt", "instrument=BTC/USD, phase=HALTED, reason=OPERATOR", "on shard 1", AuditTrail.Outcome.DONE,
+                "Event 26", 26)), trail.find("phase=HALTED", 0, 100));
+            assertEquals(2, trail.lose(1, 0, Long.MAX_VALUE), "the halt and bob's deposit are rows of shard 1");
         }
     }
 
