@@ -91,12 +91,14 @@ class MembersCommandTest
     }
 
     @Test
+    @Tag("released")
     void shouldReplaceAFollowerWithoutAnElectionAndSendClientsToItsNewAddress() throws Exception
     {
         final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
         addCopy(three.nodes().get(1), three);
         addCopy(three.nodes().get(2), three);
-        json("members", "set", three.toString());
+        Calls.assertReleasedAnswers(
+            "members-set", Map.of("members", three.toString(), "config", venue.nodeConfig(0).toString()));
         venue.setMembers(three);
         final JsonNode leader = Nodes.leader(three).document();
         final Members.Node old = three.nodes().get((leader.path("nodeId").asInt() + 1) % 3);
@@ -120,7 +122,8 @@ class MembersCommandTest
         final Members after = Members.parse(before.toString().replace(old.address(), address));
         venue.addNode(after.nodes().get(old.nodeId()), after,
             placement -> placement.property(NodeSetting.COPIES_FROM.key(), before.toString()));
-        json("members", "replace", old.address(), address);
+        Calls.assertReleasedAnswers(
+            "members-replace", Map.of("old", old.address(), "new", address, "config", venue.nodeConfig(0).toString()));
         venue.setMembers(after);
         venue.killFormerNode(old);
 
