@@ -79,10 +79,10 @@ final class Reconciler implements AutoCloseable
     private boolean isDue(final String name)
     {
         final Instant now = settings.clock.instant();
-        final Instant today = now.truncatedTo(ChronoUnit.DAYS);
+        // A run that lies ahead was stored by a wrong clock.
         final Optional<Head> last = broker.database().read(sql -> sql.first(Head.class,
-            "SELECT * FROM reconciliations WHERE venue = ? AND run_at >= ? AND run_at < ? ORDER BY run_id DESC LIMIT 1",
-            name, today, today.plus(1, ChronoUnit.DAYS)));
+            "SELECT * FROM reconciliations WHERE venue = ? AND run_at BETWEEN ? AND ? ORDER BY run_id DESC LIMIT 1",
+            name, now.truncatedTo(ChronoUnit.DAYS), now));
         return last.map(run -> run.outcome == Outcome.FAILED && now.isAfter(run.time.plus(RETRY))).orElse(true);
     }
 

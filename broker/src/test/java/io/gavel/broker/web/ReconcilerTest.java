@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Tag("slow")
@@ -196,6 +198,20 @@ class ReconcilerTest
         broker.sandbox.clock().advance(Duration.ofMinutes(61));
         broker.server.reconciler().reconcileWhatIsDue();
         assertEquals(3, runs().size());
+    }
+
+    // The sandbox begins at 14:00, so these are of the same day and of the next.
+    @ParameterizedTest
+    @ValueSource(ints = {8, 24})
+    void shouldNotWaitForARunThatFailedWhileTheClockWasAhead(final int hours)
+    {
+        awaitReporter();
+        update("INSERT INTO reconciliations VALUES (1, ?, 'HOME', 'FAILED', 'no statement')",
+            broker.settings.clock.instant().plus(Duration.ofHours(hours)));
+
+        broker.server.reconciler().reconcileWhatIsDue();
+
+        assertEquals(List.of("AGREED", "AGREED", "FAILED"), runs().findValuesAsText("outcome"));
     }
 
     private void awaitReporter()
