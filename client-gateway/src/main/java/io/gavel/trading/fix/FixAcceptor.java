@@ -130,8 +130,8 @@ public final class FixAcceptor implements AutoCloseable
         final Logons logons = new Logons(service.keys()::find, settings.clock);
         final Semaphore commands = new Semaphore(COMMANDS_MAX);
         final Upstream upstream = new Upstream("fix-market-data", marketData);
-        return new FixAcceptor(settings, upstream,
-            (link, logon) -> new BrokerSession(link, logons.check(link, logon), service, commands, upstream));
+        return new FixAcceptor(settings, upstream, (link, logon) -> new BrokerSession(
+            link, logons.check(link.definition(), link.transport().address(), logon), service, commands, upstream));
     }
 
     /** Refuses definitions and stores whose format version is unknown. Writes nothing. */

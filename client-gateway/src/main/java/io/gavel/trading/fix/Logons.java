@@ -53,14 +53,13 @@ final class Logons
     }
 
     /** For any thread. An IllegalArgumentException says why the Logon is refused. */
-    Proof check(final Link link, final Message logon)
+    Proof check(final SessionDefinition session, final InetAddress address, final Message logon)
     {
         final long nowMs = clock.millis();
         // Forgets old debts, and those that lie far ahead because the clock was set back.
         paidMs.values().removeIf(each -> Math.abs(each.get() - nowMs) > 2 * FREE_GUESSES * GUESS_MS);
         final AtomicLong paid = paidMs.computeIfAbsent(
-            link.definition().compId + " " + ClientLimits.client(link.transport().address()),
-            guesser -> new AtomicLong(nowMs));
+            session.compId + " " + ClientLimits.client(address), guesser -> new AtomicLong(nowMs));
         synchronized (paid)
         {
             expect(paid.get() - nowMs <= (FREE_GUESSES - 1) * GUESS_MS, "too many wrong credentials");
@@ -68,7 +67,7 @@ final class Logons
         }
         try
         {
-            final Proof proof = prove(link.definition(), logon, link.transport().address());
+            final Proof proof = prove(session, logon, address);
             paid.addAndGet(-GUESS_MS);
             return proof;
         }

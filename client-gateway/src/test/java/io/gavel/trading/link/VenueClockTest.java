@@ -1,6 +1,7 @@
 package io.gavel.trading.link;
 
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Clock;
@@ -26,5 +27,17 @@ class VenueClockTest
         clock.onAnswer(logNs, nowNs - Duration.ofMinutes(30).toNanos(), nowNs + Duration.ofMinutes(10).toNanos());
 
         assertEquals(aheadMinutes, Duration.between(now, clock.toLogTime(now)).toSeconds() / 60.0, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-60, false", "0, false", "60, true"})
+    void shouldNeedFreshAnswersOnlyOfALogThatIsAhead(final int aheadMinutes, final boolean mayDrift)
+    {
+        final Instant logTime = Instant.now().plus(Duration.ofMinutes(aheadMinutes));
+        final long nowNs = System.nanoTime();
+
+        clock.onAnswer(ChronoUnit.NANOS.between(Instant.EPOCH, logTime), nowNs, nowNs);
+
+        assertEquals(mayDrift, clock.mayDrift());
     }
 }

@@ -122,7 +122,7 @@ public final class ClientLimits
         }
     }
 
-    private Bucket bucket(final String client, final int perSecond)
+    Bucket bucket(final String client, final int perSecond)
     {
         return requests.computeIfAbsent(client, name -> Bucket.builder().withNanosecondPrecision()
             .addLimit(bandwidth -> bandwidth.capacity((long)BURST_SECONDS * perSecond)
