@@ -12,8 +12,11 @@ import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.ops.Gavel;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.VenueWatch;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
@@ -41,7 +44,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A node starts once with its clock eight hours ahead, and then with the right time. */
+/** A server starts once with its clock eight hours ahead, and then has the right time. */
 @Tag("slow")
 class ClockOnceAheadTest
 {
@@ -110,6 +113,29 @@ class ClockOnceAheadTest
                 final long nowNs = venueTimeNs(cluster);
                 assertTrue(nowNs > lostNs, "restore " + restore + " went back by " + (lostNs - nowNs) + " ns");
                 lostNs = nowNs;
+            }
+        }
+    }
+
+    @Test
+    void shouldEndACourierOnTimeWhoseClockIsSetBack() throws IOException, InterruptedException
+    {
+        Prerequisites.require(WallClock.unavailable().isEmpty(), WallClock.unavailable().orElse(""));
+        final Path password = Files.writeString(dir.resolve("operator.password"), PASSWORD);
+        try (WallClock clock = new WallClock(); ProcessCluster cluster = new ProcessCluster(dir, 1))
+        {
+            cluster.startAll();
+            cluster.status().awaitLeader();
+            clock.shift(AHEAD);
+            try (Subprocess courier = new Jvm(Gavel.class, "-Xmx256m", Jvm.SHORT_LIVED)
+                .process("courier", "--members", cluster.members(), "--password-file", password, "--for", "10s")
+                .environment(clock.environment()).log(dir.resolve("courier.log")).start())
+            {
+                await().atMost(Duration.ofSeconds(60)).until(() -> courier.logged().contains("courier serving"));
+                clock.shift(Duration.ZERO);
+
+                assertTrue(courier.endsWithin(Duration.ofSeconds(30)), courier::logged);
+                assertEquals(0, courier.status(), courier::logged);
             }
         }
     }

@@ -59,8 +59,8 @@ public final class CourierCommand extends ServerCommand implements Monitored
 
     private void serve(final GavelClient.Context logon) throws IOException, InterruptedException
     {
-        final long startMs = System.currentTimeMillis();
-        try (GavelClient connected = connect(logon, startMs); Courier running =
+        final long startNs = System.nanoTime();
+        try (GavelClient connected = connect(logon, startNs); Courier running =
             connected.shards().courier(this::onTask))
         {
             client = connected;
@@ -70,7 +70,7 @@ public final class CourierCommand extends ServerCommand implements Monitored
                 Output.object().put("shards", count), "courier serving " + count + " shard" + (count == 1 ? "" : "s"));
             final ForgottenShards known = new ForgottenShards(venue.venue(output));
             connected.shards().watch(known::remember);
-            for (long leftMs = 0; leftMs >= 0; leftMs = lifeMs() - (System.currentTimeMillis() - startMs))
+            for (long leftMs = 0; leftMs >= 0; leftMs = lifeLeftMs(startNs))
             {
                 final String stop = stops.poll(Math.min(leftMs, LOOK_MS), TimeUnit.MILLISECONDS);
                 if (stop != null)
@@ -82,6 +82,11 @@ public final class CourierCommand extends ServerCommand implements Monitored
         }
     }
 
+    private long lifeLeftMs(final long startNs)
+    {
+        return lifeMs() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    }
+
     private void tellOf(final List<Verdict> findings)
     {
         final List<Verdict> now = findings.stream().filter((each) -> each.level() == Verdict.Level.CRITICAL).toList();
@@ -91,7 +96,7 @@ public final class CourierCommand extends ServerCommand implements Monitored
     }
 
     // It may be started before the nodes.
-    private GavelClient connect(final GavelClient.Context logon, final long startMs) throws IOException
+    private GavelClient connect(final GavelClient.Context logon, final long startNs) throws IOException
     {
         while (true)
         {
@@ -101,7 +106,7 @@ public final class CourierCommand extends ServerCommand implements Monitored
             }
             catch (final ConnectTimeoutException e)
             {
-                if (System.currentTimeMillis() - startMs >= lifeMs() || Thread.currentThread().isInterrupted())
+                if (lifeLeftMs(startNs) <= 0 || Thread.currentThread().isInterrupted())
                 {
                     throw e;
                 }
