@@ -33,4 +33,20 @@ class KnownPeopleTest
         assertNull(known.roleOf(VenueFile.OPERATOR, "hers"));
         assertEquals(Role.OPERATOR, known.roleOf(VenueFile.OPERATOR, "his"));
     }
+
+    @Test
+    void shouldForgetAChangedPasswordThatItLearnedWhileItsClockWasAhead(@TempDir final Path dir) throws IOException
+    {
+        final KnownPeople known = new KnownPeople(
+            dir.resolve("people.json"), new VenueFile("a:9000", null, null, Map.of(), null), () -> now);
+        now = now.plus(Duration.ofHours(8));
+        known.remember(new Person("rita", Role.RISK_OFFICER, new GavelClient.Context()), "hers", "127.0.0.1");
+        known.forgetBefore("rita", now.toEpochMilli() - 1);
+        assertEquals(Role.RISK_OFFICER, known.roleOf("rita", "hers"));
+
+        now = now.minus(Duration.ofHours(7));
+        known.forgetBefore("rita", now.toEpochMilli());
+
+        assertNull(known.roleOf("rita", "hers"));
+    }
 }

@@ -98,7 +98,9 @@ final class KnownPeople
     /** Forgets who was let in before his password, role or right to log on changed. */
     synchronized void forgetBefore(final String name, final long timeMs)
     {
-        if (people.containsKey(name) && people.get(name).timeMs <= timeMs)
+        final Known known = people.get(name);
+        // A logon that lies ahead was stamped by a wrong clock, and may have come before the change.
+        if (known != null && (known.timeMs <= timeMs || known.timeMs > clock.millis()))
         {
             try
             {
