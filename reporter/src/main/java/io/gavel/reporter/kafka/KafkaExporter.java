@@ -9,6 +9,7 @@ import io.gavel.venue.Sleeper;
 import org.apache.kafka.common.KafkaException;
 
 import java.lang.System.Logger.Level;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ public final class KafkaExporter implements Monitored, AutoCloseable
 
     private final Context context;
     private final Topics topics;
-    private final ExportProgress progress = new ExportProgress();
+    private final ExportProgress progress = new ExportProgress(InstantSource.system());
     private final Thread thread = new Thread(this::run, "kafka-export");
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private volatile boolean isRunning = true;
