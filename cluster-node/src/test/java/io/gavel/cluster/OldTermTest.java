@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
 import io.gavel.schema.Side;
 import java.io.IOException;
@@ -35,6 +36,12 @@ class OldTermTest
 
     private final TestCluster cluster = TestCluster.stopped(3);
     private final List<DatagramSocket> occupied = new ArrayList<>();
+    private int share;
+    private long buying;
+
+    private record Trade(long matchId, long lots, long leavesLots)
+    {
+    }
 
     @AfterEach
     void close()
@@ -44,7 +51,7 @@ class OldTermTest
     }
 
     @Test
-    void shouldKeepATradeThatWasPublishedFromAnOlderTermsEntry() throws IOException
+    void shouldPublishNoTradeOfAnOlderTermsEntryThatIsCutOff() throws IOException
     {
         IntStream.range(0, 3).forEach(this::start);
         final int a = cluster.awaitLeader();
@@ -64,7 +71,7 @@ class OldTermTest
         start(a);
         await().atMost(BOUND).until(() -> winner() >= 0 || cluster.leader() >= 0);
         await().atMost(BOUND).until(() -> cluster.statusLong(a, "eventSeq") == cluster.statusLong(b, "eventSeq"));
-        final int published = trades(a);
+        final List<Trade> published = trades(a);
         cluster.stop(a);
 
         CloseHelper.closeAll(occupied);
@@ -72,11 +79,19 @@ class OldTermTest
         await().atMost(BOUND).until(() -> cluster.leader() >= 0 || cluster.node(b).isTerminated());
         assertNull(cluster.node(b).failure());
         start(a);
-        try (VenueClient operator = operator())
+        try (VenueClient operator = operator(); VenueClient buyer = buyer())
         {
+            buyer.sendOrder(buying, share, Side.BUY, 100, 7);
+            buyer.awaitAnswers(0);
             cluster.statusClient().awaitStateHashes(operator.hashState());
         }
-        assertEquals(List.of(published, published, published), List.of(trades(a), trades(b), trades(c)));
+
+        // B has stored C's term, so A's order of 100 is cut off before anybody executes it.
+        assertEquals(List.of(), published);
+        for (final int nodeId : List.of(a, b, c))
+        {
+            assertEquals(List.of(new Trade(1, 7, 100)), trades(nodeId), "node " + nodeId);
+        }
     }
 
     private void logAnOrderAlone(final int leader, final List<Integer> followers)
@@ -85,15 +100,15 @@ class OldTermTest
             Aeron aeron = Aeron.connect(
                 new Aeron.Context().aeronDirectoryName(cluster.node(leader).context().aeronDir())))
         {
-            final int share = (int)operator.addInstrument("AAPL");
+            share = (int)operator.addInstrument("AAPL");
             final long selling = operator.addAccount((int)operator.addParticipant("seller", "seller-secret"));
-            final long buying = operator.addAccount((int)operator.addParticipant("buyer", "buyer-secret"));
-            operator.adjustHolding(selling, share, 100);
+            buying = operator.addAccount((int)operator.addParticipant("buyer", "buyer-secret"));
+            operator.adjustHolding(selling, share, 107);
             operator.adjustCash(buying, 1L << 40);
             try (VenueClient seller = new VenueClient(cluster.members(), "seller", "seller-secret");
-                VenueClient buyer = new VenueClient(cluster.members(), "buyer", "buyer-secret"))
+                VenueClient buyer = buyer())
             {
-                seller.sendOrder(selling, share, Side.SELL, 100, 100);
+                seller.sendOrder(selling, share, Side.SELL, 100, 107);
                 seller.awaitAnswers(0);
                 cluster.statusClient().awaitStateHashes(operator.hashState());
                 cluster.stop(followers.get(0));
@@ -120,6 +135,11 @@ class OldTermTest
         return new VenueClient(cluster.members(), "operator", TestCluster.OPERATOR_PASSWORD);
     }
 
+    private VenueClient buyer()
+    {
+        return new VenueClient(cluster.members(), "buyer", "buyer-secret");
+    }
+
     private String logEndpoint(final int nodeId)
     {
         return cluster.members().nodes().get(nodeId).logEndpoint();
@@ -131,13 +151,21 @@ class OldTermTest
             .findFirst().orElse(-1);
     }
 
-    private int trades(final int nodeId)
+    private List<Trade> trades(final int nodeId)
     {
         await().until(() ->
             cluster.statusLong(nodeId, "eventRecordedPosition") >= cluster.statusLong(nodeId, "eventPosition"));
-        final int[] trades = {0};
-        RecordedEvents.read(cluster.members().nodes().get(nodeId).archiveEndpoint(),
-            (template, buffer, at, length, seq) -> trades[0] += OrderExecutedDecoder.TEMPLATE_ID == template ? 1 : 0);
-        return trades[0];
+        final List<Trade> trades = new ArrayList<>();
+        final String archive = cluster.members().nodes().get(nodeId).archiveEndpoint();
+        RecordedEvents.read(archive, (template, buffer, at, length, seq) ->
+        {
+            if (OrderExecutedDecoder.TEMPLATE_ID == template)
+            {
+                final OrderExecutedDecoder trade =
+                    new OrderExecutedDecoder().wrapAndApplyHeader(buffer, at, new MessageHeaderDecoder());
+                trades.add(new Trade(trade.matchId(), trade.lastQtyLots(), trade.leavesQtyLots()));
+            }
+        });
+        return trades;
     }
 }
