@@ -35,7 +35,7 @@ public final class Behaviour
     /** Brings funding, onboarding, rebates and fee tiers. */
     public static final int TENTH = 10;
 
-    /** Keeps late copies from repeating or undoing halts and kill switches, and ends busts with a move for good. */
+    /** Leaves out the late copy of a stop that comes with its release, and ends busts with a move for good. */
     public static final int ELEVENTH = 11;
 
     // Newest version that this build can execute.
