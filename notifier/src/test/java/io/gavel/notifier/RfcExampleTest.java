@@ -1,5 +1,6 @@
 package io.gavel.notifier;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class RfcExampleTest
 {
     @Test
+    @Tag("slow")
     void shouldEncryptTheExampleOfRfc8291() throws IOException
     {
         final Process example = new ProcessBuilder(

@@ -23,6 +23,7 @@ import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -359,6 +360,7 @@ class ShardReportsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldJoinALedgerInPostgreSql() throws Exception
     {
         trade(shards, ANN, BOB, BBB, 10, 1_000);

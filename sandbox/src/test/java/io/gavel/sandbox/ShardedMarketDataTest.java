@@ -22,6 +22,7 @@ import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -407,6 +408,7 @@ class ShardedMarketDataTest
     }
 
     @Test
+    @Tag("slow")
     void shouldDoTheSameWithAlertsOfAllShardsInOnePostgres() throws Exception
     {
         try (PostgresServer server = new PostgresServer())

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class ProcessDirectoryTest
     }
 
     @Test
+    @Tag("slow")
     void shouldRemoveWhatADeadProcessLeftAndNothingElse() throws Exception
     {
         final ProcessDirectory own = ProcessDirectory.create(parent, PREFIX);

@@ -2,6 +2,7 @@ package io.gavel.cluster.storage;
 
 import io.gavel.process.Jvm;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class NodeFilesTest
     }
 
     @Test
+    @Tag("slow")
     void shouldNameTheProcessThatHoldsIt() throws IOException, InterruptedException
     {
         final Process holder = holder("exclusive");
@@ -83,6 +85,7 @@ class NodeFilesTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLetReadersOfOtherProcessesShareIt() throws IOException, InterruptedException
     {
         NodeLock.exclusive(dir).close();

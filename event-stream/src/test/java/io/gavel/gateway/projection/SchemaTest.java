@@ -4,6 +4,7 @@ import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.process.Jvm;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +159,7 @@ class SchemaTest
     }
 
     @Test
+    @Tag("slow")
     void shouldGoOnAfterAKillInTheMiddleOfAStep() throws Exception
     {
         final Process process =

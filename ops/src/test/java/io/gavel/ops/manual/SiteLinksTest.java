@@ -1,6 +1,7 @@
 package io.gavel.ops.manual;
 
 import io.gavel.suite.Prerequisites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class SiteLinksTest
 {
     @Test
+    @Tag("slow")
     void shouldFailOnDeadLinksAndOnWhatComesFromAnotherHost(@TempDir final Path archive) throws Exception
     {
         Prerequisites.requireProgram("node", "nodejs");
