@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Ends a test that lacks a program which {@code .ci/run} installs. With CI=true the test fails; else it is skipped. */
+/**
+ * Ends a test that lacks a program or a right. The test is skipped, unless the machine should have it: CI=true says
+ * that {@code .ci/run} has installed the programs, and CI_PRIVILEGED=true that the tests have all of root's rights.
+ */
 public final class Prerequisites
 {
     private Prerequisites()
@@ -20,7 +24,7 @@ public final class Prerequisites
     {
         if (!isInstalled)
         {
-            endTest(reason, System.getenv("CI"));
+            endTest(reason, "CI", System.getenv("CI"));
         }
     }
 
@@ -32,13 +36,28 @@ public final class Prerequisites
         require(isOnPath, "no " + program + " on the PATH: install the package " + debianPackage);
     }
 
-    static void endTest(final String reason, final String ci)
+    /** Ends the test unless it may do what takes root, such as making namespaces and mounts. */
+    public static void requireRight(final boolean isGranted, final String reason)
     {
-        if (Boolean.parseBoolean(ci))
+        if (!isGranted)
         {
-            fail(reason + " (with CI=true, a missing program fails the test)");
+            endTest(reason, "CI_PRIVILEGED", System.getenv("CI_PRIVILEGED"));
         }
-        // Maven does not print why a test was skipped.
+    }
+
+    /** The same for a check that gives the reason only if the right is missing. */
+    public static void requireRight(final Optional<String> refusal)
+    {
+        requireRight(refusal.isEmpty(), refusal.orElse(""));
+    }
+
+    static void endTest(final String reason, final String variable, final String value)
+    {
+        if (Boolean.parseBoolean(value))
+        {
+            fail(reason + " (with " + variable + "=true, that fails the test)");
+        }
+        // ./gavel test reads this line, as Maven keeps no reason for a class that is skipped as it sets up.
         System.out.println("skipped: " + reason);
         abort(reason);
     }

@@ -14,14 +14,15 @@ class PrerequisitesTest
     @Test
     void shouldFailInCi()
     {
-        final Error failure = assertThrows(AssertionFailedError.class, () -> Prerequisites.endTest(REASON, "true"));
+        final Error failure =
+            assertThrows(AssertionFailedError.class, () -> Prerequisites.endTest(REASON, "CI", "true"));
         assertTrue(failure.getMessage().startsWith(REASON), failure.getMessage());
     }
 
     @Test
     void shouldSkipElsewhere()
     {
-        assertThrows(TestAbortedException.class, () -> Prerequisites.endTest(REASON, null));
-        assertThrows(TestAbortedException.class, () -> Prerequisites.endTest(REASON, "false"));
+        assertThrows(TestAbortedException.class, () -> Prerequisites.endTest(REASON, "CI", null));
+        assertThrows(TestAbortedException.class, () -> Prerequisites.endTest(REASON, "CI", "false"));
     }
 }

@@ -2,13 +2,13 @@ package io.gavel.chaos.drill;
 
 import io.gavel.chaos.drill.catalog.DrillCatalog;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.suite.Prerequisites;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Runs drills in a test. How long a failover takes is for {@code ./gavel drill}, on a machine that does nothing else:
@@ -57,7 +57,7 @@ final class Drills
                 final Drill drill =
                     DrillCatalog.named(name).orElseThrow(() -> new AssertionError(name + " is no drill"));
                 final DrillResult result = run.run(drill);
-                assumeTrue(result.skipped() == null, () -> name + " was skipped: " + result.skipped());
+                Prerequisites.requireRight(result.skipped() == null, name + " can't run: " + result.skipped());
                 assertEquals(List.of(), result.failures(),
                     () -> "run it again by: ./gavel drill " + name + " --seed " + SEED);
             }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.suite.Prerequisites;
@@ -17,7 +16,6 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,16 +28,10 @@ class FaultMakersTest
 {
     private static final int CUT_TIMEOUT_MS = 700;
 
-    private static void assumeAvailable(final Optional<String> unavailable)
-    {
-        unavailable.ifPresent(reason -> System.out.println("skipped: " + reason));
-        assumeTrue(unavailable.isEmpty(), () -> "skipped: " + unavailable.orElse(""));
-    }
-
     @Test
     void shouldCutALinkInEitherDirectionAndHealIt() throws Exception
     {
-        assumeAvailable(BridgedNetwork.unavailable());
+        Prerequisites.requireRight(BridgedNetwork.unavailable());
         try (BridgedNetwork network = BridgedNetwork.create(2))
         {
             assertTrue(isReached(network.address(0)) && isReached(network.address(1)));
@@ -81,7 +73,7 @@ class FaultMakersTest
     @Test
     void shouldLeaveNoSpaceOnADiskUntilItIsFreed() throws Exception
     {
-        assumeAvailable(SmallDisk.unavailable());
+        Prerequisites.requireRight(SmallDisk.unavailable());
         final Path directory;
         try (SmallDisk disk = SmallDisk.mount("test", 8 << 20))
         {

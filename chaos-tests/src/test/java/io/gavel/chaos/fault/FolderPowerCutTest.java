@@ -6,6 +6,7 @@ import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.process.Jvm;
+import io.gavel.suite.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,14 +27,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A venue that {@code init} wrote and {@code up} runs has all its files on one disk, and that disk loses power. */
 @Tag("long")
@@ -52,8 +51,7 @@ class FolderPowerCutTest
     @BeforeEach
     void mount() throws IOException
     {
-        final Optional<String> unavailable = PoweredDisk.unavailable();
-        assumeTrue(unavailable.isEmpty(), () -> "skipped: " + unavailable.orElse(""));
+        Prerequisites.requireRight(PoweredDisk.unavailable());
         disk = PoweredDisk.make("folder");
     }
 

@@ -2,10 +2,10 @@ package io.gavel.chaos.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.gateway.Certificates;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.suite.Prerequisites;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import java.io.IOException;
@@ -27,8 +27,7 @@ class SmallFilesPowerCutTest
     @BeforeEach
     void mount() throws IOException
     {
-        final Optional<String> unavailable = PoweredDisk.unavailable();
-        assumeTrue(unavailable.isEmpty(), () -> "skipped: " + unavailable.orElse(""));
+        Prerequisites.requireRight(PoweredDisk.unavailable());
         disk = PoweredDisk.make("files");
         dir = Files.createDirectory(disk.dataDir());
         disk.writeAll();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.cluster.FrozenNode;
 import io.gavel.cluster.storage.BootMark;
@@ -85,8 +84,8 @@ class OwnDiskTest
     void shouldWorkOnMountPointsAndBelowAReadOnlyParent() throws Exception
     {
         Prerequisites.requireProgram("setpriv", "util-linux");
-        assumeTrue(0 == new Subprocess("unshare", "-rm", "true").call(TIMEOUT).status(),
-            "skipped: mounts of its own take Linux's user namespaces");
+        Prerequisites.requireRight(0 == new Subprocess("unshare", "-rm", "true").call(TIMEOUT).status(),
+            "mounts of its own take Linux's user namespaces");
 
         final Subprocess.Result result = new Jvm(OnMounts.class, Jvm.SHORT_LIVED).process(source).directory(dir)
             .behind(List.of("unshare", "-rm", "sh", "-c", MOUNTS, "sh")).call(TIMEOUT);

@@ -34,7 +34,9 @@ class MulticastReceiverTest implements ItchListener
     @Timeout(120)
     void shouldGiveTwoReceiversBothLinesInANetworkOfTheirOwn() throws IOException, InterruptedException
     {
-        assumeTrue(hasNamespaces(), "skipped: a network namespace takes Linux, unshare, ip and root");
+        // This module can't call Prerequisites. Where CI promises the right, the test goes on, and fails without it.
+        assumeTrue(hasNamespaces() || Boolean.parseBoolean(System.getenv("CI_PRIVILEGED")),
+            "a network namespace takes Linux, unshare, ip and root");
         final List<String> command = new ArrayList<>(NAMESPACE);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

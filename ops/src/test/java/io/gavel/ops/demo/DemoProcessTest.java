@@ -8,6 +8,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenuePointer;
 import io.gavel.process.Jvm;
+import io.gavel.suite.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The demo as a process of its own, and what it leaves behind however it ends. */
 @Tag("slow")
@@ -141,7 +141,7 @@ class DemoProcessTest
     {
         final List<String> room = List.of(
             "unshare", "--mount", "sh", "-c", "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$@\"", "sh");
-        assumeTrue(canRun(room), "skipped: a /dev/shm of its own takes Linux, unshare and root");
+        Prerequisites.requireRight(canRun(room), "a /dev/shm of its own takes Linux, unshare and root");
         final List<ProcessHandle> processes = new ArrayList<>(startDemo(room, OPTIMIZING, "--for", "10s"));
         processes.add(process.toHandle());
         final AtomicLong mostKiB = new AtomicLong();

@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Stands in for a container engine. Each container has its own network, name, process ids and read-only root, and runs
@@ -124,11 +123,7 @@ final class Containers implements AutoCloseable
         Prerequisites.requireProgram("curl", "curl");
         Prerequisites.requireProgram("openssl", "openssl");
         final boolean isRoot = 0 == new Subprocess("unshare", "--net", "--mount", "true").call(TIMEOUT).status();
-        if (!isRoot)
-        {
-            System.out.println("skipped: test hosts need root");
-        }
-        assumeTrue(isRoot, "test hosts need root");
+        Prerequisites.requireRight(isRoot, "test hosts need root");
     }
 
     static Path resource(final String name)
