@@ -86,7 +86,7 @@
     <jvm.newer></jvm.newer>
     <!-- Modules whose tests are short, or mostly start servers, go without the optimising compiler. -->
     <jvm.compiler></jvm.compiler>
-    <!-- JUnit tags: slow starts nodes, processes or a browser; long takes a minute of that, and is run on request. -->
+    <!-- The JUnit tags that Maven alone leaves out. ./gavel test sets this for each tier: see build-tools/test. -->
     <tests.excluded>long</tests.excluded>
     <!-- A test without a timeout of its own fails after this time, and the stacks of all threads are printed. A JVM that
          goes on all the same is killed once its module has had the second time. -->
@@ -609,6 +609,7 @@
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.execution.timeout.default>${tests.method.seconds}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+              <tests.module.seconds>${tests.module.seconds}</tests.module.seconds>
             </systemPropertyVariables>
           </configuration>
         </plugin>
