@@ -28,7 +28,7 @@ public final class ShareFilter implements PostDiscoveryFilter
 
     public ShareFilter()
     {
-        this(System.getProperty("tests.share"));
+        this(Selection.share());
     }
 
     ShareFilter(final String share)
@@ -39,18 +39,22 @@ public final class ShareFilter implements PostDiscoveryFilter
     @Override
     public FilterResult apply(final TestDescriptor test)
     {
-        if (share == null || !isLong(test) || !(test.getSource().orElse(null) instanceof MethodSource method))
+        if (share == null || !isLong(test) || choosesItsCases(test) ||
+            !(test.getSource().orElse(null) instanceof MethodSource method))
         {
             return FilterResult.included("not shared out");
         }
         final TestDescriptor type = test.getParent().orElseThrow();
         final List<String> siblings = longTestsByClass.computeIfAbsent(type.getUniqueId(), id -> type.getChildren()
             .stream().filter(ShareFilter::isLong).map(each -> each.getUniqueId().toString()).sorted().toList());
-        // A class's tests are dealt out in turn, so that no share gets many of the drills.
+        // A class's tests are dealt out in turn, so that no share gets many of them.
         final long place = placeOf(method.getClassName()) + siblings.indexOf(test.getUniqueId().toString());
-        final String[] parts = share.split("/");
-        return FilterResult.includedIf(
-            Math.floorMod(place, Integer.parseInt(parts[1])) + 1 == Integer.parseInt(parts[0]));
+        return FilterResult.includedIf(Selection.isIn(share, place));
+    }
+
+    static boolean choosesItsCases(final TestDescriptor test)
+    {
+        return test.getTags().contains(TestTag.create(Selection.CHOOSES_ITS_CASES));
     }
 
     // String's own hash gives few remainders to names that have a word twice, as "fix.FixCommandTest" does.

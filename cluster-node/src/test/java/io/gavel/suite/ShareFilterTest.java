@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
@@ -13,6 +14,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,7 +32,7 @@ class ShareFilterTest
         final List<String> all = new ArrayList<>();
         for (int share = 1; share <= shares; share++)
         {
-            final List<String> tests = testsOf(share + "/" + shares);
+            final List<String> tests = testsOf(Example.class, new ShareFilter(share + "/" + shares));
             assertTrue(tests.size() <= (3 + shares - 1) / shares, tests::toString);
             all.addAll(tests);
         }
@@ -46,14 +48,38 @@ class ShareFilterTest
         assertTrue(shares >= 5, () -> "seven classes lie in " + shares + " shares");
     }
 
-    private static List<String> testsOf(final String share)
+    @Test
+    void shouldLeaveOutAClassThatHasPassedButNoTestThatChoosesItsCases()
+    {
+        final ResumeFilter resumed = new ResumeFilter(Set.of(Example.class.getName(), Choosing.class.getName()));
+
+        assertEquals(List.of(), testsOf(Example.class, resumed));
+        assertEquals(3, testsOf(Example.class, new ResumeFilter(Set.of("leader-kill"))).size());
+        for (final PostDiscoveryFilter filter : List.of(resumed, new ShareFilter("1/2"), new ShareFilter("2/2")))
+        {
+            assertEquals(List.of("cases()"), testsOf(Choosing.class, filter));
+        }
+    }
+
+    private static List<String> testsOf(final Class<?> type, final PostDiscoveryFilter filter)
     {
         final TestPlan plan = LauncherFactory
             .create(LauncherConfig.builder().enablePostDiscoveryFilterAutoRegistration(false).build())
-            .discover(request().selectors(selectClass(Example.class))
-            .filters(TagFilter.includeTags("long"), new ShareFilter(share)).build());
+            .discover(request().selectors(selectClass(type))
+            .filters(TagFilter.includeTags("long"), filter).build());
         return plan.getRoots().stream().flatMap(root -> plan.getDescendants(root).stream())
             .map(TestIdentifier::getDisplayName).filter(name -> name.endsWith(")")).toList();
+    }
+
+    static class Choosing
+    {
+        @Test
+        @Tag("long")
+        @Tag(Selection.CHOOSES_ITS_CASES)
+        void cases()
+        {
+            fail();
+        }
     }
 
     /** Is only discovered: Maven runs no nested class that is static. */

@@ -5,18 +5,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Drills with nodes that wait longer for each other, so that tests beside these cause no elections. */
+/**
+ * The drills among the system tests. Their nodes wait longer for each other, so that tests beside these cause no
+ * elections. {@link EveryDrillTest} has all drills.
+ */
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DrillsTest
 {
+    /** Two drills on one venue: the second check goes on where the first ended. */
     @Test
-    void shouldLoseAndDoubleNothingWhenTheLeaderIsKilled() throws InterruptedException
+    void shouldLoseAndDoubleNothingWhenLeaderAndGatewayAreKilled() throws InterruptedException
     {
-        Drills.assertPassWithPatientNodes("leader-kill");
+        Drills.assertPassWithPatientNodes("leader-kill", "gateway-kill");
     }
 
     @Test
@@ -29,43 +31,5 @@ class DrillsTest
     void shouldPayAndCreditOnceThroughKillsAndARestore() throws InterruptedException
     {
         Drills.assertPassWithPatientNodes("funding");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"small-packets-wireguard", "replace-host", "resize", "region-loss"})
-    @Tag("long")
-    void shouldLoseNothingOnSeveralHosts(final String drill) throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes(drill);
-    }
-
-    @Test
-    @Tag("long")
-    void shouldTradeOnTwoShardsAfterASplit() throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes("shard-split");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"shard-kill", "shard-restore"})
-    @Tag("long")
-    void shouldMakeAndLoseNoMoneyBetweenShards(final String drill) throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes(drill);
-    }
-
-    /** Two drills on one venue: the second check goes on where the first ended. */
-    @Test
-    @Tag("long")
-    void shouldLoseAndDoubleNothingWhenLeaderAndGatewayAreKilled() throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes("leader-kill", "gateway-kill");
-    }
-
-    @Test
-    @Tag("long")
-    void shouldTakeBackWhatARestoreHasLostAtClientsOfEveryKind() throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes("restore-with-gateways");
     }
 }
