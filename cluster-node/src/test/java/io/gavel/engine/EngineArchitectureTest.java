@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What would make two nodes differ, or tie the state machine to its surroundings, is kept out of it. */
 @Tag("slow")
+@Tag("everyday")
 class EngineArchitectureTest
 {
     private static final JavaClasses ENGINE = new ClassFileImporter()

@@ -220,6 +220,7 @@ class RandomFlowTest
 
     @Test
     @Tag("slow")
+    @Tag("everyday")
     void shouldKeepEveryInvariantOverRestartsWhenEveryCommandOfTheSchemaIsMixed() throws Exception
     {
         final Map<String, Long> accepted = new ConcurrentSkipListMap<>();

@@ -60,6 +60,7 @@ class LauncherTest
             Files.writeString(root.resolve(module).resolve("pom.xml"), "<project/>");
         }
         script(root.resolve("gavel"), Files.readString(PROJECT.resolve("gavel")));
+        TestRunnerTest.copyRunnerTo(root);
         Files.createDirectories(root.resolve(FLAG_TABLE).getParent());
         Files.copy(PROJECT.resolve(FLAG_TABLE), root.resolve(FLAG_TABLE));
         jdk = fakeJdk("jdk of the test", "21.0.1");
@@ -252,71 +253,32 @@ class LauncherTest
     void shouldTestWithTheInstalledMavenOnTheChosenJdk() throws Exception
     {
         script(root.resolve("mvnw"), "#!/bin/bash\nexit 1\n");
-        script(tools.resolve("mvn"), "#!/bin/bash\necho \"mvn on $JAVA_HOME\"\n");
-        assertEquals("mvn on " + jdk, run(root.resolve("gavel"), path(), "test").out.get(0));
+        script(tools.resolve("mvn"), "#!/bin/bash\necho \"mvn on $JAVA_HOME\" >>\"$MVN_LOG\"\n");
+        assertEquals("mvn on " + jdk, firstCallOfATestRun());
     }
 
-    @Test
-    void shouldCompileOnceAndThenTestThreeLanesOfWhichAnyMayFail() throws Exception
+    private String firstCallOfATestRun() throws IOException, InterruptedException
     {
-        for (final int failing : List.of(0, 1, 2, 3))
-        {
-            script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n[[ $* = *test-compile* ]] && exit 0\n" +
-                "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0'\n" +
-                "[[ $* != *-Dtests.fork=" + failing + "* ]]\n");
-            final Ended ended = run(root.resolve("gavel"), path(), "test", "-Dflow.seeds=7");
-
-            assertEquals(0 == failing ? 0 : 1, ended.status);
-            assertTrue(ended.out.get(0).endsWith("test-compile -Dflow.seeds=7"), ended.out::toString);
-            assertEquals(List.of("1 without 2 3", "2 without 1 3", "3 without 1 2"), ended.out.stream()
-                .filter(line -> line.contains("-Dtests.fork")).map(line -> line.replaceFirst(
-                    ".*fork=(.).*seeds=7 -Dtests.skip.lane(.) -Dtests.skip.lane(.)", "$1 without $2 $3"))
-                .sorted().toList());
-            assertTrue(ended.out.get(ended.out.size() - 1).startsWith("gavel test: 9 tests"), ended.out::toString);
-        }
-    }
-
-    @Test
-    void shouldNameATestClassThatDidNotEnd() throws Exception
-    {
-        script(tools.resolve("mvn"), "#!/bin/bash\necho '[INFO] Running io.gavel.QuickTest'\n" +
-            "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s " +
-            "-- in io.gavel.QuickTest'\necho '[INFO] Running io.gavel.StuckTest'\nexit 1\n");
-        final Ended ended = run(root.resolve("gavel"), path(), "test");
-
-        assertEquals(1, ended.status);
-        assertEquals(List.of("gavel test: io.gavel.StuckTest began and did not end"), ended.err);
-    }
-
-    @Test
-    void shouldTestOneShareOfTheLongTestsAndRefuseAShareThatDoesNotExist() throws Exception
-    {
-        script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n");
-        final String call = run(root.resolve("gavel"), path(), "test", "--share=3/16", "-fae").out.get(0);
-        assertTrue(call.contains(" -Dgroups=long -Dtests.share=3/16 ") && call.endsWith(" -fae"), call);
-        for (final String wrong : List.of("0/16", "17/16", "3", "3/x", ""))
-        {
-            final Ended ended = run(root.resolve("gavel"), path(), "test", "--share", wrong);
-            assertEquals(2, ended.status, wrong);
-            assertTrue(ended.err.get(0).contains("expected K/N"), ended.err.toString());
-        }
+        Files.deleteIfExists(temporary.resolve("mvn.log"));
+        assertEquals(0, run(root.resolve("gavel"), path(), "test").status);
+        return Files.readAllLines(temporary.resolve("mvn.log")).get(0);
     }
 
     @Test
     void shouldGenerateTheCodecsOnlyAfterAChangeOfTheirSchemas() throws Exception
     {
-        script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n");
+        script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\" >>\"$MVN_LOG\"\n");
         final Path schema = Files.createFile(
             Files.createDirectories(root.resolve("schema/src/main/resources")).resolve("events.xml"));
-        assertFalse(run(root.resolve("gavel"), path(), "test").out.get(0).contains("-Dcodecs.skip"));
+        assertFalse(firstCallOfATestRun().contains("-Dcodecs.skip"));
 
         Files.createDirectories(root.resolve("schema/target/generated-sources/sbe"));
         Files.createFile(
             Files.createDirectories(root.resolve("schema/target/classes/io/gavel/schema")).resolve("Side.class"));
-        assertTrue(run(root.resolve("gavel"), path(), "test").out.get(0).contains("-Dcodecs.skip"));
+        assertTrue(firstCallOfATestRun().contains("-Dcodecs.skip"));
 
         Files.setLastModifiedTime(schema, FileTime.fromMillis(System.currentTimeMillis() + 60_000));
-        assertFalse(run(root.resolve("gavel"), path(), "test").out.get(0).contains("-Dcodecs.skip"));
+        assertFalse(firstCallOfATestRun().contains("-Dcodecs.skip"));
     }
 
     @Test
@@ -346,24 +308,6 @@ class LauncherTest
         assertEquals(1, ended.status);
         assertEquals(List.of(), ended.out);
         assertEquals("gavel: the build failed, as Maven says above", ended.err.get(ended.err.size() - 1));
-    }
-
-    @Test
-    void shouldEndTestsWithTheirTotalsAndTheirStatus() throws Exception
-    {
-        script(tools.resolve("mvn"), "#!/bin/bash\n" +
-            "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: 1 s -- in A'\n" +
-            "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 1'\n" +
-            "echo '[ERROR] Tests run: 4, Failures: 1, Errors: 2, Skipped: 0'\n" +
-            "echo '[WARNING] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0, Flakes: 2'\nexit 1\n");
-        final Ended ended = run(root.resolve("gavel"), path(), "test");
-        assertEquals(1, ended.status);
-        assertEquals("gavel test: 12 tests, 1 failures, 2 errors, 1 skipped, 2 flaky: FAILED",
-            ended.out.get(ended.out.size() - 1));
-        final Ended json = run(root.resolve("gavel"), path(), "test", "--json");
-        assertEquals(
-            List.of("{\"tests\":12,\"failures\":1,\"errors\":2,\"skipped\":1,\"flakes\":2," +
-            "\"success\":false}"), json.out);
     }
 
     // A JDK that can keep what it loaded, and notes how it was called to do so.
