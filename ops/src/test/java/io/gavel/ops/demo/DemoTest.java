@@ -7,8 +7,10 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.trading.DialectClient;
 import io.gavel.trading.NodeClients;
 import io.gavel.trading.SigningClient;
+import io.gavel.trading.TradedVenue;
 import io.gavel.trading.keys.NewKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
@@ -33,16 +36,23 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A demo of real processes, and the commands of a person in it. The last test ends it. */
+/**
+ * A demo of real processes, and the commands of a person in it. The last test ends it. This is the first tier's venue:
+ * it trades through every gateway, and loses its leader.
+ */
 @Tag("slow")
+@Tag("everyday")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 class DemoTest
@@ -152,6 +162,62 @@ class DemoTest
     }
 
     @Test
+    @Order(2)
+    void shouldTradeByEveryProtocolOfTheClientGateway() throws Exception
+    {
+        buyByEveryProtocol();
+    }
+
+    private static void buyByEveryProtocol() throws Exception
+    {
+        final DemoAccess access = demo.access();
+        final DialectClient client = new DialectClient(access.url(), new TradedVenue.Trader(
+            demo.person().participantId(), demo.person().accountId(), access.apiKey(), access.secret(), null));
+
+        buyUntilFilled("REST",
+            () -> client.v1("POST", "/v1/order", "{'clOrdId':'rest-" + SigningClient.nowUs() +
+                "','symbol':'MSFT','side':'BUY','ordType':'MARKET','orderQty':'1'}").text("orderId"),
+            id -> client.v1("GET", "/v1/order/" + id, "").text("ordStatus"));
+        buyUntilFilled("Binance",
+            () -> client.binance("POST", "order", "symbol=MSFTUSD&side=BUY&type=MARKET&quantity=1").text("orderId"),
+            id -> client.binance("GET", "order", "symbol=MSFTUSD&orderId=" + id).text("status"));
+        buyUntilFilled("Alpaca",
+            () -> client.alpaca("POST", "orders",
+                "{'symbol':'MSFT','side':'buy','type':'market','qty':1,'time_in_force':'day'}").text("id"),
+            id -> client.alpaca("GET", "orders/" + id, "").text("status"));
+        atTheDemosHome(() -> await("FIX").atMost(PATIENCE).until(
+            () -> Run.of(Run.words("fix order MSFT buy 1 --for 1s")),
+            order -> order.out().matches("(?s).*39 OrdStatus +2 .*")));
+    }
+
+    /** A market order may come while the makers have no quote in the book, so more follow until one is filled. */
+    private static void buyUntilFilled(
+        final String protocol, final Callable<String> buy, final UnaryOperator<String> statusOf)
+    {
+        final List<String> ids = new ArrayList<>();
+        await(protocol).atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).until(() ->
+        {
+            ids.add(buy.call());
+            return ids.stream().map(statusOf).toList();
+        }, statuses -> statuses.stream().anyMatch("filled"::equalsIgnoreCase));
+    }
+
+    /** There the commands of FIX find the demo without options. */
+    private static void atTheDemosHome(final Executable commands) throws Exception
+    {
+        demo.access().write(temporary.resolve(".gavel").resolve(DemoAccess.FILE_NAME));
+        System.setProperty("gavel.home", temporary.toString());
+        try
+        {
+            assertDoesNotThrow(commands);
+        }
+        finally
+        {
+            System.clearProperty("gavel.home");
+        }
+    }
+
+    @Test
     @Order(3)
     void shouldRefuseWhatTheVenueRefusesWithItsReason()
     {
@@ -222,9 +288,7 @@ class DemoTest
     @Order(4)
     void shouldTradeOverFixWithoutOptionsAndOnASessionThatIsAdded() throws Exception
     {
-        demo.access().write(temporary.resolve(".gavel").resolve(DemoAccess.FILE_NAME));
-        System.setProperty("gavel.home", temporary.toString());
-        try
+        atTheDemosHome(() ->
         {
             assertFix(0, "150 ExecType +0  NEW", "order AAPL buy 100 300.00 --id first --field 59=1");
             assertFix(0, "150 ExecType +4  CANCELED", "cancel AAPL buy first");
@@ -239,11 +303,7 @@ class DemoTest
             assertFix(0, "< LOGON", "logon --sender COPY --after 0 --password-file " + password);
             assertFix(0, "removed", "session remove COPY");
             assertFix(1, "was refused", "logon --sender COPY --password-file " + password);
-        }
-        finally
-        {
-            System.clearProperty("gavel.home");
-        }
+        });
     }
 
     private static void assertFix(final int status, final String pattern, final String arguments)
@@ -435,6 +495,7 @@ class DemoTest
         await().atMost(PATIENCE).until(() -> gavel("top", "--for", "1ms", "--every", "1ms").out(),
             top -> top.matches("(?s).*LEADER.*\nAAPL +CONTINUOUS( +[0-9.]+){5}\n.*"));
         await().atMost(PATIENCE).until(() -> gavel("status").out().contains("READY at " + demo.access().url()));
+        buyByEveryProtocol();
 
         final DemoSummary summary = demo.finish();
         assertEquals(List.of(), summary.problems());
