@@ -94,7 +94,15 @@ public class JoiningEndpoint extends ReceiveChannelEndpoint
     public void sendNakMessage(final ImageConnection[] senders, final int sessionId, final int streamId,
         final int termId, final int termOffset, final int length)
     {
-        stalls.onMissing(senders[0].controlAddress.getAddress(), streamId, termId, termOffset, System.nanoTime());
+        // There is a place for each destination of the subscription, which is empty if nothing comes there.
+        for (final ImageConnection sender : senders)
+        {
+            if (null != sender)
+            {
+                stalls.onMissing(sender.controlAddress.getAddress(), streamId, termId, termOffset, System.nanoTime());
+                break;
+            }
+        }
         super.sendNakMessage(senders, sessionId, streamId, termId, termOffset, length);
     }
 }

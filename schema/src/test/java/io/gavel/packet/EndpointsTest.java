@@ -6,7 +6,9 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -81,6 +84,51 @@ class EndpointsTest
             assertEquals(longestExpected, longest.get());
             final int port = Integer.parseInt(subscription.resolvedEndpoint().split(":")[1]);
             assertTrue(!joins || PathProbe.passes(new InetSocketAddress("127.0.0.1", port), Packets.NETWORK_LENGTH));
+        }
+    }
+
+    /** A follower catches up at its first destination, and gets the live log at its second. */
+    @Test
+    @Timeout(20)
+    void shouldAskAgainForAPacketThatWasLostAtASecondDestination()
+    {
+        final AtomicInteger packets = new AtomicInteger();
+        final MediaDriver.Context losing = driver("losing").receiveChannelEndpointSupplier(
+            (channel, dispatcher, status, context) ->
+            new JoiningEndpoint(channel, dispatcher, status, context, new Stalls())
+            {
+                @Override
+                public int onDataPacket(final DataHeaderFlyweight header, final UnsafeBuffer packet, final int length,
+                    final InetSocketAddress source, final int transportIndex)
+                {
+                    return header.frameLength() > 0 && 1 == packets.incrementAndGet() ? 0 :
+                        super.onDataPacket(header, packet, length, source, transportIndex);
+                }
+            });
+        final List<Integer> received = new ArrayList<>();
+
+        try (MediaDriver driver = MediaDriver.launch(losing);
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+            Subscription subscription = aeron.addSubscription("aeron:udp?control-mode=manual", 1))
+        {
+            subscription.addDestination("aeron:udp?endpoint=127.0.0.1:0");
+            subscription.addDestination("aeron:udp?endpoint=127.0.0.1:0");
+            spinUntil(() -> 2 == subscription.localSocketAddresses().size());
+            final Publication publication = aeron.addPublication(
+                "aeron:udp?term-length=64k|endpoint=" + subscription.localSocketAddresses().get(1), 1);
+            spinUntil(() -> subscription.isConnected() && publication.offer(new UnsafeBuffer(new byte[7])) > 0);
+            spinUntil(() -> subscription.poll((buffer, offset, length, header) -> received.add(length), 1) > 0);
+        }
+
+        assertEquals(List.of(7), received);
+        assertTrue(packets.get() > 1);
+    }
+
+    private static void spinUntil(final BooleanSupplier condition)
+    {
+        while (!condition.getAsBoolean() && !Thread.currentThread().isInterrupted())
+        {
+            Thread.yield();
         }
     }
 
