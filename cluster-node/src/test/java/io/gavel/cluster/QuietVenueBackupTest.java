@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A backup shows that it has caught up, although no later command moves the log. */
@@ -44,6 +45,18 @@ class QuietVenueBackupTest
     void shouldCatchUpWhenItBeginsAndWhenItResumesAtLength()
     {
         beginAndResume(ROUNDS);
+    }
+
+    @Test
+    void shouldTellHowFarItGotAfterASignalHasClosedIt()
+    {
+        final Backup backup = launch(dir);
+        try (backup)
+        {
+            awaitCaughtUp(backup);
+        }
+
+        assertEquals(cluster.statusLong(0, "eventPosition"), backup.status().eventPosition());
     }
 
     private void beginAndResume(final int rounds)

@@ -449,6 +449,8 @@ public final class Backup implements AutoCloseable
             if (!isClosed)
             {
                 isClosed = true;
+                // Another thread may still ask. Without the watch, the start has failed and nobody has this backup.
+                lastStatus = null == watchRunner ? null : status();
                 CloseHelper.closeAll(this::stop, directory);
             }
         }
