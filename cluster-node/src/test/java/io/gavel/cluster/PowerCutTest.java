@@ -177,6 +177,37 @@ class PowerCutTest
     }
 
     @Test
+    void shouldEndForGoodIfOlderCopiesOfTheOthersHaveUsedItsLastTermAgain() throws IOException
+    {
+        open(3);
+        cluster.stopAll();
+        final Path early = cluster.dir().resolve("early");
+        StoppedVenue.copy(cluster.dataDir(0), early.resolve("0"));
+        StoppedVenue.copy(cluster.dataDir(1), early.resolve("1"));
+        cluster.startAll();
+        trade();
+        cluster.stopAll();
+        final long termId = RecordingLogFile.read(NodeFiles.ofLocked(cluster.dataDir(2))).lastTermId();
+        final LogEnd logEnd = LogEnd.of(NodeFiles.ofLocked(cluster.dataDir(2)));
+        for (int nodeId = 0; nodeId < 2; nodeId++)
+        {
+            IoUtil.delete(cluster.dataDir(nodeId).toFile(), false);
+            Files.move(early.resolve(Integer.toString(nodeId)), cluster.dataDir(nodeId));
+            cluster.start(nodeId);
+        }
+        trade();
+        trade();
+
+        cluster.start(2);
+
+        // An election that came to nothing may have parted the two histories' terms. Other rules find that.
+        await().atMost(BOUND).until(cluster.node(2)::isTerminated);
+        assertTrue(LostHistoryException.isCauseOf(cluster.node(2).failure()), "in term " + termId);
+        cluster.stop(2);
+        assertEquals(logEnd, LogEnd.of(NodeFiles.ofLocked(cluster.dataDir(2))));
+    }
+
+    @Test
     void shouldDropATermThatBeginsElsewhereInItsLeadersLog() throws IOException
     {
         open(3);

@@ -16,6 +16,7 @@ final class FollowerRules
     private static final int OLDER_LEADER_TIMEOUTS_MAX = 10;
 
     private final ConsensusModule.Context module;
+    private final FirstEntries firstEntries;
     private final LongPredicate hasPublishedFrom;
     private final Function<String, RuntimeException> endForGood;
     private LaterEpoch laterEpoch = LaterEpoch.UNKNOWN;
@@ -25,17 +26,19 @@ final class FollowerRules
     private long olderLeaderHeardNs;
 
     /** The predicate says whether an earlier process of this node has executed an entry from a log position on. */
-    FollowerRules(final ConsensusModule.Context module, final LongPredicate hasPublishedFrom,
-        final Function<String, RuntimeException> endForGood)
+    FollowerRules(final ConsensusModule.Context module, final FirstEntries firstEntries,
+        final LongPredicate hasPublishedFrom, final Function<String, RuntimeException> endForGood)
     {
         this.module = module;
+        this.firstEntries = firstEntries;
         this.hasPublishedFrom = hasPublishedFrom;
         this.endForGood = endForGood;
     }
 
     int canvassFlags()
     {
-        return MemberMessages.STORES_TERMS | (isAskingForEpoch ? MemberMessages.ASKS_FOR_EPOCH : 0);
+        return MemberMessages.STORES_TERMS | MemberMessages.COMPARES_FIRST_ENTRIES |
+            (isAskingForEpoch ? MemberMessages.ASKS_FOR_EPOCH : 0);
     }
 
     LaterEpoch laterEpoch()
@@ -56,9 +59,14 @@ final class FollowerRules
         final TermTable terms = new TermTable(module.recordingLog());
         final long termId = election.logTermId();
         final long logEnd = election.appendPosition();
+        if (note.hasOtherFirstEntry(firstEntries.timeOf(termId, terms, logEnd)))
+        {
+            throw endForGood.apply("it and its leader have different entries of term " + termId +
+                ", so the venue has gone on from older copies of its nodes' directories");
+        }
         // Only one leader writes entries of a term.
         final boolean shareEntries = note.hasEntries() && terms.hasEntries(termId, logEnd);
-        final boolean isMatch = shareEntries || !differ(note.beginning(), terms.beginningOf(termId));
+        final boolean isMatch = shareEntries || !note.beginsElsewhere(terms.beginningOf(termId));
         final long keptEnd = isMatch ? termEnd : terms.baseOf(termId);
         laterEpoch = note.laterEpoch();
         isAskingForEpoch = Aeron.NULL_VALUE != keptEnd &&
@@ -86,11 +94,6 @@ final class FollowerRules
         terms.dropLast();
         election.logTermId(terms.lastTermId());
         throw new ClusterEvent("dropped term " + termId + ", which begins elsewhere in the leader's log");
-    }
-
-    private static boolean differ(final long beginning, final long other)
-    {
-        return beginning != other && TermTable.UNKNOWN != beginning && TermTable.UNKNOWN != other;
     }
 
     /**

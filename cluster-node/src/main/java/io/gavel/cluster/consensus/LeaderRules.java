@@ -1,5 +1,6 @@
 package io.gavel.cluster.consensus;
 
+import io.aeron.ExclusivePublication;
 import io.aeron.cluster.ClusterMember;
 import java.util.BitSet;
 import java.util.function.LongFunction;
@@ -14,6 +15,7 @@ import java.util.function.LongFunction;
 final class LeaderRules
 {
     private final BitSet olderBuilds = new BitSet();
+    private final BitSet comparingMembers = new BitSet();
     private final LongFunction<LaterEpoch> epochAfter;
     // Null unless this member leads. A member's id is its index.
     private ClusterMember[] members;
@@ -52,6 +54,7 @@ final class LeaderRules
     void onCanvass(final long logTermId, final int memberId, final int flags)
     {
         olderBuilds.set(memberId, !MemberMessages.has(flags, MemberMessages.STORES_TERMS));
+        comparingMembers.set(memberId, MemberMessages.has(flags, MemberMessages.COMPARES_FIRST_ENTRIES));
         if (null == members)
         {
             return;
@@ -84,6 +87,12 @@ final class LeaderRules
             members[memberId].leadershipTermId(termId - 1);
         }
         onReport(reportedTermId, memberId);
+    }
+
+    /** Whether the member that gets this publication's messages can read a note that names a first entry. */
+    boolean comparesFirstEntries(final ExclusivePublication publication)
+    {
+        return null != members && comparingMembers.stream().anyMatch((id) -> members[id].publication() == publication);
     }
 
     LaterEpoch epochAfter(final long logTermId)

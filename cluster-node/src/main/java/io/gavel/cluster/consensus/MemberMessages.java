@@ -25,6 +25,9 @@ final class MemberMessages
     /** In a canvass: the member asks whether an epoch has begun after its last term. */
     static final int ASKS_FOR_EPOCH = 0x10;
 
+    /** In a canvass: the member can read a {@link LeaderNote} that names a term's first entry. */
+    static final int COMPARES_FIRST_ENTRIES = 0x08;
+
     /** In a request for votes: the candidate will begin an epoch. */
     static final int PROMISES_EPOCH = 0x80;
 

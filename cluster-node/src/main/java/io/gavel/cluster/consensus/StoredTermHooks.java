@@ -8,6 +8,7 @@ import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.PublishedEntries;
 import java.util.Objects;
@@ -35,10 +36,12 @@ public final class StoredTermHooks
     private final LeaderRules leader;
     private final FollowerRules follower;
     private final SyncedLog log;
+    private final FirstEntries firstEntries;
 
     private StoredTermHooks(final ConsensusModule.Context module, final DoubtedLogs doubts, final NodeFiles files,
-        final SyncedLog log, final FollowerRules follower)
+        final SyncedLog log, final FirstEntries firstEntries, final FollowerRules follower)
     {
+        this.firstEntries = firstEntries;
         this.module = module;
         this.doubts = doubts;
         this.log = log;
@@ -58,9 +61,12 @@ public final class StoredTermHooks
         final LongFunction<CompletableFuture<Boolean>> syncLog, final LongSupplier lastEventTimeNs,
         final Function<String, RuntimeException> endForGood)
     {
-        final FollowerRules follower = new FollowerRules(module,
+        final FirstEntries firstEntries =
+            new FirstEntries(files, (fault) -> module.countedErrorHandler().onError(new FaultException(fault)));
+        final FollowerRules follower = new FollowerRules(module, firstEntries,
             (logPosition) -> PublishedEntries.anyFrom(files, logPosition, lastEventTimeNs.getAsLong()), endForGood);
-        final StoredTermHooks hooks = new StoredTermHooks(module, doubts, files, new SyncedLog(syncLog), follower);
+        final StoredTermHooks hooks =
+            new StoredTermHooks(module, doubts, files, new SyncedLog(syncLog), firstEntries, follower);
         final ThreadFactory threads = Objects.requireNonNullElse(module.threadFactory(), Thread::new);
         module.threadFactory((agent) -> threads.newThread(() ->
         {
@@ -210,8 +216,10 @@ public final class StoredTermHooks
                 announcement.nextLeadershipTermId(nextId).nextTermBaseLogPosition(terms.baseOf(nextId))
                     .nextLogPosition(Math.min(termBase, terms.endOf(nextId)));
             }
-            announcement.timestamp(new LeaderNote(terms.beginningOf(logTermId), terms.hasEntries(logTermId, logEnd),
-                hooks.leader.epochAfter(logTermId)).encode());
+            final long firstEntryNs = hooks.leader.comparesFirstEntries(publication) ?
+                hooks.firstEntries.timeOf(logTermId, terms, Math.max(termBase, commitPosition)) : TermTable.UNKNOWN;
+            announcement.timestamp(new LeaderNote(terms.beginningOf(logTermId), LeaderNote.hashOf(firstEntryNs),
+                terms.hasEntries(logTermId, logEnd), hooks.leader.epochAfter(logTermId)).encode());
         }
         MemberMessages.send(publication, message);
     }
