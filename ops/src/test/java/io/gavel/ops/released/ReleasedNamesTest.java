@@ -51,6 +51,7 @@ class ReleasedNamesTest
     {
         final ReleasedList list = new ReleasedList("names");
         scan(list, "launcher", PRINTED_FIELD, LAUNCHER);
+        scan(list, "launcher", PRINTED_FIELD, Path.of("../build-tools/test"));
         scan(list, "launcher", PRINTED_FIELD, Path.of("deploy/pack"));
         scan(list, "drill", WRITTEN_FIELD, sources("chaos-tests", "chaos/drill"));
         for (final String module : Stream.concat(OPS_MODULES.stream(), Stream.of("benchmarks")).toList())
