@@ -78,6 +78,8 @@ class LateCopiesTest extends TwoTradersOnShards
         operator.risk().release(Scope.ACCOUNT, buyerAccount);
         awaitSent();
         buyer.killSwitch(buyerAccount, false);
+        // The courier must find both releases on shard 0. An order there follows the second one.
+        await(buyer.cancelOrder(buy("AAA", 1).orderId()));
         final ExecutionReport order = buy("BBB", 1);
         assertEquals(ExecType.NEW, order.execType());
 
