@@ -1,7 +1,10 @@
 package io.gavel.client;
 
+import io.gavel.client.query.ShardLinks;
+import io.gavel.client.query.Shards;
 import io.gavel.client.session.ClientSettings;
-import io.gavel.client.session.ShardLinks;
+import io.gavel.client.shard.ShardCores;
+import io.gavel.client.shard.ShardRouter;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
 import io.gavel.venue.ShardMap;
@@ -22,7 +25,7 @@ public final class DrivenShardsClient
 {
     private final List<ClientCore> driven = new ArrayList<>();
     private final ClientSettings settings;
-    private final ShardCores cores;
+    private final ShardCores<ClientCore> cores;
     private final GavelClient client;
 
     /**
@@ -37,10 +40,10 @@ public final class DrivenShardsClient
     {
         settings = context.idleMode(IdleMode.DRIVEN).conclude();
         final ClientCore first = newCore(clusters.apply(0));
-        cores = new ShardCores(first, null, settings.errorHandler())
+        cores = new ShardCores<>(first, null, settings.errorHandler())
         {
             @Override
-            void open(final ShardMap.Shard shard, final CompletableFuture<ClientCore> link)
+            protected void open(final ShardMap.Shard shard, final CompletableFuture<ClientCore> link)
             {
                 final ClientCore core = newCore(clusters.apply(shard.venueId()));
                 core.useAllShards(settings, () -> {});
@@ -60,7 +63,7 @@ public final class DrivenShardsClient
             }
         };
         first.useAllShards(settings, cores::onShardsChanged);
-        client = new GavelClient(new Route(first, new ShardRouter(cores, isMerged), ShardRouter.ANY),
+        client = new GavelClient(new Route(first, new ShardRouter<>(cores, isMerged), Shards.ANY),
             new ClOrdIds(1, settings.connectionId()), Message.ONESELF, 0, false);
     }
 

@@ -5,6 +5,7 @@ import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.client.query.QueryDesk;
+import io.gavel.client.query.ShardCore;
 import io.gavel.client.session.ClientAgent;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
@@ -42,7 +43,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** What stands behind a client's calls: takes commands and queries of any thread to the client's thread. */
-final class ClientCore implements AutoCloseable
+final class ClientCore implements ShardCore
 {
     /** A command whose caller waits for the answer. */
     private static final class Call<T extends Report> extends Command
@@ -172,7 +173,8 @@ final class ClientCore implements AutoCloseable
         session.useAllShards(onShardsChanged);
     }
 
-    Duration answerTimeout()
+    @Override
+    public Duration answerTimeout()
     {
         return answerTimeout;
     }
@@ -210,6 +212,12 @@ final class ClientCore implements AutoCloseable
         return session;
     }
 
+    @Override
+    public boolean isOpen()
+    {
+        return session.isOpen();
+    }
+
     int participantId()
     {
         return participantId;
@@ -235,9 +243,31 @@ final class ClientCore implements AutoCloseable
         }
     }
 
-    <T> CommandFuture<T> newCommandFuture()
+    @Override
+    public <T> CommandFuture<T> newCommandFuture()
     {
         return new CommandFuture<>(agent.thread(), session.interruptions());
+    }
+
+    @Override
+    public <T> CommandFuture<T> newAttempt(final CommandFuture<T> answer)
+    {
+        final CommandFuture<T> attempt = newCommandFuture();
+        answer.follow(attempt);
+        return attempt;
+    }
+
+    @Override
+    public <T extends Report> void end(final CommandFuture<T> answer, final T report, final Throwable failure)
+    {
+        if (failure == null)
+        {
+            answer.answer(report, report.isRejected());
+        }
+        else
+        {
+            answer.fail(failure);
+        }
     }
 
     /** Queues what an encoder has written; waits for room or fails as the context says. */
@@ -246,7 +276,8 @@ final class ClientCore implements AutoCloseable
         return submit(Message.bytes(message), instrument, newCommandFuture());
     }
 
-    <T extends Report> CommandFuture<T> submit(
+    @Override
+    public <T extends Report> CommandFuture<T> submit(
         final UnsafeBuffer message, final Listing instrument, final CommandFuture<T> future)
     {
         final Throwable over = enqueue(new Call<>(message, instrument, future));
@@ -257,12 +288,8 @@ final class ClientCore implements AutoCloseable
         return future;
     }
 
-    /**
-     * Has the journal, if there is one, tell a later process that a command which waits here was not executed.
-     *
-     * @return what takes that back, before the command is sent.
-     */
-    Runnable note(final byte[] command)
+    @Override
+    public Runnable note(final byte[] command)
     {
         if (journal == null)
         {
@@ -367,8 +394,8 @@ final class ClientCore implements AutoCloseable
             ": nothing was sent, try again", waited);
     }
 
-    /** Queues a query. */
-    <T> CompletableFuture<T> ask(final Query<?, ?, T> query)
+    @Override
+    public <T> CompletableFuture<T> ask(final Query<?, ?, T> query)
     {
         query.future(new ClientFuture<>(agent.thread()));
         Throwable over = session.refusalOf(query.message());
@@ -390,7 +417,8 @@ final class ClientCore implements AutoCloseable
         return query.future();
     }
 
-    InstrumentCache cache()
+    @Override
+    public InstrumentCache cache()
     {
         return instruments;
     }
@@ -445,7 +473,8 @@ final class ClientCore implements AutoCloseable
         return orderInstruments.get(orderId);
     }
 
-    <T> T await(final CompletableFuture<T> future)
+    @Override
+    public <T> T await(final CompletableFuture<T> future)
     {
         try
         {

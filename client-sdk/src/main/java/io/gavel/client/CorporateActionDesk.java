@@ -87,7 +87,7 @@ public final class CorporateActionDesk
     /** The newest action; all earlier ones have ended. Empty before the first. For risk officers too. */
     public CompletableFuture<Optional<CorporateAction>> newest()
     {
-        return operator.route().isSpread() ? operator.route().router().reads.corporateAction() :
+        return operator.route().isSpread() ? operator.route().router().reads().corporateAction() :
             operator.core().ask(Queries.corporateAction());
     }
 

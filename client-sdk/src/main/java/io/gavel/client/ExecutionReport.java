@@ -173,16 +173,6 @@ public record ExecutionReport(
         return quantityOf(leavesQtyLots);
     }
 
-    /** The same report at another place among the events. */
-    ExecutionReport at(final long place, final int placeEpoch)
-    {
-        return new ExecutionReport(
-            place, timeNs, reportSeq, clientSeq, participantId, accountId, orderId, clOrdId, origClOrdId, matchId,
-            priceTicks, orderQtyLots, lastPxTicks, lastQtyLots, cumQtyLots, leavesQtyLots, rejectReason, execType,
-            ordStatus, side, ordType, timeInForce, cancelReason, feeMinor, stopPriceTicks, liquidity, instrument,
-            placeEpoch);
-    }
-
     private BigDecimal priceOf(final long ticks)
     {
         return instrument == null ? BigDecimal.ZERO : instrument.price(ticks);

@@ -1,12 +1,15 @@
 package io.gavel.client;
 
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.client.query.Shards;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
-import io.gavel.client.session.Futures;
 import io.gavel.client.session.Listeners;
+import io.gavel.client.session.ShardAssembly;
 import io.gavel.client.transport.Gateways;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
@@ -119,7 +122,7 @@ public final class GavelClient implements AutoCloseable
     private static Route startAllShards(final ClientCore first, final Context context, final InProcessVenue venue)
     {
         final Object listenersLock = new Object();
-        final ShardCores cores = new ShardCores(first, (shard) ->
+        final Shards<ClientCore> router = ShardAssembly.router(first, (shard) ->
         {
             final ClientSettings settings = context.of(shard).conclude();
             final ClientCore core = venue == null ? ClientCore.of(settings, context.mtuLength) :
@@ -128,7 +131,8 @@ public final class GavelClient implements AutoCloseable
             core.start();
 
             return core;
-        }, context.errorHandler);
+        }, context.errorHandler, context.mergesShards);
+        final ShardConnections<ClientCore> cores = router.cores();
         first.useAllShards(listenersLock, cores::onShardsChanged);
         try
         {
@@ -141,13 +145,13 @@ public final class GavelClient implements AutoCloseable
             throw e;
         }
 
-        return new Route(first, new ShardRouter(cores, context.mergesShards), ShardRouter.ANY);
+        return new Route(first, router, Shards.ANY);
     }
 
     /** Whether the venue has shards, and this client uses all of them. It never waits. */
     public boolean isSharded()
     {
-        return route.router() != null && route.router().cores.placement().map().isSharded();
+        return route.router() != null && route.router().cores().placement().map().isSharded();
     }
 
     /** Asks whether the venue has shards, also where this client sees only one of them. */
@@ -580,7 +584,8 @@ public final class GavelClient implements AutoCloseable
      */
     public CompletableFuture<Account> account(final long accountId)
     {
-        return route.isSpread() ? route.router().reads.account(onBehalfOf, accountId) : ask(Queries.account(accountId));
+        return route.isSpread() ? route.router().reads().account(onBehalfOf, accountId) :
+            ask(Queries.account(accountId));
     }
 
     /** The accounts of this participant, of everybody for an operator; by ascending id. */
@@ -598,7 +603,7 @@ public final class GavelClient implements AutoCloseable
      */
     public CompletableFuture<List<OpenOrder>> openOrders(final long accountId)
     {
-        return route.isSpread() ? route.router().reads.openOrders(onBehalfOf, accountId) :
+        return route.isSpread() ? route.router().reads().openOrders(onBehalfOf, accountId) :
             ask(Queries.openOrders(accountId));
     }
 
@@ -620,14 +625,14 @@ public final class GavelClient implements AutoCloseable
 
     private CompletableFuture<OpenOrder> order(final long orderId, final String clOrdId)
     {
-        return route.isSpread() ? route.router().reads.order(onBehalfOf, orderId, clOrdId) :
+        return route.isSpread() ? route.router().reads().order(onBehalfOf, orderId, clOrdId) :
             ask(Queries.order(orderId, clOrdId));
     }
 
     /** How every instrument that is not delisted trades: phase, collars, last price. */
     public CompletableFuture<TradingStates> tradingStates()
     {
-        return route.isSpread() ? route.router().reads.tradingStates(onBehalfOf) : ask(Queries.tradingStates());
+        return route.isSpread() ? route.router().reads().tradingStates(onBehalfOf) : ask(Queries.tradingStates());
     }
 
     /** The groups of instruments, and where in their trading day they are, by ascending id. */
@@ -654,7 +659,7 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<RiskLimit>> limits(final Scope scope, final long ownerId)
     {
         AdminChecks.limitOwner(scope, ownerId);
-        return route.isSpread() ? route.router().reads.limits(onBehalfOf, scope, ownerId) :
+        return route.isSpread() ? route.router().reads().limits(onBehalfOf, scope, ownerId) :
             ask(Queries.limits(scope, ownerId));
     }
 
@@ -735,7 +740,7 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<Identity> self()
     {
         return !route.isMerged() ? ask(Queries.self()) :
-            route.router().merged.newest().thenCombine(ask(Queries.self()), (newest, self) -> new Identity(
+            route.router().newestPlaces().thenCombine(ask(Queries.self()), (newest, self) -> new Identity(
             self.participantId(), self.name(), self.role(), self.ofParticipantId(), self.timeNs(), newest.mergedSeq(),
             self.isKilled(), newest.mergedEpoch()));
     }
@@ -772,7 +777,7 @@ public final class GavelClient implements AutoCloseable
     {
         if (!isView)
         {
-            CloseHelper.closeAll(route.router() == null ? null : route.router().cores, core);
+            CloseHelper.closeAll(route.router() == null ? null : route.router().cores(), core);
         }
     }
 

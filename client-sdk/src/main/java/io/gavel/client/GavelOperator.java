@@ -323,7 +323,7 @@ public final class GavelOperator
             core.onOwnPasswordSent(password, answer);
             if (route.router() != null)
             {
-                route.router().cores.others().forEach((other) -> other.onOwnPasswordSent(password, answer));
+                route.router().cores().others().forEach((other) -> other.onOwnPasswordSent(password, answer));
             }
         }
         return answer;

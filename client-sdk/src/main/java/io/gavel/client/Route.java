@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.client.query.Shards;
 import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,28 +14,28 @@ import java.util.stream.Stream;
  * @param core   of shard 0, or of the one shard.
  * @param router null for a client that has not asked for all shards.
  */
-record Route(ClientCore core, ShardRouter router, int shardId)
+record Route(ClientCore core, Shards<ClientCore> router, int shardId)
 {
     static Route of(final ClientCore core)
     {
-        return new Route(core, null, ShardRouter.ANY);
+        return new Route(core, null, Shards.ANY);
     }
 
     /** Whether questions need all shards. */
     boolean isSpread()
     {
-        return isSharded() && shardId == ShardRouter.ANY;
+        return isSharded() && shardId == Shards.ANY;
     }
 
     boolean isSharded()
     {
-        return router != null && router.cores.isSharded();
+        return router != null && router.cores().isSharded();
     }
 
     /** Whether events are counted in the one sequence of all shards. */
     boolean isMerged()
     {
-        return isSpread() && router.merged != null;
+        return isSpread() && router.isMerged();
     }
 
     Route to(final int id)
@@ -42,7 +43,7 @@ record Route(ClientCore core, ShardRouter router, int shardId)
         AdminChecks.check(
             id == 0 || router != null, "shard " + id + " needs a client that was connected with allShards()");
 
-        return router == null ? this : new Route(router.cores.core(id), router, id);
+        return router == null ? this : new Route(router.cores().core(id), router, id);
     }
 
     <T extends Report> CommandFuture<T> submit(
@@ -55,7 +56,7 @@ record Route(ClientCore core, ShardRouter router, int shardId)
     /** For a halt or a kill switch that goes to all shards, each of which gets its copy too. Else 0. */
     long newStopKey()
     {
-        final boolean isKnown = isSpread() && Stream.concat(Stream.of(core), router.cores.others().stream())
+        final boolean isKnown = isSpread() && Stream.concat(Stream.of(core), router.cores().others().stream())
             .allMatch((each) -> SchemaVersion.numberOf(each.session().behaviourVersion()) >= SchemaVersion.STOP_KEYS);
 
         return isKnown ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : 0;
@@ -64,9 +65,9 @@ record Route(ClientCore core, ShardRouter router, int shardId)
     /** What an open order trades; null where this client has not seen it. */
     Listing instrumentOfOrder(final long orderId)
     {
-        final int id = isSpread() ? router.cores.placement().map().shardOfOrder(orderId) : 0;
+        final int id = isSpread() ? router.cores().placement().map().shardOfOrder(orderId) : 0;
 
         return id == 0 ? core.instrumentOfOrder(orderId) :
-            router.cores.isConnected(id) ? router.cores.core(id).instrumentOfOrder(orderId) : null;
+            router.cores().isConnected(id) ? router.cores().core(id).instrumentOfOrder(orderId) : null;
     }
 }

@@ -1,12 +1,10 @@
 package io.gavel.client;
 
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Queries;
+import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.session.CopiedHash;
-import io.gavel.client.session.Funding;
-import io.gavel.client.session.Futures;
-import io.gavel.client.session.MergedSequence;
-import io.gavel.client.session.Reconciler;
+import io.gavel.client.query.Shards;
 import io.gavel.schema.AddShardEncoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RemoveShardEncoder;
@@ -37,12 +35,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  */
 public final class ShardDesk
 {
-    private static final Duration CREDIT_WAIT = Duration.ofSeconds(10);
     private static final Duration MOVE_POLL = Duration.ofMillis(50);
 
     private final Route route;
-    private final ShardRouter router;
-    private final ShardCores cores;
+    private final Shards<ClientCore> router;
+    private final ShardConnections<ClientCore> cores;
     private final int onBehalfOf;
     private final String why;
 
@@ -61,7 +58,7 @@ public final class ShardDesk
         this.onBehalfOf = onBehalfOf;
         this.why = why;
         router = route.router();
-        cores = router.cores;
+        cores = router.cores();
     }
 
     /** The map as this client knows it. Shard 0 tells it of each change. It never waits. */
@@ -91,7 +88,7 @@ public final class ShardDesk
      */
     public CompletableFuture<Account> partOf(final long accountId, final int shardId)
     {
-        return router.reads.ask(shardId, onBehalfOf, Queries.account(accountId, true));
+        return router.reads().ask(shardId, onBehalfOf, Queries.account(accountId, true));
     }
 
     /** Whether this client has a session with a shard now. */
@@ -119,13 +116,10 @@ public final class ShardDesk
     {
         AdminChecks.account(accountId);
         final Asset of = route.core().asset(asset);
-        final Funding.Need need = new Funding.Need(onBehalfOf, accountId, of.assetId(), toShardId);
+        final long amountMinor = AdminChecks.amountMinor(amount, of);
 
-        return router.reads.ask(fromShardId, onBehalfOf,
-            ShardQueries.send(accountId, of.assetId(), toShardId, AdminChecks.amountMinor(amount, of), false))
-            .thenCompose(
-            (sent) -> router.funding.credit(need, fromShardId, sent.with(toShardId).sent(), cores.after(CREDIT_WAIT))
-            .thenApply((credited) -> of.toDecimal(sent.amountMinor())));
+        return router.moveFunds(onBehalfOf, accountId, of.assetId(), amountMinor, fromShardId, toShardId)
+            .thenApply(of::toDecimal);
     }
 
     /**
@@ -263,13 +257,13 @@ public final class ShardDesk
     /** A hash of the reference data that every shard has. It is the same on all of them while none lacks a change. */
     public CompletableFuture<Long> copiedHash(final int shardId)
     {
-        return CopiedHash.of(cores, shardId);
+        return router.copiedHash(shardId);
     }
 
     /** Makes restored shards agree with the others, and lets them trade again. Gives their ids. */
     public CompletableFuture<List<Integer>> reconcile()
     {
-        return cores.connected().thenCompose((done) -> new Reconciler(cores).reconcile());
+        return router.reconcile();
     }
 
     /** Runs a courier on this client's sessions, until it is closed. See {@link Courier#Courier} for the listener. */
@@ -281,6 +275,6 @@ public final class ShardDesk
     /** Gives all events that a shard has by now their places in the one sequence. For gateways and operators. */
     public CompletableFuture<?> merge(final int shardId)
     {
-        return (router.merged != null ? router.merged : new MergedSequence(cores)).cover(shardId);
+        return router.merge(shardId);
     }
 }

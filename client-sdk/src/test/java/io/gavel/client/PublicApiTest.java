@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest
 {
     private static final List<String> HIDDEN = List.of("io.aeron.", "org.agrona.", "io.gavel.engine.",
-        "io.gavel.client.session.", "io.gavel.client.journal.", "io.gavel.client.query.", "io.gavel.client.transport.");
+        "io.gavel.client.session.", "io.gavel.client.journal.", "io.gavel.client.query.", "io.gavel.client.transport.",
+        "io.gavel.client.shard.");
 
     @Test
     void shouldNameNoTypeOfWhatItIsBuiltOn() throws ReflectiveOperationException

@@ -1,6 +1,6 @@
 package io.gavel.client;
 
-import io.gavel.client.session.ShardLinks;
+import io.gavel.client.query.ShardLinks;
 
 /** Starts the SDK's courier on links of a test. */
 public final class Couriers

@@ -8,10 +8,10 @@ import io.gavel.client.MassCancel;
 import io.gavel.client.Report;
 import io.gavel.client.ShardDesk;
 import io.gavel.client.ShardStatus;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.session.Futures;
-import io.gavel.client.session.MergedSequence;
+import io.gavel.client.shard.MergedSequence;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 

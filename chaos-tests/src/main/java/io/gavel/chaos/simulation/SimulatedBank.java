@@ -4,7 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.Payment;
-import io.gavel.client.session.Futures;
+import io.gavel.client.query.Futures;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Payments;
 import io.gavel.schema.PaymentKind;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.session.Futures;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.Venue;
 import io.gavel.engine.admin.ShardAdapter;

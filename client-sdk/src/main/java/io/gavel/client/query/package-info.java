@@ -1,2 +1,5 @@
-/** Questions to the venue, asked page by page. Internal: may change with any release. */
+/**
+ * Questions to the venue, asked page by page, and the interfaces by which a client reaches all shards. Internal: may
+ * change with any release.
+ */
 package io.gavel.client.query;

@@ -2,8 +2,7 @@ package io.gavel.client.query;
 
 import io.gavel.client.Courier;
 import io.gavel.client.Couriers;
-import io.gavel.client.session.Reconciler;
-import io.gavel.client.session.ShardLinks;
+import io.gavel.client.shard.Reconciler;
 import io.gavel.client.transport.Message;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.ReportedVenue;

@@ -1,4 +1,4 @@
-package io.gavel.client;
+package io.gavel.client.shard;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.MassCancelRequestDecoder;

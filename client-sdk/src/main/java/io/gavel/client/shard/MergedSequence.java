@@ -1,9 +1,10 @@
-package io.gavel.client.session;
+package io.gavel.client.shard;
 
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
 import io.gavel.client.query.Places;
 import io.gavel.client.query.Queries;
+import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.venue.Epochs;
 

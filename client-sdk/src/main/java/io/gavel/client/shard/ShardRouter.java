@@ -1,26 +1,29 @@
-package io.gavel.client;
+package io.gavel.client.shard;
 
+import io.gavel.client.CommandFuture;
+import io.gavel.client.Report;
+import io.gavel.client.query.Places;
+import io.gavel.client.query.ShardConnections;
+import io.gavel.client.query.ShardCore;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.session.Funding;
-import io.gavel.client.session.MergedSequence;
-import io.gavel.client.session.SharedQuestion;
+import io.gavel.client.query.Shards;
+import io.gavel.client.query.SpreadQueries;
 import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Takes each command to the shards that it is for, and fetches the funds that it needs there. For any thread. */
-final class ShardRouter
+public final class ShardRouter<C extends ShardCore> implements Shards<C>
 {
-    /** In place of a shard's id: the command says where it goes. */
-    static final int ANY = -1;
-
     static final Duration WAIT_MAX = Duration.ofSeconds(5);
+    private static final Duration CREDIT_WAIT = Duration.ofSeconds(10);
 
-    final ShardCores cores;
+    final ShardCores<C> cores;
     final ShardReads reads;
     final Funding funding;
     /** Null unless answers are to have their places in the one sequence. */
@@ -34,11 +37,11 @@ final class ShardRouter
     // The last cancel on disconnect that was set for all shards; else null.
     private volatile Protection protection;
 
-    private record Protection(byte[] command, Set<ClientCore> told)
+    private record Protection(byte[] command, Set<ShardCore> told)
     {
     }
 
-    ShardRouter(final ShardCores cores, final boolean isMerged)
+    public ShardRouter(final ShardCores<C> cores, final boolean isMerged)
     {
         this.cores = cores;
         merged = isMerged ? new MergedSequence(cores) : null;
@@ -56,7 +59,7 @@ final class ShardRouter
     }
 
     /** A shard that was added since gets it before its first order. */
-    void protect(final ClientCore core)
+    void protect(final ShardCore core)
     {
         final Protection last = protection;
         if (last != null && !last.told.contains(core))
@@ -66,14 +69,67 @@ final class ShardRouter
         }
     }
 
-    /** Sends a command to a shard, or with {@link #ANY} to where it belongs. */
-    <T extends Report> CommandFuture<T> submit(
+    @Override
+    public <T extends Report> CommandFuture<T> submit(
         final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final int shardId,
         final CommandFuture<T> answer)
     {
         new Trip<>(this, message, instrument, onBehalfOf, shardId, answer).begin();
 
         return answer;
+    }
+
+    @Override
+    public ShardConnections<C> cores()
+    {
+        return cores;
+    }
+
+    @Override
+    public SpreadQueries reads()
+    {
+        return reads;
+    }
+
+    @Override
+    public boolean isMerged()
+    {
+        return merged != null;
+    }
+
+    @Override
+    public CompletableFuture<Places> newestPlaces()
+    {
+        return merged.newest();
+    }
+
+    @Override
+    public CompletableFuture<Places> merge(final int shardId)
+    {
+        return (merged != null ? merged : new MergedSequence(cores)).cover(shardId);
+    }
+
+    @Override
+    public CompletableFuture<Long> moveFunds(final int onBehalfOf, final long accountId, final int assetId,
+        final long amountMinor, final int sourceId, final int targetId)
+    {
+        final Funding.Need need = new Funding.Need(onBehalfOf, accountId, assetId, targetId);
+
+        return reads.ask(sourceId, onBehalfOf, ShardQueries.send(accountId, assetId, targetId, amountMinor, false))
+            .thenCompose((sent) -> funding.credit(need, sourceId, sent.with(targetId).sent(), cores.after(CREDIT_WAIT))
+            .thenApply((credited) -> sent.amountMinor()));
+    }
+
+    @Override
+    public CompletableFuture<Long> copiedHash(final int shardId)
+    {
+        return CopiedHash.of(cores, shardId);
+    }
+
+    @Override
+    public CompletableFuture<List<Integer>> reconcile()
+    {
+        return cores.connected().thenCompose((done) -> new Reconciler(cores).reconcile());
     }
 
     // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.

@@ -1,4 +1,4 @@
-package io.gavel.client.session;
+package io.gavel.client.query;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,10 @@
-package io.gavel.client.session;
+package io.gavel.client.shard;
 
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.query.FundsPage;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.RejectReason;
@@ -23,10 +25,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Brings an account's funds from the other shards to one that needs them. */
-public final class Funding
+final class Funding
 {
     /** For all that is available. */
-    public static final long ALL = Long.MAX_VALUE;
+    static final long ALL = Long.MAX_VALUE;
 
     // A question that waits takes one of a session's 64 places for questions.
     private static final int WAITING_MAX = 24;
@@ -39,11 +41,11 @@ public final class Funding
     private final AtomicInteger waiting = new AtomicInteger();
 
     /** A balance on a shard. A gateway names the trader whose it is, and others {@link Message#ONESELF}. */
-    public record Need(int onBehalfOf, long accountId, int assetId, int shardId)
+    record Need(int onBehalfOf, long accountId, int assetId, int shardId)
     {
     }
 
-    public Funding(final ShardLinks links)
+    Funding(final ShardLinks links)
     {
         this.links = links;
     }
@@ -52,7 +54,7 @@ public final class Funding
      * The rounds in which one command gets its funds, with a try of the command after each. The time decides only when
      * the caller goes on: what is in transit still arrives.
      */
-    public final class Search
+    final class Search
     {
         private final CompletableFuture<Void> timeUp;
         private final IntFunction<CompletableFuture<?>> executed;
@@ -64,7 +66,7 @@ public final class Funding
          * @param executed says when a shard has executed the sender's commands. They may free funds, and a question
          *                 would overtake them.
          */
-        public Search(final CompletableFuture<Void> timeUp, final IntFunction<CompletableFuture<?>> executed)
+        Search(final CompletableFuture<Void> timeUp, final IntFunction<CompletableFuture<?>> executed)
         {
             this.timeUp = timeUp;
             this.executed = executed;
@@ -76,7 +78,7 @@ public final class Funding
          * @param enoughMinor if one shard sends so much, the others are not waited for.
          * @return false once the time is up, or the last try is known to have had all that the account had.
          */
-        public CompletableFuture<Boolean> gather(final Need need, final long wantedMinor, final long enoughMinor)
+        CompletableFuture<Boolean> gather(final Need need, final long wantedMinor, final long enoughMinor)
         {
             final CompletableFuture<Boolean> goesOn = new CompletableFuture<>();
             final Map<Integer, CompletableFuture<FundsPage>> questions = new TreeMap<>();
@@ -119,7 +121,7 @@ public final class Funding
         }
 
         /** Whether the search has ended with a shard silent or unable to send for now, or with funds in transit. */
-        public boolean isCutShort()
+        boolean isCutShort()
         {
             return timeUp.isDone() || hasLeftOut;
         }
@@ -197,7 +199,7 @@ public final class Funding
     }
 
     /** Waits until a balance has received a total from a shard, or the time is up. Gives its totals. */
-    public CompletableFuture<FundsPage> credit(
+    CompletableFuture<FundsPage> credit(
         final Need need, final int sourceId, final FundsTotal total, final CompletableFuture<Void> timeUp)
     {
         final boolean mayWait = waiting.incrementAndGet() <= WAITING_MAX;

@@ -1,8 +1,18 @@
-package io.gavel.client;
+package io.gavel.client.shard;
 
+import io.gavel.client.Account;
+import io.gavel.client.CorporateAction;
+import io.gavel.client.GavelException;
+import io.gavel.client.ListingStatus;
+import io.gavel.client.OpenOrder;
+import io.gavel.client.QueryRejectedException;
+import io.gavel.client.RiskLimit;
+import io.gavel.client.TradingState;
+import io.gavel.client.TradingStates;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
-import io.gavel.client.session.Futures;
+import io.gavel.client.query.SpreadQueries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.Scope;
 import io.gavel.schema.TradingPhase;
@@ -22,16 +32,17 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Answers questions from all shards. Those that need a shard which is down wait for it. */
-final class ShardReads
+final class ShardReads implements SpreadQueries
 {
-    private final ShardCores cores;
+    private final ShardCores<?> cores;
 
-    ShardReads(final ShardCores cores)
+    ShardReads(final ShardCores<?> cores)
     {
         this.cores = cores;
     }
 
-    <T> CompletableFuture<T> ask(final int shardId, final int onBehalfOf, final Query<?, ?, T> query)
+    @Override
+    public <T> CompletableFuture<T> ask(final int shardId, final int onBehalfOf, final Query<?, ?, T> query)
     {
         query.onBehalfOf(onBehalfOf);
 
@@ -54,8 +65,8 @@ final class ShardReads
             failedFuture(failure));
     }
 
-    /** Each shard counts what it has sent and not what it has received, so funds in transit change no sum. */
-    CompletableFuture<Account> account(final int onBehalfOf, final long accountId)
+    @Override
+    public CompletableFuture<Account> account(final int onBehalfOf, final long accountId)
     {
         return askAll(onBehalfOf, () -> Queries.account(accountId, true)).thenApply((parts) ->
         {
@@ -72,13 +83,15 @@ final class ShardReads
         });
     }
 
-    CompletableFuture<List<OpenOrder>> openOrders(final int onBehalfOf, final long accountId)
+    @Override
+    public CompletableFuture<List<OpenOrder>> openOrders(final int onBehalfOf, final long accountId)
     {
         return askAll(onBehalfOf, () -> Queries.openOrders(accountId))
             .thenApply((parts) -> parts.stream().flatMap(List::stream).toList());
     }
 
-    CompletableFuture<OpenOrder> order(final int onBehalfOf, final long orderId, final String clOrdId)
+    @Override
+    public CompletableFuture<OpenOrder> order(final int onBehalfOf, final long orderId, final String clOrdId)
     {
         return orderId != 0 ? cores.fresh().thenCompose((placement) ->
             ask(placement.map().shardOfOrder(orderId), onBehalfOf, Queries.order(orderId, ""))) :
@@ -113,16 +126,16 @@ final class ShardReads
         return found;
     }
 
-    /** Shard 0 has those that name no instrument. */
-    CompletableFuture<List<RiskLimit>> limits(final int onBehalfOf, final Scope scope, final long ownerId)
+    @Override
+    public CompletableFuture<List<RiskLimit>> limits(final int onBehalfOf, final Scope scope, final long ownerId)
     {
         return askAll(onBehalfOf, () -> Queries.limits(scope, ownerId))
             .thenApply((parts) -> Stream.concat(parts.get(0).stream(),
             parts.stream().skip(1).flatMap(List::stream).filter((each) -> each.symbol() != null)).toList());
     }
 
-    /** The instruments of a shard that is out of reach show as halted. */
-    CompletableFuture<TradingStates> tradingStates(final int onBehalfOf)
+    @Override
+    public CompletableFuture<TradingStates> tradingStates(final int onBehalfOf)
     {
         return ask(0, onBehalfOf, Queries.listings())
             .thenCompose((listings) -> Futures.all(IntStream.range(0, cores.count())
@@ -143,8 +156,8 @@ final class ShardReads
             }));
     }
 
-    /** One that is under way on any shard; else the one that began last. */
-    CompletableFuture<Optional<CorporateAction>> corporateAction()
+    @Override
+    public CompletableFuture<Optional<CorporateAction>> corporateAction()
     {
         return cores.fresh()
             .thenCompose((placement) -> Futures.all(cores.filled().mapToObj(this::newestAction).toList()))

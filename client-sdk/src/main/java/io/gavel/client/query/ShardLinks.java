@@ -1,6 +1,4 @@
-package io.gavel.client.session;
-
-import io.gavel.client.query.Query;
+package io.gavel.client.query;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,8 @@
-package io.gavel.client;
+package io.gavel.client.shard;
 
-import io.gavel.client.session.Futures;
-import io.gavel.client.session.ShardLinks;
+import io.gavel.client.BackPressureException;
+import io.gavel.client.query.Futures;
+import io.gavel.client.query.ShardLinks;
 import io.gavel.venue.ShardMap;
 
 import java.time.Duration;

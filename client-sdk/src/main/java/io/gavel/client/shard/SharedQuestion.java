@@ -1,4 +1,6 @@
-package io.gavel.client.session;
+package io.gavel.client.shard;
+
+import io.gavel.client.query.Futures;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -6,19 +8,19 @@ import java.util.function.Supplier;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** A question that many want answered: one is under way at a time, and all who ask meanwhile share the next. */
-public final class SharedQuestion<T>
+final class SharedQuestion<T>
 {
     private final Supplier<CompletableFuture<T>> question;
     private CompletableFuture<T> next;
     private boolean isAsking;
 
-    public SharedQuestion(final Supplier<CompletableFuture<T>> question)
+    SharedQuestion(final Supplier<CompletableFuture<T>> question)
     {
         this.question = question;
     }
 
     /** Gives the answer to a question that is asked after this call. For any thread. */
-    public CompletableFuture<T> ask()
+    CompletableFuture<T> ask()
     {
         final CompletableFuture<T> answer;
         synchronized (this)

@@ -1,5 +1,7 @@
-package io.gavel.client.session;
+package io.gavel.client.shard;
 
+import io.gavel.client.query.Futures;
+import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -11,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 
 /** Hashes the commands that would fill a new shard from the reference data of one that is there. */
-public final class CopiedHash
+final class CopiedHash
 {
     private final CRC32C hash = new CRC32C();
     private long cursor = CopiedCommands.FIRST_CURSOR;
@@ -20,7 +22,7 @@ public final class CopiedHash
     {
     }
 
-    public static CompletableFuture<Long> of(final ShardLinks links, final int shardId)
+    static CompletableFuture<Long> of(final ShardLinks links, final int shardId)
     {
         final CopiedHash copied = new CopiedHash();
 

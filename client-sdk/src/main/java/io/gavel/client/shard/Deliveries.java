@@ -1,8 +1,10 @@
-package io.gavel.client.session;
+package io.gavel.client.shard;
 
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.ShardStatus;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Progress;
+import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;

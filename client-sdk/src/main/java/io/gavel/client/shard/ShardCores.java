@@ -1,10 +1,14 @@
-package io.gavel.client;
+package io.gavel.client.shard;
 
+import io.gavel.client.BackPressureException;
+import io.gavel.client.GavelException;
+import io.gavel.client.LogonRefusedException;
+import io.gavel.client.Placement;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardConnections;
+import io.gavel.client.query.ShardCore;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.session.Futures;
-import io.gavel.client.session.ShardLinks;
-import io.gavel.client.session.SharedQuestion;
 import io.gavel.venue.ShardMap;
 
 import java.time.Duration;
@@ -21,14 +25,14 @@ import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** A client's connections to all shards, and their map. It follows the map as shard 0 changes it. For any thread. */
-class ShardCores implements ShardLinks, AutoCloseable
+/** Connects to each shard of the map, and follows the map as shard 0 changes it. For any thread. */
+public class ShardCores<C extends ShardCore> implements ShardConnections<C>
 {
     private static final long RETRY_MS = 500;
     private static final Duration START_WAIT = Duration.ofSeconds(3);
 
-    private final ClientCore first;
-    private final Function<ShardMap.Shard, ClientCore> connector;
+    private final C first;
+    private final Function<ShardMap.Shard, C> connector;
     private final Consumer<Throwable> errorHandler;
     private final Map<Integer, Link> links = new ConcurrentHashMap<>();
     private final SharedQuestion<Placement> question = new SharedQuestion<>(this::askPlacement);
@@ -41,7 +45,7 @@ class ShardCores implements ShardLinks, AutoCloseable
     private final class Link
     {
         private final long venueId;
-        private final CompletableFuture<ClientCore> core = new CompletableFuture<>();
+        private final CompletableFuture<C> core = new CompletableFuture<>();
         private final Thread thread;
         private volatile String problem = "it has not answered yet";
 
@@ -59,7 +63,7 @@ class ShardCores implements ShardLinks, AutoCloseable
                 final boolean isJoining = filled().noneMatch((id) -> id == shardId);
                 try
                 {
-                    final ClientCore connected = connector.apply(placement.map().shards().get(shardId));
+                    final C connected = connector.apply(placement.map().shards().get(shardId));
                     if (!core.complete(connected))
                     {
                         connected.close();
@@ -93,7 +97,7 @@ class ShardCores implements ShardLinks, AutoCloseable
     }
 
     /** @param connector connects to a shard, or throws. */
-    ShardCores(final ClientCore first, final Function<ShardMap.Shard, ClientCore> connector,
+    public ShardCores(final C first, final Function<ShardMap.Shard, C> connector,
         final Consumer<Throwable> errorHandler)
     {
         this.first = first;
@@ -101,29 +105,29 @@ class ShardCores implements ShardLinks, AutoCloseable
         this.errorHandler = errorHandler;
     }
 
-    /** Shard 0 says that the map may have changed. */
-    void onShardsChanged()
+    @Override
+    public void onShardsChanged()
     {
         fresh = question.ask();
     }
 
-    /** Asks for the map. The news of a change comes only behind the answer to the command that made it. */
-    CompletableFuture<Placement> refresh()
+    @Override
+    public CompletableFuture<Placement> refresh()
     {
         onShardsChanged();
 
         return fresh;
     }
 
-    /** Waits for the map, and a little for the shards: the others must stay usable while one is down. */
-    void awaitStart()
+    @Override
+    public void awaitStart()
     {
         first.await(fresh);
         CompletableFuture.anyOf(after(START_WAIT), connected()).handle((done, failure) -> null).join();
     }
 
-    /** Completes once each shard of the newest map has let this client in. */
-    CompletableFuture<Void> connected()
+    @Override
+    public CompletableFuture<Void> connected()
     {
         return fresh.thenCompose((known) ->
             CompletableFuture.allOf(
@@ -164,20 +168,21 @@ class ShardCores implements ShardLinks, AutoCloseable
         }
     }
 
-    void watch(final Consumer<ShardMap> watcher)
+    @Override
+    public void watch(final Consumer<ShardMap> watcher)
     {
         watchers.add(watcher);
         watcher.accept(placement.map());
     }
 
     /** Begins to connect to a shard. The simulation does that without a thread. */
-    void open(final ShardMap.Shard shard, final CompletableFuture<ClientCore> core)
+    protected void open(final ShardMap.Shard shard, final CompletableFuture<C> core)
     {
         links.get(shard.shardId()).thread.start();
     }
 
-    /** The map as it is known. */
-    Placement placement()
+    @Override
+    public Placement placement()
     {
         return placement;
     }
@@ -190,20 +195,20 @@ class ShardCores implements ShardLinks, AutoCloseable
         return IntStream.range(0, Math.max(1, shards.size())).filter((id) -> id == 0 || !shards.get(id).isJoining());
     }
 
-    /** The map with all changes that shard 0 has told of. */
-    CompletableFuture<Placement> fresh()
+    @Override
+    public CompletableFuture<Placement> fresh()
     {
         return fresh;
     }
 
-    /** False only while the venue is known to have no shards. */
-    boolean isSharded()
+    @Override
+    public boolean isSharded()
     {
         return !fresh.isDone() || placement.map().isSharded();
     }
 
-    /** @throws GavelException where the shard has never let this client in. */
-    ClientCore core(final int shardId)
+    @Override
+    public C core(final int shardId)
     {
         final Link link = links.get(shardId);
         if (shardId == 0 || link != null && link.core.isDone() && !link.core.isCompletedExceptionally())
@@ -216,7 +221,7 @@ class ShardCores implements ShardLinks, AutoCloseable
     }
 
     /** The same once it has, for a shard that was added a moment ago. It fails after some seconds. */
-    CompletableFuture<ClientCore> coreSoon(final int shardId)
+    CompletableFuture<C> coreSoon(final int shardId)
     {
         final Link link = links.get(shardId);
 
@@ -224,8 +229,8 @@ class ShardCores implements ShardLinks, AutoCloseable
             CompletableFuture.anyOf(link.core, after(START_WAIT)).thenApply((over) -> core(shardId));
     }
 
-    /** Those of the shards that have let this client in, but for shard 0. */
-    List<ClientCore> others()
+    @Override
+    public List<C> others()
     {
         return links.values().stream().map((each) -> each.core)
             .filter((each) -> each.isDone() && !each.isCompletedExceptionally())
@@ -244,7 +249,7 @@ class ShardCores implements ShardLinks, AutoCloseable
         final Link link = links.get(shardId);
 
         return (shardId == 0 || link != null && link.core.isDone() && !link.core.isCompletedExceptionally()) &&
-            core(shardId).session().isOpen();
+            core(shardId).isOpen();
     }
 
     @Override

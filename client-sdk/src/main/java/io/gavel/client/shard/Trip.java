@@ -1,10 +1,18 @@
-package io.gavel.client;
+package io.gavel.client.shard;
 
+import io.gavel.client.AdminReport;
+import io.gavel.client.CommandFuture;
+import io.gavel.client.CommandReport;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.ListingStatus;
+import io.gavel.client.Placement;
+import io.gavel.client.QueryRejectedException;
+import io.gavel.client.Report;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Progress;
 import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardCore;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.client.session.Funding;
-import io.gavel.client.session.Futures;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.KillDecoder;
@@ -23,8 +31,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import static io.gavel.client.ShardRouter.ANY;
-import static io.gavel.client.ShardRouter.WAIT_MAX;
+import static io.gavel.client.query.Shards.ANY;
+import static io.gavel.client.shard.ShardRouter.WAIT_MAX;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -35,8 +43,8 @@ final class Trip<T extends Report> implements Lanes.Step
     private static final int FEE_MARGIN = 100;
     private static final CompletableFuture<Void> SENT = completedFuture(null);
 
-    private final ShardRouter router;
-    private final ShardCores cores;
+    private final ShardRouter<?> router;
+    private final ShardCores<?> cores;
     private final byte[] bytes;
     private final Routing routing;
     private final Listing instrument;
@@ -49,7 +57,7 @@ final class Trip<T extends Report> implements Lanes.Step
     // A transfer before it may bring its cash, and be answered later on another shard.
     private volatile CompletableFuture<?> transferred = SENT;
 
-    Trip(final ShardRouter router, final UnsafeBuffer message, final Listing instrument, final int onBehalfOf,
+    Trip(final ShardRouter<?> router, final UnsafeBuffer message, final Listing instrument, final int onBehalfOf,
         final int givenShardId, final CommandFuture<T> answer)
     {
         this.router = router;
@@ -175,14 +183,7 @@ final class Trip<T extends Report> implements Lanes.Step
     private void end(final T report, final Throwable failure)
     {
         dropNote();
-        if (failure == null)
-        {
-            answer.answer(report, report.isRejected());
-        }
-        else
-        {
-            answer.fail(Futures.cause(failure));
-        }
+        cores.core(0).end(answer, report, Futures.cause(failure));
         lane.onAnswer(routing.newId(), answer);
         lane.onAnswer(routing.replacedId(), answer);
     }
@@ -266,15 +267,14 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> send(final int shardId, final boolean isFunded)
     {
-        final ClientCore core = cores.core(shardId);
+        final ShardCore core = cores.core(shardId);
         final byte[] message = Arrays.copyOf(bytes, bytes.length + (isFunded ? 1 : 0));
         Arrays.fill(message, bytes.length, message.length, (byte)1);
         if (instrument != null && core.cache().get(instrument.instrumentId()) == null)
         {
             core.cache().update(List.of(new ListingStatus(instrument, false, 0)));
         }
-        final CommandFuture<T> attempt = core.newCommandFuture();
-        answer.follow(attempt);
+        final CommandFuture<T> attempt = core.newAttempt(answer);
         if (routing.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
         {
             router.protect(core);
@@ -397,8 +397,20 @@ final class Trip<T extends Report> implements Lanes.Step
             final long place = places.of(report.eventSeq());
 
             return (T)(report instanceof ExecutionReport execution ?
-                execution.at(place, placement.map().merged().epochOf(place)) : with(report, place,
+                at(execution, place, placement.map().merged().epochOf(place)) : with(report, place,
                 report instanceof AdminReport admin ? admin.resultId() : ((CommandReport)report).resultId()));
         }));
+    }
+
+    // The same report at another place among the events.
+    private static ExecutionReport at(final ExecutionReport report, final long place, final int placeEpoch)
+    {
+        return new ExecutionReport(
+            place, report.timeNs(), report.reportSeq(), report.clientSeq(), report.participantId(), report.accountId(),
+            report.orderId(), report.clOrdId(), report.origClOrdId(), report.matchId(), report.priceTicks(),
+            report.orderQtyLots(), report.lastPxTicks(), report.lastQtyLots(), report.cumQtyLots(),
+            report.leavesQtyLots(), report.rejectReason(), report.execType(), report.ordStatus(), report.side(),
+            report.ordType(), report.timeInForce(), report.cancelReason(), report.feeMinor(), report.stopPriceTicks(),
+            report.liquidity(), report.instrument(), placeEpoch);
     }
 }

@@ -1,0 +1,34 @@
+package io.gavel.client.query;
+
+import io.gavel.client.Account;
+import io.gavel.client.CorporateAction;
+import io.gavel.client.OpenOrder;
+import io.gavel.client.RiskLimit;
+import io.gavel.client.TradingStates;
+import io.gavel.schema.Scope;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The questions whose answers are spread over the shards. */
+public interface SpreadQueries
+{
+    <T> CompletableFuture<T> ask(int shardId, int onBehalfOf, Query<?, ?, T> query);
+
+    /** Each shard counts what it has sent and not what it has received, so funds in transit change no sum. */
+    CompletableFuture<Account> account(int onBehalfOf, long accountId);
+
+    CompletableFuture<List<OpenOrder>> openOrders(int onBehalfOf, long accountId);
+
+    CompletableFuture<OpenOrder> order(int onBehalfOf, long orderId, String clOrdId);
+
+    /** Shard 0 has those that name no instrument. */
+    CompletableFuture<List<RiskLimit>> limits(int onBehalfOf, Scope scope, long ownerId);
+
+    /** The instruments of a shard that is out of reach show as halted. */
+    CompletableFuture<TradingStates> tradingStates(int onBehalfOf);
+
+    /** One that is under way on any shard; else the one that began last. */
+    CompletableFuture<Optional<CorporateAction>> corporateAction();
+}
