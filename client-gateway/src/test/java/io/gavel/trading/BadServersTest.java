@@ -6,7 +6,6 @@ import io.gavel.trading.market.Upstream;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The clients in this module give up on a server whose message is too long, or holds a huge number. */
 @Timeout(60)
-@Tag("slow")
 class BadServersTest
 {
     private static final String SPACES = " ".repeat(1 << 16);

@@ -31,7 +31,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a journal's file says after its process is gone, and when it is refused. */
-@Tag("slow")
 @Timeout(120)
 class SessionJournalTest
 {

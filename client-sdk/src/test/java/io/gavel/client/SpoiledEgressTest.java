@@ -8,7 +8,6 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ReportBatchEncoder;
 import io.gavel.venue.EventStream;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ class SpoiledEgressTest
     private final ScriptedVenue venue = new ScriptedVenue();
 
     @Test
-    @Tag("slow")
     void shouldTakeAnyBytesInPlaceOfEachMessage()
     {
         final List<byte[]> samples = new ArrayList<>();

@@ -33,11 +33,9 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A connection keeps its promises whatever goes astray between it and the venue. */
-@Tag("slow")
 class VenueSessionTest
 {
     private static final String SYMBOL = "AAPL";

@@ -66,7 +66,6 @@ class AllocationTest
     }
 
     @Test
-    @Tag("slow")
     void shouldAllocateNothingUnderTheNewestRulesWithCapacityLimitsAndFees()
     {
         exchange.onNewLeadershipTerm(++nowNs, NodeBuild.newestBehaviour());

@@ -4,7 +4,6 @@ import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.Side;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +24,6 @@ class CommandBatchTest
     private static final int STEPS = 6_000;
 
     @ParameterizedTest
-    @Tag("slow")
     @ValueSource(longs = { 1, 2, 3 })
     void shouldDoWithABatchWhatItDoesWithItsCommandsOneByOne(final long seed)
     {

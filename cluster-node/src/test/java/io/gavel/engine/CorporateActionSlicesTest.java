@@ -20,7 +20,6 @@ import io.gavel.schema.TimeInForce;
 import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Actions on more holders and orders than one slice takes. Account N holds N shares, and only the payer has cash. */
@@ -179,7 +178,6 @@ class CorporateActionSlicesTest
     }
 
     @Test
-    @Tag("slow")
     void shouldRefuseAnActionOnceTheLogIsFull()
     {
         activateLog();

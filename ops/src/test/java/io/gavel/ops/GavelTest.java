@@ -5,7 +5,6 @@ import io.gavel.ops.cli.Output;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,7 +257,6 @@ class GavelTest
     }
 
     @Test
-    @Tag("slow")
     void shouldEndTheHelpOfEveryCommandWithExamplesThatAreUnderstood()
     {
         checkExamples(Gavel.commandLine(Run.nowhere(), Run.nowhere()));

@@ -251,7 +251,6 @@ class SandboxTest
     }
 
     @Test
-    @Tag("slow")
     void shouldServeItsBookOverRestUntilItEnds() throws IOException
     {
         final URL depth = URI.create(venue.gateways().url() + "/api/v3/depth?symbol=AAPLUSD").toURL();

@@ -10,7 +10,6 @@ import io.gavel.trading.DialectClient;
 import io.gavel.trading.TradedVenue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -95,7 +94,6 @@ class SandboxWithShardsTest
     }
 
     @Test
-    @Tag("slow")
     void shouldServeEachShardAtTheGatewaysAndLoseTheAnswerOfAFundedOrder()
     {
         try (SandboxGateways gateways = SandboxGateways.start(sandbox))

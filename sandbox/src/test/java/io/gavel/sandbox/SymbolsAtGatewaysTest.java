@@ -9,7 +9,6 @@ import io.gavel.venue.Asset;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +44,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Every protocol names the right thing: with the suffixes of US shares, and when symbols are shared or handed on. */
 @Timeout(120)
-@Tag("slow")
 class SymbolsAtGatewaysTest
 {
     static final List<String> SYMBOLS = List.of("ACME$B", "ACME+", "ACME=", "ACME^#", "ACME.A%", "ACME-A*", "ACME@",

@@ -4,7 +4,6 @@ import io.gavel.mutation.MutationCheck;
 import io.gavel.mutation.RawCaller;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +59,6 @@ class SpoiledMessagesTest
     }
 
     @Test
-    @Tag("slow")
     void shouldCountSpoiledMessagesOfASessionAndLogNoFault(@TempDir final Path directory) throws IOException
     {
         final FixAcceptor.Settings settings = new FixAcceptor.Settings();

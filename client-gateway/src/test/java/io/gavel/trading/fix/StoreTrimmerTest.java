@@ -2,7 +2,6 @@ package io.gavel.trading.fix;
 
 import io.gavel.gateway.projection.Retention;
 import io.gavel.released.FrozenArchive;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,7 +82,6 @@ class StoreTrimmerTest
     }
 
     @Test
-    @Tag("slow")
     void shouldLevelOffAtItsSize() throws IOException, SQLException
     {
         try (SessionStore store = open(new Retention(0, 1 << 20)))

@@ -46,7 +46,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Hostile clients are refused, and the others don't notice. */
 @Timeout(120)
-@Tag("slow")
 class WebServerTest
 {
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -361,6 +360,7 @@ class WebServerTest
     }
 
     @Test
+    @Tag("slow")
     void shouldServeTls(@TempDir final Path directory) throws Exception
     {
         settings.tls = Certificates.forJdk(Certificates.selfSigned(directory, "127.0.0.1"));

@@ -13,7 +13,6 @@ import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,7 +117,6 @@ class LiveRowsTest
     }
 
     @Test
-    @Tag("slow")
     void shouldHoldNoMoreThanTwoBatchesAndTellEachOnceAfterACommitHasFailed()
     {
         try (Records records = launch("a"); Updates updates = new Updates(records, id -> {}))

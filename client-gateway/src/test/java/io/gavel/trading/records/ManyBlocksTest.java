@@ -16,7 +16,6 @@ import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Records with enough blocks for every level of their index, against a list of all that has happened. */
-@Tag("slow")
 class ManyBlocksTest
 {
     private static final long SEED = Long.getLong("seed", 1);

@@ -5,7 +5,6 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -310,7 +309,6 @@ class VenueAuthenticatorTest
     }
 
     @Test
-    @Tag("slow")
     void shouldCountFailuresByTheNamesOfParticipantsAlone()
     {
         add(7, "alice", "wonder", false);

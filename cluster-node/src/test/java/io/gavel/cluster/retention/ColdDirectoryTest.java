@@ -4,7 +4,6 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.gavel.cluster.config.Keep;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.FaultException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-@Tag("slow")
 class ColdDirectoryTest
 {
     private static final long TERM = ColdTerm.LENGTH;

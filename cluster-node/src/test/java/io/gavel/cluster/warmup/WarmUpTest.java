@@ -71,7 +71,6 @@ class WarmUpTest
     }
 
     @Test
-    @Tag("slow")
     void shouldWriteAndLoadTheSameState()
     {
         assertTrue(SnapshotRehearsal.run(1) > 50);

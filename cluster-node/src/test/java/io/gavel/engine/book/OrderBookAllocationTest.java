@@ -2,7 +2,6 @@ package io.gavel.engine.book;
 
 import com.sun.management.ThreadMXBean;
 import io.gavel.schema.Side;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -12,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** That a book which has once held as many orders and levels allocates nothing for a million commands. */
-@Tag("slow")
 class OrderBookAllocationTest
 {
     private static final int COMMANDS = 1_000_000;

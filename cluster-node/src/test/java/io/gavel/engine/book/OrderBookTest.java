@@ -4,7 +4,6 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -280,7 +279,6 @@ class OrderBookTest
 
     // Nodes of two builds execute one log: what is refused for want of room may not change.
     @Test
-    @Tag("slow")
     void shouldCountRoomByGroupsOf64PricesOfEachSide()
     {
         final int treeNodesMax = 200;

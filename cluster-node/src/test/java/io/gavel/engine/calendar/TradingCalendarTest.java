@@ -26,7 +26,6 @@ class TradingCalendarTest
     private static final long SECOND = 1_000_000_000L;
 
     @Test
-    @Tag("slow")
     void shouldAgreeWithTheClocksOfItsZoneForTwentyYears()
     {
         for (final String zone : List.of("America/New_York", "Europe/Berlin", "Asia/Tokyo"))

@@ -9,7 +9,6 @@ import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -35,7 +34,6 @@ class OpenOrderIndexTest
     private final Orders orders = new Orders();
 
     @Test
-    @Tag("slow")
     void shouldFindWhatIsOpenByItsParticipantAndItsId()
     {
         final long seed = Long.getLong("engine.seed", 20_200_130);

@@ -2,7 +2,6 @@ package io.gavel.engine.participant;
 
 import io.gavel.engine.ClOrdId;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -51,7 +50,6 @@ class UsedIdsTest
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepIdsThatCountUpAtNextToNoCost()
     {
         assertTrue(bytesEach((i) -> Integer.toString(i)) < 0.02);
@@ -62,7 +60,6 @@ class UsedIdsTest
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepAnyIdInTwelveBytes()
     {
         assertTrue(bytesEach((i) -> new UUID(random.nextLong(), random.nextLong()).toString()) < 11.3);
@@ -70,7 +67,6 @@ class UsedIdsTest
     }
 
     @Test
-    @Tag("slow")
     void shouldHoldWhatASetHolds()
     {
         final Set<Long> model = new HashSet<>();

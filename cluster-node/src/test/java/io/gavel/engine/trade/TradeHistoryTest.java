@@ -5,7 +5,6 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.NumberedIds;
 import io.gavel.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -36,7 +35,6 @@ class TradeHistoryTest
     }
 
     @Test
-    @Tag("slow")
     void shouldForgetTheOldestWhenItIsFull()
     {
         final long first = 1_000_000_007;
@@ -83,7 +81,6 @@ class TradeHistoryTest
     }
 
     @Test
-    @Tag("slow")
     void shouldBeTheSameAfterASnapshot()
     {
         for (long matchId = 1; matchId <= MAX + 1_000; matchId++)

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("frozen")
-@Tag("slow")
 class FrozenAlertsTest
 {
     @ParameterizedTest

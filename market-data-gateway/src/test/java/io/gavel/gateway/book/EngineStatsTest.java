@@ -11,11 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** After each command of the engine's scripts the gateway has the same figures of the day as the engine. */
-@Tag("slow")
 class EngineStatsTest
 {
     private static final Path SCRIPTS = Path.of("../cluster-node/src/test/resources/golden");

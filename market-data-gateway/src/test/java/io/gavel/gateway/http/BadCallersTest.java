@@ -10,7 +10,6 @@ import io.gavel.mutation.RawCaller;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,7 +29,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** No bytes of one caller make the HTTP port fail, or hold much memory. */
 @Timeout(120)
-@Tag("slow")
 class BadCallersTest
 {
     private static final byte[] NOTHING = {};

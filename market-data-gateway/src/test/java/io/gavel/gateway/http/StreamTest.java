@@ -28,13 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a gateway streams, to clients that behave and to those that don't. */
 @Timeout(120)
-@Tag("slow")
 class StreamTest
 {
     private ServedMarkets rig;

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * Whatever happens to the venue and to the connections, each client's book is that of the gateway at the event that the
  * client was told of last.
  */
-@Tag("slow")
 class StreamedBooksTest
 {
     private static final int STEPS = 400;

@@ -18,7 +18,6 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +47,6 @@ class EventTranslatorTest
     Path directory;
 
     @Test
-    @Tag("slow")
     void shouldGiveJunctureTheBooksAfterEachCommandOfTheEnginesScripts() throws IOException
     {
         final List<Path> scripts;

@@ -10,7 +10,6 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +23,6 @@ import static io.gavel.gateway.outside.KrakenHandlerTest.PAIRS;
 import static org.junit.jupiter.api.Assertions.*;
 
 /** What is the same for every venue: a connection that fails, and messages of any size and rate. */
-@Tag("slow")
 class FeedTest
 {
     private static final String SYMBOL = "XDG/USD";

@@ -10,7 +10,6 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +28,6 @@ import java.util.zip.CRC32;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-@Tag("slow")
 class KrakenHandlerTest
 {
     static final String PAIRS = "{'channel':'instrument','type':'snapshot','data':{'assets':[{'id':'USD'}],'pairs':[" +

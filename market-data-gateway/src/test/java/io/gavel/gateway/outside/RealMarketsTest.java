@@ -7,7 +7,6 @@ import io.gavel.gateway.GatewayRig;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +29,6 @@ import java.util.Queue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A whole gateway follows symbols and sizes such as Kraken and Binance have. */
-@Tag("slow")
 class RealMarketsTest
 {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

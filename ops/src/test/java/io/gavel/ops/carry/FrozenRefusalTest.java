@@ -31,7 +31,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A node's directory of another format is refused by name, and stays as it is. */
 @Tag("frozen")
 @Timeout(60)
-@Tag("slow")
 class FrozenRefusalTest
 {
     @TempDir

@@ -14,7 +14,6 @@ import io.gavel.schema.SnapshotMassCancelsDecoder;
 import io.gavel.schema.SnapshotStepsDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,7 +41,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the command makes and refuses, without starting a node. */
-@Tag("slow")
 class UpgradeCommandTest
 {
     @TempDir

@@ -1,6 +1,5 @@
 package io.gavel.ops.console;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Optional;
@@ -8,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-@Tag("slow")
 class SubmissionsTest
 {
     @Test

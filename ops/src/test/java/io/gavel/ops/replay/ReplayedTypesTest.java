@@ -11,7 +11,6 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -146,7 +145,6 @@ class ReplayedTypesTest
     }
 
     @Test
-    @Tag("slow")
     void shouldEndAMixOfAllTypesWithTheRecordedBookAndTrades() throws Exception
     {
         final Random random = new Random(48);

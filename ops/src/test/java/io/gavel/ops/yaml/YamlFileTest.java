@@ -1,6 +1,5 @@
 package io.gavel.ops.yaml;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,7 +88,6 @@ class YamlFileTest
     }
 
     @Test
-    @Tag("slow")
     void shouldFailOnlyByAMistakeWhateverTheText()
     {
         final SplittableRandom random = new SplittableRandom(2);

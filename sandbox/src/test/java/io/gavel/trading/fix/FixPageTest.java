@@ -5,7 +5,6 @@ import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The manual's FIX examples are what is on the wire. {@code -Ddocs.write} captures them anew. */
-@Tag("slow")
 @Timeout(300)
 class FixPageTest
 {
