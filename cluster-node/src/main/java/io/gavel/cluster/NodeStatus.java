@@ -193,7 +193,7 @@ final class NodeStatus implements AutoCloseable
             .put("errors", errors.count())
             .put("pid", ProcessHandle.current().pid())
             .put("uptimeMs", figures.startTimes().uptimeMs())
-            .put("retention", retention.json())
+            .put("retention", retention.jsonObject())
             .toString();
     }
 
@@ -208,7 +208,8 @@ final class NodeStatus implements AutoCloseable
             .put("snapshotAgeMs", snapshots.ageMs(figures.logClock().timeMs()))
             .put("diskFreeBytes", context.dataDisk().getUsableSpace())
             .put("diskTotalBytes", context.dataDisk().getTotalSpace())
-            .put("capacity", figures.capacity().json(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory())))
+            .put("capacity",
+                figures.capacity().jsonObject(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory())))
             .put("version", NodeBuild.version())
             .put("lastError", errors.lastError())
             .put("orders", figures.results().orders())

@@ -2,6 +2,7 @@ package io.gavel.monitoring;
 
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Writes a JSON object without spaces, its fields in the order given. A node needs no JSON library for it. */
@@ -14,6 +15,15 @@ public final class JsonObject
     {
         fields.add(LogFormat.quote(name) + ":" + text(value));
         return this;
+    }
+
+    /** Appends the fields that the writer puts to an object's unfinished text, each after a comma. */
+    public static void appendFields(final StringBuilder json, final Consumer<JsonObject> writer)
+    {
+        final JsonObject object = new JsonObject();
+        writer.accept(object);
+        final String text = object.toString();
+        json.append("{}".equals(text) ? "" : ",").append(text, 1, text.length() - 1);
     }
 
     private static String text(final Object value)

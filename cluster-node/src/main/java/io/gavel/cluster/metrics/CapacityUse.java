@@ -61,11 +61,18 @@ public final class CapacityUse
     }
 
     /** One JSON object, for a node whose heap holds so much. */
-    public JsonObject json(final long nodeMaxBytes)
+    public JsonObject jsonObject(final long nodeMaxBytes)
     {
         return new JsonObject().put("bytes", capacityBytes).put("usedBytes", usedBytes).put("neededBytes", neededBytes)
             .put("nodeMaxBytes", nodeMaxBytes).put("diskFull", isDiskFull).put("heaviestParticipantId", heaviestId)
             .put("heaviestBytes", heaviestBytes).put("tables", Stream.of(TABLES).map(this::json).toList());
+    }
+
+    /** @deprecated use {@link #jsonObject}. */
+    @Deprecated
+    public String json(final long nodeMaxBytes)
+    {
+        return jsonObject(nodeMaxBytes).toString();
     }
 
     private JsonObject json(final Table table)

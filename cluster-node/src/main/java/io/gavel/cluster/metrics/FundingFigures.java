@@ -42,4 +42,11 @@ public final class FundingFigures
             json.put("unreconciledAssets", symbols);
         }
     }
+
+    /** @deprecated use {@link #appendTo(JsonObject)}. */
+    @Deprecated
+    public void appendTo(final StringBuilder json)
+    {
+        JsonObject.appendFields(json, this::appendTo);
+    }
 }

@@ -314,9 +314,16 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     }
 
     /** What the node keeps, and for whom, as a JSON object. */
-    public JsonObject json()
+    public JsonObject jsonObject()
     {
         return status().json(settings.limits().holdBytes());
+    }
+
+    /** @deprecated use {@link #jsonObject}. */
+    @Deprecated
+    public String json()
+    {
+        return jsonObject().toString();
     }
 
     /** Adds the same as metrics. */

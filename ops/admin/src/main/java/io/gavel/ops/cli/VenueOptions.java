@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -222,6 +223,27 @@ public final class VenueOptions
     public MarketDataGateways gateways(final Output output) throws IOException
     {
         return new MarketDataGateways(venue(output), search.gateway != null, output);
+    }
+
+    /** @deprecated use {@link MarketDataGateways#first}. */
+    @Deprecated
+    public URI gateway(final Output output) throws IOException
+    {
+        return gateways(output).first();
+    }
+
+    /** @deprecated use {@link MarketDataGateways#listing}. */
+    @Deprecated
+    public URI gateway(final Output output, final String symbol) throws IOException, InterruptedException
+    {
+        return gateways(output).listing(symbol);
+    }
+
+    /** @deprecated use {@link MarketDataGateways#history}. */
+    @Deprecated
+    public URI history(final Output output, final String symbol) throws IOException, InterruptedException
+    {
+        return gateways(output).history(symbol);
     }
 
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
