@@ -3,12 +3,12 @@ package io.gavel.cluster;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Lineage;
 import io.gavel.format.Sha256;
+import io.gavel.format.UncheckedIo;
 import io.gavel.schema.NewOrderSingleDecoder;
 import org.agrona.SemanticVersion;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -212,15 +212,8 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
 
     private static long crc(final Path file)
     {
-        try
-        {
-            final CRC32 crc = new CRC32();
-            crc.update(Files.readAllBytes(file));
-            return crc.getValue();
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        final CRC32 crc = new CRC32();
+        crc.update(UncheckedIo.call(() -> Files.readAllBytes(file)));
+        return crc.getValue();
     }
 }

@@ -6,6 +6,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.format.UncheckedIo;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.process.Threads;
 import io.gavel.venue.Members;
@@ -13,7 +14,6 @@ import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -139,14 +139,7 @@ final class NodeRunner implements NodeHost
     {
         CloseHelper.close(copy);
         copy = ServiceLoader.load(VenueCopy.class).findFirst().orElseThrow();
-        try
-        {
-            copy.start(context, out);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> copy.start(context, out));
         rest(NodeState.STANDBY);
     }
 
@@ -364,14 +357,7 @@ final class NodeRunner implements NodeHost
     {
         if (NodeState.PREPARED == state)
         {
-            try
-            {
-                copy.publish(next, isInDoubt);
-            }
-            catch (final IOException e)
-            {
-                throw new UncheckedIOException(e);
-            }
+            UncheckedIo.run(() -> copy.publish(next, isInDoubt));
         }
         store(next);
         if (next.isRetired())

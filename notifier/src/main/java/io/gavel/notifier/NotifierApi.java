@@ -6,12 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.format.Resources;
 import io.gavel.gateway.republish.ApiException;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Base64;
@@ -295,13 +293,6 @@ public final class NotifierApi
 
     private static String resource(final String name)
     {
-        try (InputStream file = NotifierApi.class.getResourceAsStream(name.substring(1)))
-        {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(NotifierApi.class, name.substring(1));
     }
 }

@@ -1,7 +1,5 @@
 package io.gavel.format;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -20,15 +18,8 @@ public final class Boot
     // a boot of its own, so that every kill counts as a power cut.
     private static String read(final Path linuxBootId)
     {
-        try
-        {
-            return Files.isReadable(linuxBootId) ? Files.readString(linuxBootId).strip() :
-                ProcessHandle.of(1).flatMap((first) -> first.info().startInstant()).map(Object::toString)
-                .orElseGet(() -> UUID.randomUUID().toString());
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(() -> Files.isReadable(linuxBootId) ? Files.readString(linuxBootId).strip() :
+            ProcessHandle.of(1).flatMap((first) -> first.info().startInstant()).map(Object::toString)
+            .orElseGet(() -> UUID.randomUUID().toString()));
     }
 }

@@ -1,11 +1,9 @@
 package io.gavel.openapi;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.gavel.format.Resources;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -76,13 +74,6 @@ public final class ApiPage
 
     private static byte[] read(final String resource)
     {
-        try (InputStream in = ApiPage.class.getResourceAsStream(resource))
-        {
-            return Objects.requireNonNull(in, resource + " is not on the class path").readAllBytes();
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.bytes(ApiPage.class, resource);
     }
 }

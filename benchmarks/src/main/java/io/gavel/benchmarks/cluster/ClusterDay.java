@@ -3,6 +3,7 @@ package io.gavel.benchmarks.cluster;
 import io.gavel.benchmarks.Venues;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.capacity.Demand;
 import io.gavel.ops.capacity.GatewayPlan;
@@ -20,7 +21,6 @@ import io.gavel.process.ShutdownHook;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,14 +135,10 @@ final class ClusterDay
 
     private static long backupPosition(final LocalVenue venue)
     {
-        try
+        return UncheckedIo.call(() ->
         {
             final Path report = backupDir(venue).resolve("backup.json");
             return Files.exists(report) ? Output.JSON.readTree(report.toFile()).path("eventPosition").asLong() : 0;
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 }

@@ -6,6 +6,7 @@ import io.gavel.engine.Exchange;
 import io.gavel.engine.account.Ledger;
 import io.gavel.events.EventSource;
 import io.gavel.events.TypedEvents;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.projection.Projection;
@@ -112,14 +113,7 @@ final class Recording implements EventSource
     @Override
     public Projection.Stream apply(final Checkpoint from, final EventListener listener)
     {
-        try
-        {
-            return new Replay(from, listener);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(() -> new Replay(from, listener));
     }
 
     private final class Replay implements Projection.Stream

@@ -2,6 +2,7 @@ package io.gavel.benchmarks.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
@@ -15,7 +16,6 @@ import io.gavel.venue.Members;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,14 +97,7 @@ final class UpVenue implements AutoCloseable
 
     private static String read(final Path text)
     {
-        try
-        {
-            return Files.readString(text);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(() -> Files.readString(text));
     }
 
     Members members()

@@ -1,13 +1,12 @@
 package io.gavel.chaos.fault;
 
+import io.gavel.format.Resources;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,7 +103,7 @@ public final class Perimeter
         final List<String> nodes = IntStream.range(0, MACHINES)
             .filter(machine -> machine < GATEWAY || machine == ROUTER && isRouterTrusted)
             .mapToObj(network::address).toList();
-        String rules = define(shippedRules(), "NODES", String.join(", ", nodes));
+        String rules = define(Resources.text(Perimeter.class, RULES), "NODES", String.join(", ", nodes));
         rules = define(rules, "SERVICES", network.address(GATEWAY));
         rules = define(rules, "STAFF", network.bridgeAddress());
         rules = define(rules, "GATEWAY_PORTS", HTTP_PORT + ", " + FIX_PORT + ", " + SDK_PORT);
@@ -141,18 +140,6 @@ public final class Perimeter
                 .forEach(counted -> reached.add(counted.group(1)));
         }
         return targets.stream().filter(reached::contains).toList();
-    }
-
-    private static String shippedRules()
-    {
-        try (InputStream in = Perimeter.class.getResourceAsStream(RULES))
-        {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException(RULES + " can't be read: " + e.getMessage(), e);
-        }
     }
 
     private static String define(final String rules, final String name, final String values)

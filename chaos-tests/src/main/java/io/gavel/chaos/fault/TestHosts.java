@@ -1,5 +1,6 @@
 package io.gavel.chaos.fault;
 
+import io.gavel.format.Resources;
 import io.gavel.ops.venue.NodePlacement;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.process.Subprocess;
@@ -7,7 +8,6 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -145,10 +145,7 @@ public final class TestHosts implements AutoCloseable
     public void addFarRegion(final int firstHost, final int delayMs) throws IOException
     {
         final Path source = directory.resolve("long-link.c");
-        try (InputStream in = TestHosts.class.getResourceAsStream(source.getFileName().toString()))
-        {
-            Files.copy(in, source);
-        }
+        Files.write(source, Resources.bytes(TestHosts.class, source.getFileName().toString()));
         final String program = directory.resolve("long-link").toString();
         SystemCommand.run("cc", "-O2", "-o", program, source.toString());
         SystemCommand.run("ip", "link", "add", FAR_BRIDGE, "up", "type", "bridge");

@@ -1,11 +1,11 @@
 package io.gavel.chaos.hostile;
 
+import io.gavel.format.UncheckedIo;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.RelayFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import javax.net.SocketFactory;
@@ -53,18 +53,11 @@ record RelayVolleys(int port, SocketFactory tls, String name, String password)
         @Override
         public boolean offer(final byte[] frame)
         {
-            try
+            return UncheckedIo.call(() -> wire.survives(FRAME_MS, () ->
             {
-                return wire.survives(FRAME_MS, () ->
-                {
-                    wire.write(frame(RelayFrame.INGRESS, frame));
-                    return true;
-                });
-            }
-            catch (final IOException e)
-            {
-                throw new UncheckedIOException(e);
-            }
+                wire.write(frame(RelayFrame.INGRESS, frame));
+                return true;
+            }));
         }
 
         @Override

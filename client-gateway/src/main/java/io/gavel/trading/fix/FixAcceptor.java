@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.format.Directories;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
@@ -28,7 +29,6 @@ import quickfix.Application;
 import quickfix.Message;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -153,15 +153,9 @@ public final class FixAcceptor implements AutoCloseable
     /** TLS from PEM files, which lets clients show any certificate: the Logon holds it against the session's. */
     public static SSLContext tls(final Path chain, final Path key)
     {
-        try
-        {
-            return Certificates.forJdk(SslContextBuilder.forServer(PemFile.read(chain), PemFile.read(key))
-                .sslProvider(SslProvider.JDK).trustManager(InsecureTrustManagerFactory.INSTANCE).build());
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(() -> Certificates.forJdk(
+            SslContextBuilder.forServer(PemFile.read(chain), PemFile.read(key))
+                .sslProvider(SslProvider.JDK).trustManager(InsecureTrustManagerFactory.INSTANCE).build()));
     }
 
     private void accept(final Channel channel)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
+import io.gavel.format.UncheckedIo;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.format.VersionFile;
 import java.io.IOException;
@@ -45,23 +46,19 @@ public final class SessionRegistry
     public void put(final SessionDefinition session)
     {
         session.check();
-        try
+        UncheckedIo.run(() ->
         {
             Directories.create(directory);
             versionFile.mark();
             SyncedFiles.replaceSecret(directory.resolve(session.compId + SUFFIX),
                 JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session));
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     /** Whether there was one. Its messages and sequence numbers stay. */
     public boolean remove(final String compId)
     {
-        try
+        return UncheckedIo.call(() ->
         {
             inspect();
             final boolean wasThere = isName(compId) && Files.deleteIfExists(directory.resolve(compId + SUFFIX));
@@ -70,11 +67,7 @@ public final class SessionRegistry
                 SyncedFiles.sync(directory);
             }
             return wasThere;
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     public Optional<SessionDefinition> find(final String compId)

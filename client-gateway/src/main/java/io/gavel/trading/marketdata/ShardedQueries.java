@@ -1,14 +1,13 @@
 package io.gavel.trading.marketdata;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.ShardIds;
 import io.gavel.text.HttpBodies;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -158,24 +157,17 @@ public final class ShardedQueries
 
     private static Part part(final int shardId, final HttpResponse<String> answer)
     {
-        try
+        final ObjectNode body = answer.statusCode() == HttpURLConnection.HTTP_NO_CONTENT ?
+            MAPPER.createObjectNode() : UncheckedIo.call(() -> MAPPER.readValue(answer.body(), ObjectNode.class));
+        if (answer.statusCode() / 100 == 2)
         {
-            final ObjectNode body = answer.statusCode() == HttpURLConnection.HTTP_NO_CONTENT ?
-                MAPPER.createObjectNode() : MAPPER.readValue(answer.body(), ObjectNode.class);
-            if (answer.statusCode() / 100 == 2)
-            {
-                return new Part(shardId, body, null);
-            }
-            final ApiException refusal =
-                new ApiException(answer.statusCode(), body.required("code").asText(), body.path("detail").asText());
-            Stream.of("Retry-After", "WWW-Authenticate")
-                .forEach(name -> answer.headers().firstValue(name).ifPresent(value -> refusal.withHeader(name, value)));
-            return new Part(shardId, null, refusal);
+            return new Part(shardId, body, null);
         }
-        catch (final JsonProcessingException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        final ApiException refusal =
+            new ApiException(answer.statusCode(), body.required("code").asText(), body.path("detail").asText());
+        Stream.of("Retry-After", "WWW-Authenticate")
+            .forEach(name -> answer.headers().firstValue(name).ifPresent(value -> refusal.withHeader(name, value)));
+        return new Part(shardId, null, refusal);
     }
 
     /** Asks shards at once, and keeps their order. */

@@ -2,6 +2,8 @@ package io.gavel.trading.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.ApiKey;
+import io.gavel.format.Resources;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.openapi.ApiPage;
 import io.gavel.openapi.ApiPageRoutes;
@@ -25,9 +27,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -179,14 +178,8 @@ public final class TradingRoutes implements Dialect
 
     static JsonNode openApi()
     {
-        try (InputStream in = TradingRoutes.class.getResourceAsStream("openapi.json"))
-        {
-            return TradingJson.MAPPER.readTree(in);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(
+            () -> TradingJson.MAPPER.readTree(Resources.bytes(TradingRoutes.class, "openapi.json")));
     }
 
     @Override

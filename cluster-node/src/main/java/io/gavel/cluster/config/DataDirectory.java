@@ -7,10 +7,10 @@ import io.gavel.cluster.storage.NodeLock;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.engine.Lineage;
 import io.gavel.format.Directories;
+import io.gavel.format.UncheckedIo;
 import io.gavel.format.VersionFile;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -114,14 +114,7 @@ public final class DataDirectory implements AutoCloseable
     /** That count; 0 where no restore made this directory. As a leader, the node writes it into the log. */
     public int restores()
     {
-        try
-        {
-            return restoresFile(dir.toPath()).check();
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(() -> restoresFile(dir.toPath()).check());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gavel.gateway.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.gavel.format.Resources;
 import io.gavel.gateway.book.AuctionHistory;
 import io.gavel.gateway.book.BookOrder;
 import io.gavel.gateway.book.DayStatistics;
@@ -25,8 +26,6 @@ import io.gavel.gateway.republish.Republisher;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,10 +109,7 @@ final class MarketDataRoutes
         this.streams = streams;
         this.settings = settings;
         this.clients = clients;
-        try (InputStream in = MarketDataRoutes.class.getResourceAsStream("/openapi.json"))
-        {
-            openApi = CompletableFuture.completedFuture(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        }
+        openApi = CompletableFuture.completedFuture(Resources.text(MarketDataRoutes.class, "/openapi.json"));
     }
 
     /** What this gateway answers. */

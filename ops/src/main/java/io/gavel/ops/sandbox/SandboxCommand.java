@@ -1,6 +1,7 @@
 package io.gavel.ops.sandbox;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.format.Resources;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -19,9 +20,7 @@ import picocli.CommandLine.Parameters;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -154,11 +153,8 @@ public final class SandboxCommand extends GavelCommand
             }
             return MarketFile.read(file);
         }
-        try (InputStream resource = SandboxCommand.class.getResourceAsStream(MARKET_RESOURCE))
-        {
-            final String yaml = replay != null ? "{}" : new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-            return MarketFile.of(YamlFile.parse(MARKET_RESOURCE, yaml), Path.of(MARKET_RESOURCE));
-        }
+        final String yaml = replay != null ? "{}" : Resources.text(SandboxCommand.class, MARKET_RESOURCE);
+        return MarketFile.of(YamlFile.parse(MARKET_RESOURCE, yaml), Path.of(MARKET_RESOURCE));
     }
 
     private Recording recording()

@@ -7,6 +7,7 @@ import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.transport.Gateways;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.Authority;
 import io.gavel.gateway.CertifiedKey;
 import io.gavel.ops.venue.LocalClientGateway;
@@ -117,21 +118,14 @@ final class CertificateRenewal
     private static Set<String> connections(final LocalClientGateway gateway)
     {
         final Set<String> open = new TreeSet<>();
-        try
+        for (final String table : List.of("tcp", "tcp6"))
         {
-            for (final String table : List.of("tcp", "tcp6"))
-            {
-                final Path file = Path.of("/proc", Long.toString(gateway.pid()), "net", table);
-                (Files.exists(file) ? Files.readAllLines(file) : List.<String>of()).stream()
-                    .map(line -> line.strip().split(" +"))
-                    .filter(row -> ESTABLISHED.equals(row[3]) &&
-                        ports(gateway).contains(Integer.parseInt(row[1].split(":")[1], 16)))
-                    .forEach(row -> open.add(row[1] + "-" + row[2]));
-            }
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
+            final Path file = Path.of("/proc", Long.toString(gateway.pid()), "net", table);
+            (Files.exists(file) ? UncheckedIo.call(() -> Files.readAllLines(file)) : List.<String>of()).stream()
+                .map(line -> line.strip().split(" +"))
+                .filter(row -> ESTABLISHED.equals(row[3]) &&
+                    ports(gateway).contains(Integer.parseInt(row[1].split(":")[1], 16)))
+                .forEach(row -> open.add(row[1] + "-" + row[2]));
         }
         return open;
     }

@@ -1,6 +1,7 @@
 package io.gavel.ops.action;
 
 import io.gavel.client.GavelClient;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -12,7 +13,6 @@ import io.gavel.schema.RejectReason;
 import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,14 +136,7 @@ public abstract class UrgentCommand extends ChangeCommand
 
     private List<String> askStatusPorts()
     {
-        try
-        {
-            return venue.shardMembers(output);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.call(() -> venue.shardMembers(output));
     }
 
     private List<CompletableFuture<Answer>> start(final List<String> clusters)

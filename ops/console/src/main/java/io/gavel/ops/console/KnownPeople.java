@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.gavel.format.UncheckedIo;
 import io.gavel.format.VersionFile;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.VenueFile;
@@ -9,7 +10,6 @@ import io.gavel.trading.http.TradingJson;
 import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -102,14 +102,7 @@ final class KnownPeople
         // A logon that lies ahead was stamped by a wrong clock, and may have come before the change.
         if (known != null && (known.timeMs <= timeMs || known.timeMs > clock.millis()))
         {
-            try
-            {
-                forget(name);
-            }
-            catch (final IOException e)
-            {
-                throw new UncheckedIOException(e);
-            }
+            UncheckedIo.run(() -> forget(name));
         }
     }
 

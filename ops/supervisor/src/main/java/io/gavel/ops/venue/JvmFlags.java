@@ -1,9 +1,7 @@
 package io.gavel.ops.venue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.gavel.format.Resources;
+
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,16 +30,9 @@ public final class JvmFlags
 
     private static String[] row(final String command)
     {
-        try (InputStream table = JvmFlags.class.getResourceAsStream(TABLE))
-        {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8).lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" +"))
-                .filter(row -> "*".equals(row[0]) || List.of(row[0].split(",")).contains(command))
-                .findFirst().orElseThrow();
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException("cannot read " + TABLE, e);
-        }
+        return Resources.text(JvmFlags.class, TABLE).lines()
+            .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" +"))
+            .filter(row -> "*".equals(row[0]) || List.of(row[0].split(",")).contains(command))
+            .findFirst().orElseThrow();
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.format.Directories;
+import io.gavel.format.Resources;
 import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
@@ -9,9 +10,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -271,15 +270,12 @@ public final class NewVenue
 
     private void writeMarket(final VenueFolder folder) throws IOException
     {
-        try (InputStream market = NewVenue.class.getResourceAsStream(VenueFolder.MARKET))
-        {
-            final String gateways = IntStream.range(0, settings.groups)
-                .mapToObj(group -> GATEWAY_ITEM.formatted(ofGroup("gateway", group))).collect(Collectors.joining());
-            Files.writeString(folder.path().resolve(VenueFolder.MARKET), new String(
-                market.readAllBytes(), StandardCharsets.UTF_8).replace(GATEWAY_ITEM.formatted("gateway"), gateways)
-                .replace("BTC, decimals: 8}", settings.isSharded ? "BTC, decimals: 8, shard: 1}" :
-                "BTC, decimals: 8}"));
-        }
+        final String gateways = IntStream.range(0, settings.groups)
+            .mapToObj(group -> GATEWAY_ITEM.formatted(ofGroup("gateway", group))).collect(Collectors.joining());
+        Files.writeString(folder.path().resolve(VenueFolder.MARKET), Resources.text(
+            NewVenue.class, VenueFolder.MARKET).replace(GATEWAY_ITEM.formatted("gateway"), gateways)
+            .replace("BTC, decimals: 8}", settings.isSharded ? "BTC, decimals: 8, shard: 1}" :
+            "BTC, decimals: 8}"));
         for (final String name : List.of(VenueSecrets.TRADER, VenueSecrets.OTHER_TRADER))
         {
             Secrets.write(folder.secrets().resolve(name + ".password"), secrets.passwords().get(name) + "\n");
