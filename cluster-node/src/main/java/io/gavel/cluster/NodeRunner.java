@@ -296,15 +296,8 @@ final class NodeRunner implements NodeHost
     {
         final boolean hasLed = node.isLeader();
         stopNode();
-        try
-        {
-            TimeUnit.NANOSECONDS.sleep(
-                hasLed ? 2 * (context.timeouts().leaderHeartbeatNs() + context.timeouts().electionNs()) : 0);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> TimeUnit.NANOSECONDS.sleep(
+            hasLed ? 2 * (context.timeouts().leaderHeartbeatNs() + context.timeouts().electionNs()) : 0));
         launch();
     }
 

@@ -1,5 +1,6 @@
 package io.gavel.benchmarks.ipc;
 
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.process.Subprocess;
 
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 
 /**
  * Pins a node and a client where there are too few cores for one each. Consensus and archive pass an order back and
@@ -30,15 +30,12 @@ final class TwoCores implements AutoCloseable
             .replaceFirst("(?s).*Cpus_allowed:\\s*(\\S+).*", "$1").replace(",", ""), 16);
         final BigInteger first = BigInteger.ZERO.setBit(allowed.getLowestSetBit());
         final BigInteger last = BigInteger.ZERO.setBit(allowed.bitLength() - 1);
-        try (Stream<Path> threads = Files.list(Path.of("/proc/" + nodePid + "/task")))
+        for (final Path thread : Directories.entries(Path.of("/proc/" + nodePid + "/task")))
         {
-            for (final Path thread : threads.toList())
+            final String name = name(thread);
+            if (name.matches("(consensus|archive|matching|/).*"))
             {
-                final String name = name(thread);
-                if (name.matches("(consensus|archive|matching|/).*"))
-                {
-                    pin(thread.getFileName().toString(), name.matches("(consensus|archive).*") ? last : first);
-                }
+                pin(thread.getFileName().toString(), name.matches("(consensus|archive).*") ? last : first);
             }
         }
         pin(thisThreadId, first);

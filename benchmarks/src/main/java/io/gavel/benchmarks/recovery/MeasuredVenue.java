@@ -15,6 +15,7 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -319,10 +320,7 @@ final class MeasuredVenue implements AutoCloseable
     @Override
     public void close()
     {
-        if (null != probe)
-        {
-            probe.close();
-        }
+        CloseHelper.close(probe);
         operator.close();
         venue.close();
     }

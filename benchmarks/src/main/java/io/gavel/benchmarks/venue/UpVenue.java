@@ -11,6 +11,7 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.process.ShutdownHook;
 import io.gavel.process.Subprocess;
+import io.gavel.process.Threads;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.venue.Members;
 import org.agrona.IoUtil;
@@ -176,14 +177,7 @@ final class UpVenue implements AutoCloseable
     @Override
     public void close()
     {
-        try
-        {
-            up.terminate().endsWithin(END_BOUND);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> up.terminate().endsWithin(END_BOUND));
         up.kill();
         IoUtil.delete(directory.toFile(), true);
     }

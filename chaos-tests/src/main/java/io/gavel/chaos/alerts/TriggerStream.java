@@ -2,6 +2,7 @@ package io.gavel.chaos.alerts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
+import io.gavel.process.Threads;
 import io.gavel.text.TextListener;
 
 import java.io.IOException;
@@ -37,18 +38,14 @@ final class TriggerStream implements AutoCloseable
 
     private void run(final List<AlertGateway> gateways, final int first)
     {
-        try
+        Threads.await(() ->
         {
             for (int turn = first; true; turn++)
             {
                 lastEnd = new Connection().follow(gateways.get(turn % gateways.size()));
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             }
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     /** As they came: one that came twice is there twice. */

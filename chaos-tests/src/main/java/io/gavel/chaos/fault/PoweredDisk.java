@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
+import io.gavel.format.Directories;
 import org.agrona.IoUtil;
 
 /**
@@ -96,11 +97,8 @@ public final class PoweredDisk implements AutoCloseable
     /** Puts about half of the recordings' pages on the disk, as the kernel may at any time and in any order. */
     public void writeSomePages(final SplittableRandom random) throws IOException
     {
-        final List<Path> segments;
-        try (Stream<Path> files = Files.list(dataDir().resolve("archive")))
-        {
-            segments = files.filter(file -> file.toString().endsWith(".rec")).sorted().toList();
-        }
+        final List<Path> segments = Directories.entries(dataDir().resolve("archive")).stream()
+            .filter(file -> file.toString().endsWith(".rec")).toList();
         for (final Path segment : segments)
         {
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE))

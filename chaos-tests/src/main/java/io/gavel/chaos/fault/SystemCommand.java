@@ -1,5 +1,6 @@
 package io.gavel.chaos.fault;
 
+import io.gavel.format.Directories;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import static io.gavel.chaos.fault.FaultException.attempt;
 
@@ -91,13 +91,10 @@ final class SystemCommand
     static List<Path> abandoned(final Path directory, final String name)
     {
         final Pattern pattern = Pattern.compile(name);
-        try (Stream<Path> entries = attempt(directory + " can't be read", () -> Files.list(directory)))
+        return attempt(directory + " can't be read", () -> Directories.entries(directory)).stream().filter(entry ->
         {
-            return entries.filter(entry ->
-            {
-                final Matcher matcher = pattern.matcher(entry.getFileName().toString());
-                return matcher.matches() && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty();
-            }).toList();
-        }
+            final Matcher matcher = pattern.matcher(entry.getFileName().toString());
+            return matcher.matches() && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty();
+        }).toList();
     }
 }

@@ -5,6 +5,7 @@ import io.gavel.chaos.upgrade.LoadedClasses;
 import io.gavel.ops.venue.Patience;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
+import io.gavel.process.Threads;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -204,14 +205,10 @@ public final class BrokerProcess implements AutoCloseable
     public void close()
     {
         isClosed = true;
-        try
+        Threads.await(() ->
         {
             kill();
             follower.join(TimeUnit.SECONDS.toMillis(END_PATIENCE_S));
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
+import io.gavel.process.Threads;
 import io.gavel.text.TextListener;
 
 import java.net.http.WebSocket;
@@ -44,18 +45,14 @@ final class ResumingStream implements AutoCloseable
 
     private void run()
     {
-        try
+        Threads.await(() ->
         {
             while (true)
             {
                 new Connection().follow();
                 TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     /** The event of the newest report. */

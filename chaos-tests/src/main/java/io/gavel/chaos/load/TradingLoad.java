@@ -364,10 +364,7 @@ public final class TradingLoad implements AutoCloseable
     @Override
     public void close()
     {
-        if (process != null)
-        {
-            process.close();
-        }
+        CloseHelper.close(process);
         CloseHelper.close(sweeper);
         brokers.forEach(Broker::close);
         gatewayTraders.forEach(GatewayTrader::close);

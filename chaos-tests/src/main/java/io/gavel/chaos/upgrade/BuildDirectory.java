@@ -1,12 +1,13 @@
 package io.gavel.chaos.upgrade;
 
+import io.gavel.format.Directories;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -81,10 +82,7 @@ public final class BuildDirectory
         {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(folder))
-        {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
-        }
+        return Directories.entries(folder).stream().filter(file -> file.toString().endsWith(".jar")).toList();
     }
 
     private static ZipFile open(final List<Path> jars, final String module) throws IOException

@@ -1,10 +1,9 @@
 package io.gavel.trading.keys;
 
 import io.gavel.client.ApiKey;
+import io.gavel.format.Sha256;
 import io.gavel.schema.KeyKind;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -56,14 +55,7 @@ public final class FirstKey
 
     private static byte[] sha256(final String text)
     {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256").digest(MasterKey.bytes(text));
-        }
-        catch (final NoSuchAlgorithmException e)
-        {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.newDigest().digest(MasterKey.bytes(text));
     }
 
     public String traderName()

@@ -5,6 +5,7 @@ import io.gavel.notifier.Notice;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;
+import io.gavel.process.Threads;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.NewDestination;
@@ -394,13 +395,6 @@ public final class TraderNotices implements AutoCloseable
         symbolChanges.close();
         thread.shutdownNow();
         custodians.close();
-        try
-        {
-            thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
     }
 }

@@ -13,6 +13,7 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.format.Directories;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.io.IOException;
@@ -32,7 +33,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Deletes old snapshots, log and events from the directory of a node or a backup that runs. For one thread. */
 public final class ArchivePurge
@@ -323,15 +323,12 @@ public final class ArchivePurge
         {
             return;
         }
-        try (Stream<Path> all = Files.list(files.archive()))
+        for (final Path file : Directories.entries(files.archive()))
         {
-            for (final Path file : all.toList())
+            final Matcher name = SEGMENT.matcher(file.getFileName().toString());
+            if (name.matches() && isLeftOver(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), keptId))
             {
-                final Matcher name = SEGMENT.matcher(file.getFileName().toString());
-                if (name.matches() && isLeftOver(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), keptId))
-                {
-                    Files.deleteIfExists(file);
-                }
+                Files.deleteIfExists(file);
             }
         }
         isSwept = true;

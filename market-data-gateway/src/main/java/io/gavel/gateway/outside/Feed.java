@@ -4,6 +4,7 @@ import io.gavel.gateway.book.OutsideMarket;
 import io.gavel.gateway.book.OutsideMarket.Condition;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.outside.FeedStatus.State;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -367,9 +368,6 @@ final class Feed implements AutoCloseable
     {
         final FeedHandler closed = handler;
         handler = null;
-        if (null != closed)
-        {
-            closed.close();
-        }
+        CloseHelper.close(closed);
     }
 }

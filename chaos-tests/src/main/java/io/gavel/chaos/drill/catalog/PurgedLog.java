@@ -5,10 +5,10 @@ import io.gavel.chaos.drill.DrillStage;
 import io.gavel.client.AdminReport;
 import io.gavel.client.DayDesk;
 import io.gavel.client.TradingHours;
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Members;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A log that is longer than one file, with two snapshots behind the first one, purged under load.
@@ -109,12 +108,9 @@ record PurgedLog(long olderSnapshot)
     private static List<Long> segments(final Path archive, final long recordingId) throws IOException
     {
         final String prefix = recordingId + "-";
-        try (Stream<Path> files = Files.list(archive))
-        {
-            return files.map(file -> file.getFileName().toString())
-                .filter(name -> name.startsWith(prefix) && name.endsWith(SEGMENT_SUFFIX))
-                .map(name -> Long.valueOf(name.substring(prefix.length(), name.length() - SEGMENT_SUFFIX.length())))
-                .sorted().toList();
-        }
+        return Directories.entries(archive).stream().map(file -> file.getFileName().toString())
+            .filter(name -> name.startsWith(prefix) && name.endsWith(SEGMENT_SUFFIX))
+            .map(name -> Long.valueOf(name.substring(prefix.length(), name.length() - SEGMENT_SUFFIX.length())))
+            .sorted().toList();
     }
 }

@@ -10,6 +10,7 @@ import io.gavel.chaos.retail.RetailProcess;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.Patience;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -160,9 +161,6 @@ final class RetailKills implements AutoCloseable
     public void close() throws IOException
     {
         instances.forEach(RetailProcess::close);
-        if (database != null)
-        {
-            database.close();
-        }
+        CloseHelper.close(database);
     }
 }

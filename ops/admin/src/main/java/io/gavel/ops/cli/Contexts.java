@@ -1,5 +1,6 @@
 package io.gavel.ops.cli;
 
+import io.gavel.format.Directories;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.text.TextFile;
 
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A user's named venues: a {@link VenueFile} each, in a directory that nobody else may enter. */
 public record Contexts(Caller caller)
@@ -34,11 +34,9 @@ public record Contexts(Caller caller)
         {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory()))
-        {
-            return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(SUFFIX))
-                .map(name -> name.substring(0, name.length() - SUFFIX.length())).sorted().toList();
-        }
+        return Directories.entries(directory()).stream().map(file -> file.getFileName().toString())
+            .filter(name -> name.endsWith(SUFFIX))
+            .map(name -> name.substring(0, name.length() - SUFFIX.length())).sorted().toList();
     }
 
     /** The file of a context. As ssh does with a key, this refuses one that others may read. */

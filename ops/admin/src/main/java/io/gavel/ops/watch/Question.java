@@ -2,6 +2,7 @@ package io.gavel.ops.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.process.Threads;
 
 import java.net.URI;
 import java.util.Optional;
@@ -14,12 +15,7 @@ import java.util.concurrent.FutureTask;
 /** A request for a status that runs beside others, so that silent processes don't add up their timeouts. */
 final class Question
 {
-    private static final Executor THREADS = Executors.newCachedThreadPool(task ->
-    {
-        final Thread thread = new Thread(task, "status-question");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor THREADS = Executors.newCachedThreadPool(Threads.daemons("status-question"));
 
     private final FutureTask<Optional<JsonNode>> answer;
 

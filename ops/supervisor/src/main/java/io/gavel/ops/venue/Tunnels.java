@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
@@ -21,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The WireGuard tunnels between all hosts of a venue and the operator's machine. Each folder has one file for
@@ -71,19 +71,16 @@ final class Tunnels
             return null;
         }
         final Tunnels tunnels = new Tunnels(directory, peer(directory.resolve(FILE_NAME)));
-        try (Stream<Path> folders = Files.list(directory))
+        for (final Path folder : Directories.entries(directory))
         {
-            for (final Path folder : folders.sorted().toList())
+            final String name = folder.getFileName().toString();
+            if (Files.exists(folder.resolve(FILE_NAME)))
             {
-                final String name = folder.getFileName().toString();
-                if (Files.exists(folder.resolve(FILE_NAME)))
-                {
-                    tunnels.hosts.put(name, peer(folder.resolve(FILE_NAME)));
-                }
-                else if (Files.exists(folder.resolve(REMOVED)))
-                {
-                    tunnels.former.put(name, peer(folder.resolve(REMOVED)).address);
-                }
+                tunnels.hosts.put(name, peer(folder.resolve(FILE_NAME)));
+            }
+            else if (Files.exists(folder.resolve(REMOVED)))
+            {
+                tunnels.former.put(name, peer(folder.resolve(REMOVED)).address);
             }
         }
         return tunnels;

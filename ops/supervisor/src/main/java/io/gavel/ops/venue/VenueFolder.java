@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
@@ -38,11 +39,8 @@ public record VenueFolder(Path path)
     /** This folder and those in it, as far as they are a machine's. */
     List<VenueFolder> machines() throws IOException
     {
-        try (Stream<Path> inside = Files.list(path))
-        {
-            return Stream.concat(Stream.of(path), inside.sorted()).map(VenueFolder::new).filter(VenueFolder::exists)
-                .toList();
-        }
+        return Stream.concat(Stream.of(path), Directories.entries(path).stream())
+            .map(VenueFolder::new).filter(VenueFolder::exists).toList();
     }
 
     /** This machine's part of a further shard, which may not exist. */

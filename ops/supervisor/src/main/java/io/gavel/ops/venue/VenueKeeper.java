@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.ops.cli.Errors;
+import io.gavel.process.Threads;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +125,7 @@ public final class VenueKeeper implements AutoCloseable
 
     private void run()
     {
-        try
+        Threads.await(() ->
         {
             while (isRunning)
             {
@@ -135,11 +136,7 @@ public final class VenueKeeper implements AutoCloseable
                     tend(child, watches.computeIfAbsent(child, first -> new Watch()));
                 }
             }
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     private void doChore()

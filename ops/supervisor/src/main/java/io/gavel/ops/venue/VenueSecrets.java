@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.format.Directories;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.venue.ArchiveCredentials;
 
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The secrets that go into a venue's folders.
@@ -44,15 +44,12 @@ record VenueSecrets(Map<String, String> passwords, Map<String, String> nodeKeys,
     static VenueSecrets of(final VenueFolder host) throws IOException
     {
         final Map<String, String> files = new HashMap<>();
-        try (Stream<Path> all = Files.list(host.secrets()))
+        for (final Path file : Directories.entries(host.secrets()))
         {
-            for (final Path file : all.toList())
+            final String name = file.getFileName().toString();
+            if (MASTER_KEY.equals(name) || name.matches("gateway\\d*\\.password"))
             {
-                final String name = file.getFileName().toString();
-                if (MASTER_KEY.equals(name) || name.matches("gateway\\d*\\.password"))
-                {
-                    files.put(name, Files.readString(file));
-                }
+                files.put(name, Files.readString(file));
             }
         }
         return new VenueSecrets(Map.of(), Map.of(), files);
