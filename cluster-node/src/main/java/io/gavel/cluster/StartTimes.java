@@ -4,6 +4,9 @@ import io.gavel.monitoring.JsonObject;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Where the time of a node's start went, phase by phase. Ended by whichever thread is at it, one after the other; read
@@ -98,24 +101,15 @@ final class StartTimes
     /** All phases that are over, together; milliseconds. */
     long totalMs()
     {
-        long total = 0;
-        for (int i = 0; i < durationsMs.length(); i++)
-        {
-            total += Math.max(0, durationsMs.get(i));
-        }
-        return total;
+        return IntStream.range(0, durationsMs.length()).mapToLong(i -> Math.max(0, durationsMs.get(i))).sum();
     }
 
     /** For a person: the whole, and each phase with its milliseconds. */
     String text()
     {
-        final StringBuilder text = new StringBuilder().append(totalMs()).append(" ms");
-        for (final Phase phase : Phase.values())
-        {
-            text.append(0 == phase.ordinal() ? ": " : ", ")
-                .append(phase.text).append(' ').append(durationsMs.get(phase.ordinal()));
-        }
-        return text.append(" (").append(logCommands).append(" commands)").toString();
+        final String phases = Stream.of(Phase.values())
+            .map(phase -> phase.text + " " + durationsMs.get(phase.ordinal())).collect(Collectors.joining(", "));
+        return totalMs() + " ms: " + phases + " (" + logCommands + " commands)";
     }
 
     /** Appends a field to a JSON object. */

@@ -135,12 +135,7 @@ final class Clients
     {
         synchronized (engine)
         {
-            long nextNs = Long.MAX_VALUE;
-            for (final Link link : links)
-            {
-                nextNs = Math.min(nextNs, link.releaseNs());
-            }
-            return nextNs;
+            return links.stream().mapToLong(Link::releaseNs).min().orElse(Long.MAX_VALUE);
         }
     }
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A random order flow: the same seed and shape give the same flow. It runs the naive matcher beside it to know which
@@ -46,12 +48,7 @@ public final class FlowGenerator
     public static List<FlowCommand> flow(final long seed, final FlowShape shape, final int count)
     {
         final FlowGenerator generator = new FlowGenerator(seed, shape);
-        final List<FlowCommand> flow = new ArrayList<>(count);
-        for (int i = 0; i < count; i++)
-        {
-            flow.add(generator.next());
-        }
-        return flow;
+        return Stream.generate(generator::next).limit(count).collect(Collectors.toList());
     }
 
     /**

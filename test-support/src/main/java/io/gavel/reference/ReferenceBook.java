@@ -101,15 +101,8 @@ public final class ReferenceBook
      */
     public long available(final Order aggressor)
     {
-        long total = 0;
-        for (final Order resting : orders(opposite(aggressor.side())))
-        {
-            if (crosses(aggressor, resting.price()))
-            {
-                total += resting.quantity();
-            }
-        }
-        return total;
+        return orders(opposite(aggressor.side())).stream().filter(resting -> crosses(aggressor, resting.price()))
+            .mapToLong(Order::quantity).sum();
     }
 
     /**

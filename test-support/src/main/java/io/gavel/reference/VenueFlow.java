@@ -4,6 +4,8 @@ import io.gavel.schema.*;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A random flow of commands to one instrument that goes through whole trading days: the same seed gives the same flow.
@@ -44,12 +46,7 @@ public final class VenueFlow
     public static List<VenueCommand> flow(final long seed, final int count)
     {
         final VenueFlow flow = new VenueFlow(seed);
-        final List<VenueCommand> commands = new ArrayList<>(count);
-        for (int i = 0; i < count; i++)
-        {
-            commands.add(flow.next());
-        }
-        return commands;
+        return Stream.generate(flow::next).limit(count).collect(Collectors.toList());
     }
 
     /** The next command. */

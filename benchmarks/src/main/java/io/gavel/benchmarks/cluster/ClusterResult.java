@@ -151,16 +151,10 @@ record ClusterResult(LoadShape shape, Map<Side, SideStats> sides)
 
     private String interruptions()
     {
-        final StringBuilder text = new StringBuilder();
-        for (final SideStats figures : sides.values())
-        {
-            if (figures.elections() + figures.disconnects() > 0)
-            {
-                text.append(figures.side().text()).append(": ").append(figures.elections()).append(" elections and ")
-                    .append(figures.disconnects()).append(" disconnects meanwhile, which are in its figures\n");
-            }
-        }
-        return text.toString();
+        return sides.values().stream().filter(figures -> figures.elections() + figures.disconnects() > 0)
+            .map(figures -> figures.side().text() + ": " + figures.elections() + " elections and " +
+                figures.disconnects() + " disconnects meanwhile, which are in its figures\n")
+            .collect(Collectors.joining());
     }
 
     private String lastLine()

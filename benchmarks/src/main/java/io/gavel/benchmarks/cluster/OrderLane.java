@@ -21,6 +21,7 @@ import org.HdrHistogram.Histogram;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -38,10 +39,7 @@ final class OrderLane implements AutoCloseable
 
     static
     {
-        for (int i = 0; i < PRICES.length; i++)
-        {
-            PRICES[i] = BigDecimal.valueOf(PRICES_FIRST + i, TICK_DIGITS);
-        }
+        Arrays.setAll(PRICES, i -> BigDecimal.valueOf(PRICES_FIRST + i, TICK_DIGITS));
     }
 
     private final MixedFlow flow = new MixedFlow();
@@ -72,10 +70,7 @@ final class OrderLane implements AutoCloseable
         this.times = times;
         this.members = members;
         this.isDriven = isDriven;
-        for (int i = 0; i < pending.length; i++)
-        {
-            pending[i] = new PendingAnswer();
-        }
+        Arrays.setAll(pending, i -> new PendingAnswer());
         client = GavelClient.connect(context
             .participant(members.name()).password(members.password()).queueCapacity(QUEUE).connectTimeout(BOUND)
             .idleMode(isDriven ? IdleMode.DRIVEN : IdleMode.BACKOFF)

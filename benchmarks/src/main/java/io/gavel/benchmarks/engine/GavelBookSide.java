@@ -6,6 +6,8 @@ import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.schema.Side;
 
+import java.util.Arrays;
+
 /** The books of this exchange alone, every check included that the engine makes of them. */
 public final class GavelBookSide extends BookSide implements MatchListener
 {
@@ -20,10 +22,7 @@ public final class GavelBookSide extends BookSide implements MatchListener
         super(flow, new ReportBuffer(flow.reportsMax(), flow.orders()));
         this.ids = ids;
         books = new OrderBook[flow.symbols()];
-        for (int i = 0; i < books.length; i++)
-        {
-            books[i] = new OrderBook(pool, i);
-        }
+        Arrays.setAll(books, i -> new OrderBook(pool, i));
     }
 
     /** Runs the flow once before, as its clients: they learn the ids of their orders from the reports. */

@@ -4,6 +4,8 @@ import com.paritytrading.parity.match.OrderBook;
 import com.paritytrading.parity.match.OrderBookListener;
 import com.paritytrading.parity.match.Side;
 
+import java.util.Arrays;
+
 /**
  * The books of parity-match. What they have no command for is given so: an IOC is entered, and what is left of it
  * cancelled; a replace that takes a new place is a cancel, and a new order with the same id; a fill-or-kill that can't
@@ -19,10 +21,7 @@ public final class ParitySide extends BookSide implements OrderBookListener
     {
         super(flow, new ReportBuffer(flow.reportsMax()));
         books = new OrderBook[flow.symbols()];
-        for (int i = 0; i < books.length; i++)
-        {
-            books[i] = new OrderBook(this);
-        }
+        Arrays.setAll(books, i -> new OrderBook(this));
     }
 
     @Override

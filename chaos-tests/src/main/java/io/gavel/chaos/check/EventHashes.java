@@ -3,6 +3,8 @@ package io.gavel.chaos.check;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
+import java.util.stream.IntStream;
+
 /** A hash of the bytes of each of a run of events, by which two nodes are compared event by event. */
 final class EventHashes
 {
@@ -54,13 +56,8 @@ final class EventHashes
     long firstDifference(final EventHashes other)
     {
         final int common = Math.min(hashes.size(), other.hashes.size());
-        for (int i = 0; i < common; i++)
-        {
-            if (hashes.getLong(i) != other.hashes.getLong(i))
-            {
-                return firstEventSeq + i;
-            }
-        }
-        return hashes.size() == other.hashes.size() ? -1 : firstEventSeq + common;
+        return IntStream.range(0, common).filter(i -> hashes.getLong(i) != other.hashes.getLong(i))
+            .mapToLong(i -> firstEventSeq + i).findFirst()
+            .orElse(hashes.size() == other.hashes.size() ? -1 : firstEventSeq + common);
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static io.gavel.chaos.fault.FaultException.attempt;
@@ -108,15 +109,9 @@ public final class BridgedNetwork implements AutoCloseable
     {
         final String addresses = SystemCommand.run("ip", "-4", "-o", "address");
         final int start = (int)(ProcessHandle.current().pid() % SUBNETS);
-        for (int i = 0; i < SUBNETS; i++)
-        {
-            final String candidate = "10.231." + (start + i) % SUBNETS + ".";
-            if (!addresses.contains(candidate))
-            {
-                return candidate;
-            }
-        }
-        throw new FaultException("all networks of 10.231.0.0/16 are in use");
+        return IntStream.range(0, SUBNETS).mapToObj(i -> "10.231." + (start + i) % SUBNETS + ".")
+            .filter(candidate -> !addresses.contains(candidate)).findFirst()
+            .orElseThrow(() -> new FaultException("all networks of 10.231.0.0/16 are in use"));
     }
 
     private void connect()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static io.gavel.chaos.fault.FaultException.attempt;
 
@@ -73,14 +74,9 @@ final class SystemCommand
         {
             return Optional.of("who runs this process can't be told: " + e.getMessage());
         }
-        for (final String command : commands)
-        {
-            if (PLACES.stream().noneMatch(place -> Files.isExecutable(place.resolve(command))))
-            {
-                return Optional.of(purpose + " need the command " + command + ", which is not installed");
-            }
-        }
-        return Optional.empty();
+        return Stream.of(commands)
+            .filter(command -> PLACES.stream().noneMatch(place -> Files.isExecutable(place.resolve(command))))
+            .findFirst().map(command -> purpose + " need the command " + command + ", which is not installed");
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** What the copying of the log and the snapshots tells. Any thread may use it. */
 final class BackupProgress implements ClusterBackupEventsListener
@@ -85,15 +86,10 @@ final class BackupProgress implements ClusterBackupEventsListener
      */
     void read(final RecordingLog recordingLog)
     {
-        final TreeSet<Long> positions = new TreeSet<>();
-        for (final RecordingLog.Entry entry : recordingLog.entries())
-        {
-            if (RecordingLog.ENTRY_TYPE_SNAPSHOT == entry.type && entry.isValid &&
-                ConsensusModule.Configuration.SERVICE_ID == entry.serviceId)
-            {
-                positions.add(entry.logPosition);
-            }
-        }
+        final TreeSet<Long> positions = recordingLog.entries().stream()
+            .filter(entry -> RecordingLog.ENTRY_TYPE_SNAPSHOT == entry.type && entry.isValid)
+            .filter(entry -> ConsensusModule.Configuration.SERVICE_ID == entry.serviceId)
+            .map(entry -> entry.logPosition).collect(Collectors.toCollection(TreeSet::new));
         snapshotPositions = List.copyOf(positions);
     }
 

@@ -48,7 +48,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +55,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The contexts of the driver, the archive, the consensus module and the service container, from a node's settings. */
@@ -326,14 +326,9 @@ public final class NodeContexts
 
     public EventPeers eventPeers()
     {
-        final List<String> channels = new ArrayList<>();
-        for (final Members.Node node : context.members().nodes())
-        {
-            if (node.nodeId() != context.node().nodeId())
-            {
-                channels.add(UDP + node.archiveEndpoint());
-            }
-        }
+        final List<String> channels = context.members().nodes().stream()
+            .filter(node -> node.nodeId() != context.node().nodeId())
+            .map(node -> UDP + node.archiveEndpoint()).toList();
         return new EventPeers(channels, AeronArchive.Configuration.controlStreamId(),
             UDP + context.node().host() + ":0", context.timeouts().eventRefillNs(),
             ArchiveCredentials.ofNode(context.operatorVerifier()));
@@ -361,16 +356,9 @@ public final class NodeContexts
 
     private static String clusterMembers(final Members members)
     {
-        final StringBuilder text = new StringBuilder();
-        for (final Members.Node node : members.nodes())
-        {
-            text.append(node.nodeId()).append(',')
-                .append(node.ingressEndpoint()).append(',')
-                .append(node.consensusEndpoint()).append(',')
-                .append(node.logEndpoint()).append(',')
-                .append(node.catchupEndpoint()).append(',')
-                .append(node.archiveEndpoint()).append('|');
-        }
-        return text.toString();
+        return members.nodes().stream()
+            .map(node -> node.nodeId() + "," + String.join(",", node.ingressEndpoint(), node.consensusEndpoint(),
+                node.logEndpoint(), node.catchupEndpoint(), node.archiveEndpoint()) + "|")
+            .collect(Collectors.joining());
     }
 }

@@ -1,5 +1,7 @@
 package io.gavel.cluster.config;
 
+import java.util.stream.Stream;
+
 /**
  * The settings of a node: the key in the configuration file and of the system property, the kind of its value, and its
  * default in each profile. The comments are the text of docs/reference/configuration.md.
@@ -191,14 +193,7 @@ public enum NodeSetting
     /** The setting of a key: null where there is none. */
     public static NodeSetting byKey(final String key)
     {
-        for (final NodeSetting setting : values())
-        {
-            if (setting.key.equals(key))
-            {
-                return setting;
-            }
-        }
-        return null;
+        return Stream.of(values()).filter(setting -> setting.key.equals(key)).findFirst().orElse(null);
     }
 
     /** The known key that is most like a wrong one: the setting with the fewest edits between the keys. */

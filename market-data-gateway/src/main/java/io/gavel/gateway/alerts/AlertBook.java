@@ -37,12 +37,8 @@ final class AlertBook
     void add(final Condition stored, final long id)
     {
         final Condition condition = current(stored);
-        SortedPairs[] levels = instruments.get(condition.instrumentId());
-        if (null == levels)
-        {
-            levels = new SortedPairs[Kind.MOVES.ordinal() + 2 * WINDOWS];
-            instruments.put(condition.instrumentId(), levels);
-        }
+        final SortedPairs[] levels = instruments.computeIfAbsent(
+            condition.instrumentId(), (int key) -> new SortedPairs[Kind.MOVES.ordinal() + 2 * WINDOWS]);
         final int index = index(condition.kind(), condition.minutes());
         if (null == levels[index])
         {

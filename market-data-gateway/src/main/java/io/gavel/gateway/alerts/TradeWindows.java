@@ -214,12 +214,8 @@ final class TradeWindows
 
     void onTrade(final int instrumentId, final Trade trade)
     {
-        Window[] ofInstrument = windows.get(instrumentId);
-        if (null == ofInstrument)
-        {
-            ofInstrument = Condition.WINDOWS_MINUTES.stream().map(Window::new).toArray(Window[]::new);
-            windows.put(instrumentId, ofInstrument);
-        }
+        final Window[] ofInstrument = windows.computeIfAbsent(
+            instrumentId, (int id) -> Condition.WINDOWS_MINUTES.stream().map(Window::new).toArray(Window[]::new));
         for (final Window window : ofInstrument)
         {
             window.add(trade);

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The line of a CSV file that names its columns.
@@ -101,15 +102,8 @@ record CsvHeader(int line, char separator, List<String> names, Map<String, Integ
     /** The named columns that the reader does not know. */
     List<String> others()
     {
-        final List<String> others = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++)
-        {
-            if (!names.get(i).isEmpty() && !indexes.containsValue(i))
-            {
-                others.add(names.get(i));
-            }
-        }
-        return others;
+        return IntStream.range(0, names.size()).filter(i -> !indexes.containsValue(i)).mapToObj(names::get)
+            .filter(name -> !name.isEmpty()).toList();
     }
 
     private long known()

@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A log that is longer than one file, with two snapshots behind the first one, purged under load.
@@ -61,21 +61,15 @@ record PurgedLog(long olderSnapshot)
     /** Lets the log reach a position. Orders are short and calendars long: these fill a file in seconds. */
     static void growTo(final DrillStage stage, final long longEnough) throws Exception
     {
-        final TreeSet<LocalDate> holidays = new TreeSet<>();
-        for (int i = 0; i < HOLIDAYS; i++)
-        {
-            holidays.add(LocalDate.of(2030, 1, 1).plusDays(i));
-        }
+        final LocalDate first = LocalDate.of(2030, 1, 1);
+        final TreeSet<LocalDate> holidays = new TreeSet<>(first.datesUntil(first.plusDays(HOLIDAYS)).toList());
         final TradingHours hours = new TradingHours(ZoneId.of("America/New_York"), TradingHours.Times.DEFAULT,
             EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY), holidays, new TreeMap<>());
         final DayDesk day = stage.load().operator().operator().because("drill").day();
         while (stage.status(stage.awaitLeader()).commitPosition() < longEnough)
         {
-            final List<CompletableFuture<AdminReport>> batch = new ArrayList<>();
-            for (int i = 0; i < BATCH; i++)
-            {
-                batch.add(day.setCalendar(GROUP, hours));
-            }
+            final List<CompletableFuture<AdminReport>> batch =
+                Stream.generate(() -> day.setCalendar(GROUP, hours)).limit(BATCH).toList();
             for (final CompletableFuture<AdminReport> answer : batch)
             {
                 VenueOptions.done(answer);

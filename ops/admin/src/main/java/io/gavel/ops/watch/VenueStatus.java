@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What every part of a venue told about itself.
@@ -150,16 +151,10 @@ public record VenueStatus(
     /** The nodes that do not answer. */
     public List<String> unreachable()
     {
-        final List<String> names = new ArrayList<>();
-        for (int i = 0; i < nodes.size(); i++)
-        {
-            if (nodes.get(i).isEmpty())
-            {
-                names.add("node " + i + " (" + members.nodes().get(i).host() + ":" +
-                    members.nodes().get(i).basePort() + ")");
-            }
-        }
-        return names;
+        return IntStream.range(0, nodes.size()).filter(i -> nodes.get(i).isEmpty())
+            .mapToObj(i -> "node " + i + " (" + members.nodes().get(i).host() + ":" +
+                members.nodes().get(i).basePort() + ")")
+            .collect(Collectors.toList());
     }
 
     /**

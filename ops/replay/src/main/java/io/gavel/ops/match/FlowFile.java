@@ -10,6 +10,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reads an order flow, one command at a time. Values that are well-formed but that no order may have (a price of 0, an
@@ -110,14 +111,8 @@ public final class FlowFile implements Closeable
         final CsvRow row, final String column, final E[] choices, final String expected) throws TextException
     {
         final String text = row.text(column);
-        for (final E choice : choices)
-        {
-            if (choice.name().equalsIgnoreCase(text))
-            {
-                return choice;
-            }
-        }
-        throw row.wrong(column, expected);
+        return Stream.of(choices).filter(choice -> choice.name().equalsIgnoreCase(text)).findFirst()
+            .orElseThrow(() -> row.wrong(column, expected));
     }
 
     private static String name(final CsvRow row, final String column) throws TextException

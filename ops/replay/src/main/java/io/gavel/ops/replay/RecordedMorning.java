@@ -113,14 +113,9 @@ public record RecordedMorning(
      */
     public long tickSizeMinor()
     {
-        for (final ReplayStep step : steps)
-        {
-            if (step instanceof ReplayStep.Enter enter && enter.priceMinor() % TICK_CENT_MINOR != 0)
-            {
-                return TICK_FINEST_MINOR;
-            }
-        }
-        return TICK_CENT_MINOR;
+        final boolean hasFinerPrice = steps.stream()
+            .anyMatch(step -> step instanceof ReplayStep.Enter enter && enter.priceMinor() % TICK_CENT_MINOR != 0);
+        return hasFinerPrice ? TICK_FINEST_MINOR : TICK_CENT_MINOR;
     }
 
     /**

@@ -23,6 +23,8 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The demo's other venues. Each has one node, a gateway that sends ITCH, a market maker and a taker. */
 final class DemoVenues implements AutoCloseable
@@ -106,12 +108,9 @@ final class DemoVenues implements AutoCloseable
     /** A line for each, with its directory. */
     String describe()
     {
-        final StringBuilder text = new StringBuilder();
-        for (int i = 0; i < venues.size(); i++)
-        {
-            text.append(String.format("  %-10s %s\n", NAMES.get(i), venues.get(i).directory()));
-        }
-        return text.toString();
+        return IntStream.range(0, venues.size())
+            .mapToObj(i -> String.format("  %-10s %s\n", NAMES.get(i), venues.get(i).directory()))
+            .collect(Collectors.joining());
     }
 
     /** Why a trader no longer trades; null where all do. */
