@@ -316,12 +316,6 @@ public final class GavelNode implements AutoCloseable
         return 0 == terminated.getCount();
     }
 
-    /** Lets {@link #awaitTermination()} return. */
-    void terminate()
-    {
-        terminated.countDown();
-    }
-
     /** Why the node ended: null where nothing failed. */
     public Throwable failure()
     {

@@ -190,11 +190,6 @@ public final class BrokerProcess implements AutoCloseable
             .await(() -> tail.lastToken().equals(token));
     }
 
-    Journal journal()
-    {
-        return journal;
-    }
-
     int unanswered()
     {
         return tail.unanswered();

@@ -111,12 +111,6 @@ public final class OpenSessions
         open = count;
     }
 
-    /** How many are open: as the service has read the log. */
-    int open()
-    {
-        return open;
-    }
-
     /** How many may be open. */
     public int capacity()
     {
