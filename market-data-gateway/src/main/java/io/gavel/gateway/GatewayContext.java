@@ -227,16 +227,10 @@ public final class GatewayContext
     public GatewayContext conclude()
     {
         final String memberText = properties.getProperty(MEMBERS, "");
-        try
-        {
-            final boolean hasNoNodes = null != events || memberText.isBlank() && !settings.text(FEEDS, "").isEmpty();
-            members = hasNoNodes ? null : Members.parse(memberText);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new GatewayConfigurationException(
-                MEMBERS + "='" + memberText + "': " + e.getMessage() + "; name every node of the venue", e);
-        }
+        final boolean hasNoNodes = null != events || memberText.isBlank() && !settings.text(FEEDS, "").isEmpty();
+        members = Settings.parsed(() -> hasNoNodes ? null : Members.parse(memberText),
+            e -> new GatewayConfigurationException(
+                MEMBERS + "='" + memberText + "': " + e.getMessage() + "; name every node of the venue", e));
         settings.check(!httpHost().isEmpty(), HTTP_HOST, "an address of this machine");
         historyDays = settings.number(HISTORY_DAYS, 30, 0, 99_999, "0 (for ever) to 99999 days");
         historyBytes = historyBytes(settings.text(HISTORY_SIZE, ""));
@@ -255,15 +249,10 @@ public final class GatewayContext
             throw new GatewayConfigurationException(DATA_DIR + "='" + dataDir +
                 "' cannot be written to (" + reason(e) + "): name another directory, or change its owner", e);
         }
-        try
-        {
-            final String given = settings.text(CONSUMER, "");
-            consumer = ConsumerPlace.nameOf(given.isEmpty() ? null : given, "market-data", dataDir);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new GatewayConfigurationException(CONSUMER + ": " + e.getMessage(), e);
-        }
+        final String given = settings.text(CONSUMER, "");
+        consumer = Settings.parsed(
+            () -> ConsumerPlace.nameOf(given.isEmpty() ? null : given, "market-data", dataDir),
+            e -> new GatewayConfigurationException(CONSUMER + ": " + e.getMessage(), e));
         final String aeronText = settings.text(AERON_DIR, "");
         aeronDir = aeronText.isEmpty() ? "" : path(AERON_DIR, "").toString();
         final String[] names = aeronText.isEmpty() ? null : new File(aeronDir).list();
@@ -292,16 +281,11 @@ public final class GatewayContext
 
     private ArchiveCredentials followerCredentials()
     {
-        try
-        {
-            return ArchiveCredentials.ofFollower(
-                properties.getProperty(FOLLOWER_KEY, System.getenv(ArchiveCredentials.FOLLOWER_KEY_VARIABLE)));
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new GatewayConfigurationException(
-                FOLLOWER_KEY + " or " + ArchiveCredentials.FOLLOWER_KEY_VARIABLE + ": " + e.getMessage(), e);
-        }
+        return Settings.parsed(
+            () -> ArchiveCredentials.ofFollower(
+                properties.getProperty(FOLLOWER_KEY, System.getenv(ArchiveCredentials.FOLLOWER_KEY_VARIABLE))),
+            e -> new GatewayConfigurationException(
+                FOLLOWER_KEY + " or " + ArchiveCredentials.FOLLOWER_KEY_VARIABLE + ": " + e.getMessage(), e));
     }
 
     ArchiveCredentials credentials()
@@ -433,14 +417,8 @@ public final class GatewayContext
 
     private static long historyBytes(final String text)
     {
-        try
-        {
-            return text.isEmpty() ? Retention.NOT_GIVEN : Retention.parseSize(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new GatewayConfigurationException(HISTORY_SIZE + "=" + e.getMessage(), e);
-        }
+        return Settings.parsed(() -> text.isEmpty() ? Retention.NOT_GIVEN : Retention.parseSize(text),
+            e -> new GatewayConfigurationException(HISTORY_SIZE + "=" + e.getMessage(), e));
     }
 
     private void checkUrl(final String key)

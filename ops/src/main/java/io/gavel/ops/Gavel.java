@@ -91,6 +91,7 @@ import io.gavel.ops.watch.SnapshotCommand;
 import io.gavel.ops.watch.StatusCommand;
 import io.gavel.ops.watch.TopCommand;
 import io.gavel.ops.watch.TradesCommand;
+import io.gavel.settings.Settings;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -311,14 +312,8 @@ public final class Gavel implements Runnable
     {
         return text ->
         {
-            try
-            {
-                return parser.apply(text);
-            }
-            catch (final IllegalArgumentException e)
-            {
-                throw new TypeConversionException("'" + text + "' is " + otherwise);
-            }
+            return Settings.parsed(() -> parser.apply(text),
+                e -> new TypeConversionException("'" + text + "' is " + otherwise));
         };
     }
 

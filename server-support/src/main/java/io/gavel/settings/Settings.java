@@ -10,6 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Reads values by their keys, without the spaces around them. Their owner words each refusal. */
@@ -55,6 +57,20 @@ public final class Settings
                 e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
             throw failure.apply(
                 kind + " " + file + " cannot be read (" + reason + "): give the path of a readable properties file", e);
+        }
+    }
+
+    /** What a parser makes of a value. The refusal puts the parser's complaint into the owner's words. */
+    public static <T> T parsed(
+        final Supplier<T> parser, final Function<IllegalArgumentException, RuntimeException> refusal)
+    {
+        try
+        {
+            return parser.get();
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw refusal.apply(e);
         }
     }
 

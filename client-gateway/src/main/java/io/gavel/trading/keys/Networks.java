@@ -1,5 +1,6 @@
 package io.gavel.trading.keys;
 
+import io.gavel.settings.Settings;
 import io.netty.util.NetUtil;
 import org.eclipse.jetty.util.InetAddressPattern;
 
@@ -26,14 +27,7 @@ public final class Networks implements Predicate<InetAddress>
         {
             throw new IllegalArgumentException(wrong);
         }
-        try
-        {
-            return InetAddressPattern.from(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new IllegalArgumentException(wrong, e);
-        }
+        return Settings.parsed(() -> InetAddressPattern.from(text), e -> new IllegalArgumentException(wrong, e));
     }
 
     @Override

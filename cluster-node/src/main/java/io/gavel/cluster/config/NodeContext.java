@@ -128,14 +128,9 @@ public final class NodeContext
         profile = NodeProfile.SMALL;
         profile = text(NodeSetting.PROFILE).oneOf(NodeProfile.class);
         concludeMembers();
-        try
-        {
-            operatorVerifier = ScramSha256.Verifier.parse(text(NodeSetting.OPERATOR_VERIFIER).text());
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new ConfigurationException(NodeSetting.OPERATOR_VERIFIER.key() + ": " + e.getMessage(), e);
-        }
+        operatorVerifier = Settings.parsed(
+            () -> ScramSha256.Verifier.parse(text(NodeSetting.OPERATOR_VERIFIER).text()),
+            e -> new ConfigurationException(NodeSetting.OPERATOR_VERIFIER.key() + ": " + e.getMessage(), e));
         followerKeys = new FollowerKeys(
             operatorVerifier, followerKey(NodeSetting.FOLLOWER_KEY), followerKey(NodeSetting.PREVIOUS_FOLLOWER_KEY));
         timeouts = NodeTimeouts.conclude(this);
@@ -167,15 +162,8 @@ public final class NodeContext
     private void concludeMembers()
     {
         final String text = text(NodeSetting.MEMBERS).text();
-        try
-        {
-            members = Members.parse(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new ConfigurationException(
-                NodeSetting.MEMBERS.key() + "=" + text + ": " + e.getMessage(), e);
-        }
+        members = Settings.parsed(() -> Members.parse(text),
+            e -> new ConfigurationException(NodeSetting.MEMBERS.key() + "=" + text + ": " + e.getMessage(), e));
         copiesFrom = optionalMembers(NodeSetting.COPIES_FROM);
         standby = optionalMembers(NodeSetting.STANDBY);
         nodeId = text(NodeSetting.NODE_ID).integer(0, Integer.MAX_VALUE);
@@ -190,14 +178,8 @@ public final class NodeContext
     private Members optionalMembers(final NodeSetting setting)
     {
         final String text = text(setting).text();
-        try
-        {
-            return text.isEmpty() ? Members.NONE : Members.parse(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new ConfigurationException(setting.key() + "=" + text + ": " + e.getMessage(), e);
-        }
+        return Settings.parsed(() -> text.isEmpty() ? Members.NONE : Members.parse(text),
+            e -> new ConfigurationException(setting.key() + "=" + text + ": " + e.getMessage(), e));
     }
 
     String both(final NodeSetting a, final NodeSetting b)

@@ -67,15 +67,8 @@ final class SettingText
 
     long limit(final ToLongFunction<String> parser, final long min, final String minText)
     {
-        final long value;
-        try
-        {
-            value = parser.applyAsLong(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new ConfigurationException(setting.key() + "=" + text + " can't be read: " + e.getMessage(), e);
-        }
+        final long value = Settings.parsed(() -> parser.applyAsLong(text),
+            e -> new ConfigurationException(setting.key() + "=" + text + " can't be read: " + e.getMessage(), e));
         if (value < min)
         {
             throw new ConfigurationException(setting.key() + "=" + text + " is too small: expected " + minText +

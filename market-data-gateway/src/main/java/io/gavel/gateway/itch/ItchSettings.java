@@ -206,14 +206,8 @@ public final class ItchSettings
 
     private IpSubnetFilterRule network(final String text)
     {
-        try
-        {
-            return new IpSubnetFilterRule(text, IpFilterRuleType.ACCEPT);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw settings.wrong(REQUEST_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8");
-        }
+        return Settings.parsed(() -> new IpSubnetFilterRule(text, IpFilterRuleType.ACCEPT),
+            e -> settings.wrong(REQUEST_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8"));
     }
 
     private long storeBytes(final String text)

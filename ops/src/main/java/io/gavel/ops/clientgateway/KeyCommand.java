@@ -17,6 +17,7 @@ import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.KeyRights;
+import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.EnumNames;
@@ -164,15 +165,10 @@ public final class KeyCommand extends CommandGroup
         private NewKey make(final String material, final int ownerId)
         {
             final KeyRights keyRights = KeyRights.valueOf(rights.name());
-            try
-            {
-                return publicKey != null ? NewKey.ed25519(material, ownerId, keyRights, expireTime, addresses) :
-                    NewKey.hmac(material, ownerId, keyRights, expireTime, addresses);
-            }
-            catch (final IllegalArgumentException e)
-            {
-                throw output.wrongArgument(e.getMessage());
-            }
+            return Settings.parsed(
+                () -> publicKey != null ? NewKey.ed25519(material, ownerId, keyRights, expireTime, addresses) :
+                    NewKey.hmac(material, ownerId, keyRights, expireTime, addresses),
+                e -> output.wrongArgument(e.getMessage()));
         }
 
         private String readPublicKey()

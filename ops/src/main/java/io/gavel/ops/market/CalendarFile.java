@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.client.TradingHours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -92,15 +93,10 @@ record CalendarFile(String name, JsonNode root)
         {
             throw wrong(name + ": zone: expected the name of a time zone, such as \"America/New_York\"", null);
         }
-        try
-        {
-            return new TradingHours(
-                zone(root.path("zone").textValue(), name + ": zone"), times(), weekdays(), holidays(), halfDays());
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw wrong(name + ": " + e.getMessage(), e);
-        }
+        return Settings.parsed(
+            () -> new TradingHours(
+                zone(root.path("zone").textValue(), name + ": zone"), times(), weekdays(), holidays(), halfDays()),
+            e -> wrong(name + ": " + e.getMessage(), e));
     }
 
     private TradingHours.Times times()

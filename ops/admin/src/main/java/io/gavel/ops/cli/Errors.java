@@ -3,6 +3,7 @@ package io.gavel.ops.cli;
 import io.gavel.client.InvalidOrderException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.UnknownSymbolException;
+import io.gavel.settings.Settings;
 import io.gavel.text.TextException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -52,14 +53,7 @@ public final class Errors
     /** Reads an argument for picocli, which shows the message of a refusal only if it is of its own type. */
     public static <T> T converted(final String text, final Function<String, T> parser)
     {
-        try
-        {
-            return parser.apply(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new TypeConversionException(e.getMessage());
-        }
+        return Settings.parsed(() -> parser.apply(text), e -> new TypeConversionException(e.getMessage()));
     }
 
     /** What was meant, where picocli knows something that looks like it. */

@@ -3,6 +3,7 @@ package io.gavel.ops.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.settings.Settings;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -101,14 +102,7 @@ public final class Output
     /** What is made of an argument. An {@link IllegalArgumentException} refuses it, and {@code given} names it. */
     public <T> T checked(final String given, final Supplier<T> reading)
     {
-        try
-        {
-            return reading.get();
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw wrongArgument(given + ": " + e.getMessage());
-        }
+        return Settings.parsed(reading, e -> wrongArgument(given + ": " + e.getMessage()));
     }
 
     /** An empty document: to fill. */

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.format.UnknownFormatException;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -227,14 +228,8 @@ public record VenueFile(
 
     private static URI uri(final String key, final String text)
     {
-        try
-        {
-            return text == null ? null : URI.create(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new IllegalArgumentException(key + "=" + text + ": expected http://host:port/", e);
-        }
+        return Settings.parsed(() -> text == null ? null : URI.create(text),
+            e -> new IllegalArgumentException(key + "=" + text + ": expected http://host:port/", e));
     }
 
     /**
