@@ -42,10 +42,8 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
         body.properties().forEach(field ->
         {
             final Topic topic = oneOf("topic", field.getKey(), topics);
-            if (!field.getValue().isArray())
-            {
-                throw ApiException.invalidParameter(topic + ": expected a list of channels, such as [\"EMAIL\"]");
-            }
+            ApiException.check(field.getValue().isArray(),
+                topic + ": expected a list of channels, such as [\"EMAIL\"]");
             field.getValue().forEach(channel -> choices.computeIfAbsent(topic, none -> EnumSet.noneOf(Channel.class))
                 .add(oneOf("channel", channel.asText(), settings.channels())));
         });
@@ -64,11 +62,8 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     {
         require(Channel.EMAIL);
         final String text = text(only(body, "address"), "address").strip();
-        if (text.length() > ADDRESS_LENGTH_MAX || !ADDRESS.matcher(text).matches())
-        {
-            throw ApiException.invalidParameter(
-                "address: expected one e-mail address in ASCII, such as ann@example.com");
-        }
+        ApiException.check(text.length() <= ADDRESS_LENGTH_MAX && ADDRESS.matcher(text).matches(),
+            "address: expected one e-mail address in ASCII, such as ann@example.com");
 
         final Contacts.Address address = new Contacts.Address(text, Texts.random(), clock.millis(), false);
         final Contacts changed = Contacts.change(sql, person, contacts ->
@@ -184,11 +179,8 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     {
         final JsonNode given = only(body, "keepOldSeconds").path("keepOldSeconds");
         final long seconds = given.isMissingNode() ? DAY_MS / 1_000 : given.isInt() ? given.intValue() : -1;
-        if (seconds < 0 || seconds > OLD_SECRET_SECONDS_MAX)
-        {
-            throw ApiException.invalidParameter(
-                "keepOldSeconds: expected a whole number from 0 to " + OLD_SECRET_SECONDS_MAX);
-        }
+        ApiException.check(seconds >= 0 && seconds <= OLD_SECRET_SECONDS_MAX,
+            "keepOldSeconds: expected a whole number from 0 to " + OLD_SECRET_SECONDS_MAX);
         return Contacts.change(sql, person, contacts ->
         {
             contacts.secretGeneration++;
@@ -219,10 +211,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
 
     private static String text(final JsonNode body, final String name)
     {
-        if (!body.path(name).isTextual())
-        {
-            throw ApiException.invalidParameter(name + " is missing, or is not a string");
-        }
+        ApiException.check(body.path(name).isTextual(), name + " is missing, or is not a string");
         return body.path(name).textValue();
     }
 }

@@ -128,11 +128,8 @@ public final class Poster implements Post
         check(field, url, lengthMax);
         final String host = URI.create(url).getHost();
         final InetAddress numbers = NetUtil.createInetAddressFromIpAddressString(host);
-        if (null != numbers && !isAllowed(new InetSocketAddress(numbers, 0), rules(allowedNetworks)))
-        {
-            throw ApiException.invalidParameter(
-                field + ": " + host + " is a local or private address, which the operator has not allowed");
-        }
+        ApiException.check(null == numbers || isAllowed(new InetSocketAddress(numbers, 0), rules(allowedNetworks)),
+            field + ": " + host + " is a local or private address, which the operator has not allowed");
     }
 
     private static boolean isAllowed(final InetSocketAddress address, final List<IpSubnetFilterRule> allowed)

@@ -67,7 +67,7 @@ final class Activities
         isAscending = "asc".equals(url.choice("direction", "desc", "asc"));
         direction = isAscending ? LOG_ORDER : LOG_ORDER.reversed();
         pageSize = url.count("page_size", PAGE_MAX, PAGE_MAX);
-        Parameters.check(!url.has("date") || !url.has("after") && !url.has("until"), "give date, or after and until");
+        ApiException.check(!url.has("date") || !url.has("after") && !url.has("until"), "give date, or after and until");
         final List<String> named = url.list("activity_types");
         final String category = url.choice("category", "all", "trade_activity", "non_trade_activity");
         types = Stream.concat(OF_TRADES.stream(), url.has("order_id") ? Stream.empty() : OF_MOVEMENTS.stream())

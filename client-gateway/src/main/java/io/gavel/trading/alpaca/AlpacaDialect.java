@@ -135,7 +135,7 @@ public final class AlpacaDialect implements Dialect
 
     private Parameters url(final Context context, final String... names)
     {
-        Parameters.check(Requests.isBlank(requests.body(context)), "expected no body: put parameters into the URL");
+        ApiException.check(Requests.isBlank(requests.body(context)), "expected no body: put parameters into the URL");
         return Parameters.ofUrl(context, names);
     }
 

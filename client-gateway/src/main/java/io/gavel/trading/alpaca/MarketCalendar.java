@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import static io.gavel.gateway.republish.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
-import static io.gavel.trading.alpaca.Parameters.check;
 
 /**
  * The endpoints {@code /v2/clock} and {@code /v2/calendar}. Alpaca has one calendar, the stock market's.

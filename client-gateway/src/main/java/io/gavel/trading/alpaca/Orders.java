@@ -21,10 +21,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import static io.gavel.gateway.republish.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.name;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
 import static io.gavel.trading.alpaca.AlpacaJson.unprocessable;
-import static io.gavel.trading.alpaca.Parameters.check;
 
 /** The endpoints under {@code /v2/orders}. */
 final class Orders

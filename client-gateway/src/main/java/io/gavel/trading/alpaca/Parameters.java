@@ -24,6 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
+import static io.gavel.gateway.republish.ApiException.check;
+
 /** The fields of a JSON body or a query. What is absent reads as null, what is wrong throws an ApiException. */
 final class Parameters
 {
@@ -65,14 +67,6 @@ final class Parameters
         context.queryParamMap().forEach((name, values) -> fields.put(name, String.join(",", values)));
         context.pathParamMap().forEach(fields::put);
         return new Parameters(fields);
-    }
-
-    static void check(final boolean isValid, final String expectation)
-    {
-        if (!isValid)
-        {
-            throw ApiException.invalidParameter(expectation);
-        }
     }
 
     /** Refuses the fields that nobody has read: an instruction that is passed over silently could cost money. */

@@ -26,11 +26,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
+import static io.gavel.gateway.republish.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.decimal;
 import static io.gavel.trading.alpaca.AlpacaJson.notFound;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
 import static io.gavel.trading.alpaca.AlpacaJson.quotient;
-import static io.gavel.trading.alpaca.Parameters.check;
 
 /** The endpoints {@code /v2/account} and {@code /v2/positions}: the balances of a cash account, at the last prices. */
 final class Portfolio

@@ -25,10 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
+import static io.gavel.gateway.republish.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.decimal;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
 import static io.gavel.trading.alpaca.AlpacaJson.time;
-import static io.gavel.trading.alpaca.Parameters.check;
 
 /** One connection to the stream {@code trade_updates}. Its frames are binary, as Alpaca's are, and hold JSON. */
 final class TradeUpdates implements AccountListener

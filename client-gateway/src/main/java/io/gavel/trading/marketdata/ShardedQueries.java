@@ -215,10 +215,7 @@ public final class ShardedQueries
         }
         final Map<Integer, String> symbols = Stream.of(request.text("symbols").split(",", -1))
             .collect(Collectors.groupingBy(gateways::shardOf, TreeMap::new, Collectors.joining(",")));
-        if (symbols.containsValue(""))
-        {
-            throw ApiException.invalidParameter("symbol is missing: name one of GET /v1/instruments");
-        }
+        ApiException.check(!symbols.containsValue(""), "symbol is missing: name one of GET /v1/instruments");
         return all(symbols.keySet(), id -> ask(id, request.with("symbols", symbols.get(id)))).thenApply(parts ->
         {
             parts.forEach(Part::answer);

@@ -190,10 +190,8 @@ public final class NotifierRoutes implements Dialect
 
     private static void requireNoQuery(final Context context)
     {
-        if (null != context.queryString() && !context.queryString().isEmpty())
-        {
-            throw ApiException.invalidParameter("this request has no parameters");
-        }
+        ApiException.check(null == context.queryString() || context.queryString().isEmpty(),
+            "this request has no parameters");
     }
 
     private CompletableFuture<?> list(final AlertCall call)
@@ -221,10 +219,7 @@ public final class NotifierRoutes implements Dialect
     private CompletableFuture<?> token(final AlertCall call)
     {
         requireNoQuery(call.context);
-        if (!Requests.isBlank(call.body))
-        {
-            throw ApiException.invalidParameter("this request has no body");
-        }
+        ApiException.check(Requests.isBlank(call.body), "this request has no body");
         return CompletableFuture.completedFuture(Map.of("token", pass(call, Passes.Scope.STREAM)));
     }
 

@@ -63,10 +63,7 @@ final class PrivateStream implements Consumer<String>, AccountListener
     private CompletableFuture<Void> logOn(final String message)
     {
         final Logon asked = TradingJson.read(message.getBytes(StandardCharsets.UTF_8), Logon.class);
-        if (logon != null || !"logon".equals(asked.op))
-        {
-            throw ApiException.invalidParameter("expected one message, with the op logon");
-        }
+        ApiException.check(logon == null && "logon".equals(asked.op), "expected one message, with the op logon");
         logon = asked;
         seq = asked.afterSeq == null ? 0 : asked.afterSeq;
         final Key key = signed.check(new SignedRequests.Proof(asked.key, asked.time, asked.signature),

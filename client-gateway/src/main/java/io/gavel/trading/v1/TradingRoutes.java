@@ -381,10 +381,8 @@ public final class TradingRoutes implements Dialect
     private CompletableFuture<?> transfer(final Call call)
     {
         final TransferRequest asked = call.body(TransferRequest.class);
-        if (required("requestKey", asked.requestKey) < 1)
-        {
-            throw ApiException.invalidParameter("requestKey: expected a number above 0, a new one for each transfer");
-        }
+        ApiException.check(required("requestKey", asked.requestKey) >= 1,
+            "requestKey: expected a number above 0, a new one for each transfer");
         return service.trading().transfer(call.participantId(), required("fromAccountId", asked.fromAccountId),
             required("toAccountId", asked.toAccountId), required("asset", asked.asset),
             required("amount", asked.amount), asked.requestKey).thenApply(balance -> Map.of("fromBalance", balance));

@@ -82,10 +82,7 @@ final class AlertRoutes
     {
         final String user = user(request);
         final String ended = request.text("ended");
-        if (!List.of("", "true", "false").contains(ended))
-        {
-            throw ApiException.invalidParameter("ended: expected true or false");
-        }
+        ApiException.check(List.of("", "true", "false").contains(ended), "ended: expected true or false");
         return ("true".equals(ended) ? alerts.alerts().ends(user, after(request), limit(request)) :
             alerts.alerts().triggers(
             user, after(request), limit(request), "DEAD".equals(request.text("webhook"))))
@@ -122,17 +119,11 @@ final class AlertRoutes
         final JsonNode body = request.body();
         final Kind kind = kind(text(body, "condition"));
         final int minutes = kind.hasWindow() ? (int)number(body, "minutes", 0, 0, Integer.MAX_VALUE) : 0;
-        if (kind.hasWindow() && !Condition.WINDOWS_MINUTES.contains(minutes))
-        {
-            throw ApiException.invalidParameter(
-                "minutes '" + minutes + "' is not known: expected one of " + Condition.WINDOWS_MINUTES);
-        }
+        ApiException.check(!kind.hasWindow() || Condition.WINDOWS_MINUTES.contains(minutes),
+            "minutes '" + minutes + "' is not known: expected one of " + Condition.WINDOWS_MINUTES);
         final String name = Kind.MOVES == kind ? "percent" : "price";
         final String level = text(body, name);
-        if (!DECIMAL.matcher(level).matches())
-        {
-            throw ApiException.invalidParameter(name + " is no decimal in a string, such as \"320.50\"");
-        }
+        ApiException.check(DECIMAL.matcher(level).matches(), name + " is no decimal in a string, such as \"320.50\"");
         final int pauseSeconds = (int)number(body, "pauseSeconds", 0, 0, PAUSE_SECONDS_MAX);
         final long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(republisher.clock().millis());
         final long expires = number(body, "expires", 0, nowSeconds, TimeUnit.NANOSECONDS.toSeconds(Long.MAX_VALUE));
@@ -174,10 +165,7 @@ final class AlertRoutes
         try
         {
             final BigDecimal value = new BigDecimal(level);
-            if (Kind.MOVES == kind && 0 == value.signum())
-            {
-                throw ApiException.invalidParameter("percent must be above zero");
-            }
+            ApiException.check(Kind.MOVES != kind || 0 != value.signum(), "percent must be above zero");
             return new Condition(instrument.instrumentId(), instrument.symbol(), kind, minutes, level, switch (kind)
             {
                 case MOVES -> value.multiply(BigDecimal.valueOf(Condition.PARTS_OF_PERCENT)).longValueExact();
@@ -202,10 +190,7 @@ final class AlertRoutes
         {
             return "";
         }
-        if (!node.isTextual())
-        {
-            throw ApiException.invalidParameter(name + " is not a string");
-        }
+        ApiException.check(node.isTextual(), name + " is not a string");
         return node.textValue();
     }
 

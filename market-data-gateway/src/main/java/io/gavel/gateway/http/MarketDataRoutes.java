@@ -492,15 +492,11 @@ final class MarketDataRoutes
         // A trading day may begin on the evening before its date.
         final long aheadSeconds = interval.isOfDays() ? TimeUnit.DAYS.toSeconds(1) : 0;
         final boolean isForward = "forward".equals(request.text("direction"));
-        if (!isForward && !List.of("", "backward").contains(request.text("direction")))
-        {
-            throw ApiException.invalidParameter("direction is not known: expected backward or forward");
-        }
+        ApiException.check(isForward || List.of("", "backward").contains(request.text("direction")),
+            "direction is not known: expected backward or forward");
         final boolean isAdjusted = "true".equals(request.text("adjusted"));
-        if (!isAdjusted && !List.of("", "false").contains(request.text("adjusted")))
-        {
-            throw ApiException.invalidParameter("adjusted is not known: expected true or false");
-        }
+        ApiException.check(isAdjusted || List.of("", "false").contains(request.text("adjusted")),
+            "adjusted is not known: expected true or false");
         final Json.Fields head = json -> json.writeStringField("interval", interval.text());
         return history(request, aheadSeconds, isForward, "candles", MarketJson::candle, head, (stored, span) ->
         {

@@ -103,10 +103,7 @@ public final class RestRequest
 
     private static String symbol(final String text, final boolean isConsolidated)
     {
-        if (text.isEmpty())
-        {
-            throw ApiException.invalidParameter("symbol is missing: name one of GET /v1/instruments");
-        }
+        ApiException.check(!text.isEmpty(), "symbol is missing: name one of GET /v1/instruments");
         final int lengthMax = symbolLengthMax(text, isConsolidated);
         if (text.length() > lengthMax)
         {

@@ -492,10 +492,8 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     private void onRequest(final StreamRequest request)
     {
-        if (0 == request.depth() && StreamFormat.JSON != format)
-        {
-            throw ApiException.invalidParameter("depth '0' does not fit a binary message: use JSON, or book.l3");
-        }
+        ApiException.check(0 != request.depth() || StreamFormat.JSON == format,
+            "depth '0' does not fit a binary message: use JSON, or book.l3");
         ask(request.isSubscribe() ?
             desk -> desk.subscribe(this, request.channel(), request.symbols(), request.depth(), request.intervalMs(),
                 request.epoch(), request.seq()) :

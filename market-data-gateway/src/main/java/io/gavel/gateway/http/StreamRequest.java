@@ -78,10 +78,7 @@ record StreamRequest(
         {
             node.forEach(each -> symbols.add(symbol(each.isTextual() ? each.textValue() : "", channel)));
         }
-        if (symbols.isEmpty())
-        {
-            throw ApiException.invalidParameter("symbols is neither \"all\" nor a list of symbols with one at least");
-        }
+        ApiException.check(!symbols.isEmpty(), "symbols is neither \"all\" nor a list of symbols with one at least");
         return symbols;
     }
 

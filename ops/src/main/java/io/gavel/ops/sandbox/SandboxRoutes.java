@@ -32,6 +32,8 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
+import static io.gavel.gateway.republish.ApiException.check;
+
 /** The routes that steer a sandbox. They ask for no key: the port is on loopback, and no web page may call them. */
 record SandboxRoutes(SandboxServer server, Requests requests, Executor steering) implements Dialect
 {
@@ -235,13 +237,5 @@ record SandboxRoutes(SandboxServer server, Requests requests, Executor steering)
     private static boolean areAbsent(final Object... fields)
     {
         return Stream.of(fields).allMatch(Objects::isNull);
-    }
-
-    private static void check(final boolean isRight, final String otherwise)
-    {
-        if (!isRight)
-        {
-            throw ApiException.invalidParameter(otherwise);
-        }
     }
 }

@@ -50,6 +50,15 @@ public class ApiException extends RuntimeException
         return new ApiException(400, "INVALID_PARAMETER", message);
     }
 
+    /** Refuses the request as {@link #invalidParameter} does, unless a parameter is valid. */
+    public static void check(final boolean isValid, final String message)
+    {
+        if (!isValid)
+        {
+            throw invalidParameter(message);
+        }
+    }
+
     /** The answer's body over HTTP: a problem document, as RFC 9457 has it. */
     public String problem()
     {

@@ -169,10 +169,7 @@ final class Call
     <E extends Enum<E>> E choice(final String name, final Class<E> type)
     {
         final List<String> choices = Field.choice(name, name, (Object[])type.getEnumConstants()).choices();
-        if (!choices.contains(text(name)))
-        {
-            throw ApiException.invalidParameter(name + ": expected one of " + choices);
-        }
+        ApiException.check(choices.contains(text(name)), name + ": expected one of " + choices);
         return Enum.valueOf(type, text(name));
     }
 

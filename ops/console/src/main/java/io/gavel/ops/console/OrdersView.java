@@ -169,15 +169,11 @@ final class OrdersView implements View
 
     private List<OrderLife> sides(final Call call, final long matchId) throws InterruptedException
     {
-        if (call.client().isSharded() && !call.has("shard"))
-        {
-            throw ApiException.invalidParameter("shard: expected that of the trade, as each counts its own");
-        }
+        ApiException.check(!call.client().isSharded() || call.has("shard"),
+            "shard: expected that of the trade, as each counts its own");
         final List<OrderLife> sides = find(call, new Wanted(0, null, 0, matchId, from(call))).orders();
-        if (sides.isEmpty() || sides.get(0).trade(matchId) == null)
-        {
-            throw ApiException.invalidParameter("trade " + matchId + " was not found, or is busted already");
-        }
+        ApiException.check(!sides.isEmpty() && sides.get(0).trade(matchId) != null,
+            "trade " + matchId + " was not found, or is busted already");
         // The command goes to the symbol's present shard, where another trade may have this number.
         if (call.client().shards().placement()
             .shardOf(sides.get(0).first().instrument()) != call.shardId(call.shardCount()))

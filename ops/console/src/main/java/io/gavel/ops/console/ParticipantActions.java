@@ -36,10 +36,7 @@ final class ParticipantActions
     {
         final Participant target = RiskActions.participant(call);
         final String password = call.secret(Field.PASSWORD);
-        if (!password.equals(call.secret(AGAIN)))
-        {
-            throw ApiException.invalidParameter("the two passwords differ");
-        }
+        ApiException.check(password.equals(call.secret(AGAIN)), "the two passwords differ");
         return call.plan(AccessChanges.password(Party.of(target), password.toCharArray()), null,
             outcome -> done(call, target, outcome));
     }

@@ -68,10 +68,7 @@ final class ReportsView implements View
         final List<String> kinds =
             Stream.concat(Stream.of(Kind.values()).map(Kind::label), Stream.of(Reconciliation.LABEL)).toList();
         final String kind = kind(call);
-        if (!kinds.contains(kind))
-        {
-            throw ApiException.invalidParameter("kind: expected one of " + kinds);
-        }
+        ApiException.check(kinds.contains(kind), "kind: expected one of " + kinds);
         kinds.forEach(each -> page.buttons(
             each.equals(kind) ? Cell.badge(words(each), Tone.PLAIN) : Cell.link(words(each), "reports", KIND, each)));
         final boolean isReconciliation = Reconciliation.LABEL.equals(kind);
