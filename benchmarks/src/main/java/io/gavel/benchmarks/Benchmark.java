@@ -56,11 +56,8 @@ public abstract class Benchmark extends GavelCommand
     {
         final Path where = (null == directory ? Path.of(System.getProperty("java.io.tmpdir")) : directory)
             .toAbsolutePath().normalize();
-        if (!Files.isDirectory(where) || !Files.isWritable(where))
-        {
-            throw output.wrongArgument(
-                option + " " + where + ": expected a directory that exists and may be written to");
-        }
+        output.refuseIf(!Files.isDirectory(where) || !Files.isWritable(where),
+            option + " " + where + ": expected a directory that exists and may be written to");
         return where;
     }
 }

@@ -90,10 +90,7 @@ public final class AlertsCommand extends Benchmark
         output.checkRange("--rate", rate, 1, RATE_MAX);
         output.checkRange("--seconds", seconds, 1, SECONDS_MAX);
         output.checkRange("--warm-up", warmUpSeconds, 1, SECONDS_MAX);
-        if (isPostgres && null != directory)
-        {
-            throw output.wrongArgument("--dir is for alerts in files: leave it out with --postgres");
-        }
+        output.refuseIf(isPostgres && null != directory, "--dir is for alerts in files: leave it out with --postgres");
         directory = writable("--dir", directory);
     }
 

@@ -36,10 +36,8 @@ public final class DayCommand extends Benchmark
     {
         check("--engine", engineCommands);
         check("--cluster", clusterCommands);
-        if (0 == engineCommands.signum() && 0 == clusterCommands.signum())
-        {
-            throw output.wrongArgument("--engine and --cluster are both 0: expected something to measure");
-        }
+        output.refuseIf(0 == engineCommands.signum() && 0 == clusterCommands.signum(),
+            "--engine and --cluster are both 0: expected something to measure");
         directory = writable("--dir", directory);
     }
 

@@ -66,10 +66,7 @@ public final class EngineCommand extends Benchmark
     {
         output.checkRange("--rounds", rounds, 1, ROUNDS_MAX);
         output.checkRange("--commands", commands, COMMANDS_MIN, COMMANDS_MAX);
-        if (null != file && null != only)
-        {
-            throw output.wrongArgument("--only names random flows, and --flow a file: give one of them");
-        }
+        output.refuseIf(null != file && null != only, "--only names random flows, and --flow a file: give one of them");
     }
 
     @Override

@@ -68,10 +68,8 @@ public final class FeedsCommand extends Benchmark
         output.checkRange("--symbols", symbols, 1, SYMBOLS_MAX);
         output.checkRange("--rate", rate, symbols, Math.min(1_000_000, 10_000 * symbols));
         output.checkRange("--seconds", seconds, 1, 3_600);
-        if (!StreamInterval.ALL_MS.contains(intervalMs))
-        {
-            throw output.wrongArgument("--interval-ms " + intervalMs + ": expected one of " + StreamInterval.ALL_MS);
-        }
+        output.checkValue("--interval-ms", intervalMs, StreamInterval.ALL_MS.contains(intervalMs),
+            "one of " + StreamInterval.ALL_MS);
     }
 
     @Override

@@ -60,11 +60,8 @@ public final class RecoveryCommand extends Benchmark
         int last = 0;
         for (final int count : orders)
         {
-            if (count <= last || count > ORDERS_MAX)
-            {
-                throw output.wrongArgument(
-                    "--orders " + count + ": expected ascending numbers from 1 to " + ORDERS_MAX);
-            }
+            output.checkValue("--orders", count, count > last && count <= ORDERS_MAX,
+                "ascending numbers from 1 to " + ORDERS_MAX);
             last = count;
         }
         output.checkRange("--accounts", accounts, OpenOrderFlow.PARTICIPANTS, ACCOUNTS_MAX);

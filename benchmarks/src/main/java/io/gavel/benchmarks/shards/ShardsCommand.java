@@ -70,10 +70,7 @@ public final class ShardsCommand extends Benchmark
     protected void check()
     {
         shardCounts.forEach(count -> output.checkRange("--shards", count, 1, SHARDS_MAX));
-        if (nodes != 1 && nodes != 3)
-        {
-            throw output.wrongArgument("--nodes " + nodes + ": expected 1 or 3");
-        }
+        output.checkValue("--nodes", nodes, nodes == 1 || nodes == 3, "1 or 3");
         output.checkRange("--warm-up", warmUp, 1, 60);
         output.checkRange("--seconds", seconds, 1, 20);
         output.checkRange("--rounds", rounds, 1, 100);

@@ -75,10 +75,7 @@ public final class DrillCommand extends GavelCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (names == null)
-        {
-            throw output.wrongArgument("give the name of a drill: ./gavel drill list names them all");
-        }
+        output.refuseIf(names == null, "give the name of a drill: ./gavel drill list names them all");
         final boolean isAll = names.equals(List.of("all"));
         if (names.equals(List.of("list")))
         {

@@ -82,23 +82,15 @@ public final class SimulationCommand extends GavelCommand
     private void check()
     {
         output.checkRange("--rounds", null == rounds ? ROUNDS : rounds, 1, ROUNDS_MAX);
-        if (1 != shards && ShardSimulation.SHARDS != shards)
-        {
-            throw output.wrongArgument("--shards " + shards + ": expected 1 or " + ShardSimulation.SHARDS);
-        }
-        if (null != seed && seed < 0)
-        {
-            throw output.wrongArgument("--seed " + seed + ": expected 0 or more");
-        }
+        output.checkValue("--shards", shards, 1 == shards || ShardSimulation.SHARDS == shards,
+            "1 or " + ShardSimulation.SHARDS);
+        output.checkValue("--seed", seed, null == seed || seed >= 0, "0 or more");
         output.checkRange("--threads", null == threads ? 1 : threads, 1, THREADS_MAX);
         if (isTraced && (null == seed || null != rounds || null != duration))
         {
             throw output.wrongArgument("--trace is for one seed: give --seed, and neither --rounds nor --for");
         }
-        if (null != rounds && null != duration)
-        {
-            throw output.wrongArgument("--rounds and --for: give one of them");
-        }
+        output.refuseIf(null != rounds && null != duration, "--rounds and --for: give one of them");
     }
 
     private SimulationReport trace(final long first, final String command)

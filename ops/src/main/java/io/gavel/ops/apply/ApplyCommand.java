@@ -90,10 +90,8 @@ public final class ApplyCommand extends VenueCommand
 
     private MarketFile read() throws IOException
     {
-        if (!Files.isReadable(file) || Files.isDirectory(file))
-        {
-            throw output.wrongArgument(file + ": no such file, or no permission to read it");
-        }
+        output.refuseIf(!Files.isReadable(file) || Files.isDirectory(file),
+            file + ": no such file, or no permission to read it");
         if (list == null && !file.toString().toLowerCase(Locale.ROOT).matches(".*\\.[ct]sv"))
         {
             return MarketFile.read(file);

@@ -20,10 +20,7 @@ public final class ExportCommand extends VenueCommand
     public Integer call() throws IOException, InterruptedException
     {
         final Path sessions = fixDirectory.of(venue.venue(output));
-        if (sessions != null && !Files.isDirectory(sessions))
-        {
-            throw output.wrongArgument("--fix-dir " + sessions + " is no directory");
-        }
+        output.refuseIf(sessions != null && !Files.isDirectory(sessions), "--fix-dir " + sessions + " is no directory");
         try (GavelClient client = venue.connectOperator(output))
         {
             final Export export = new Export(client, sessions);

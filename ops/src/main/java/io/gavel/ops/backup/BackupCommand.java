@@ -95,14 +95,8 @@ public final class BackupCommand extends ServerCommand
             throw output.wrongArgument("--port " + port + ": expected 0 (any free port), or " + PORT_MIN + " to " +
                 PORT_MAX);
         }
-        if (Files.exists(dir) && !Files.isDirectory(dir))
-        {
-            throw output.wrongArgument("--dir " + dir + " is no directory");
-        }
-        if (config != null && shard.isGiven())
-        {
-            throw output.wrongArgument("--config and --shard both name a cluster: leave one out");
-        }
+        output.refuseIf(Files.exists(dir) && !Files.isDirectory(dir), "--dir " + dir + " is no directory");
+        output.refuseIf(config != null && shard.isGiven(), "--config and --shard both name a cluster: leave one out");
         node = config == null ? null : NodeConfiguration.settings(config, output);
         final Closeable closing = () -> CloseHelper.closeAll(copies.values());
         final ShutdownHook hook = ShutdownHook.add("backup", () -> CloseHelper.close(closing));

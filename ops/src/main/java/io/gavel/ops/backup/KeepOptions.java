@@ -39,10 +39,7 @@ final class KeepOptions
 
     RetentionLimits limits(final Output output)
     {
-        if (!List.of("auto", "on", "off").contains(mode))
-        {
-            throw output.wrongArgument("--retention " + mode + ": expected auto, on or off");
-        }
+        output.checkValue("--retention", mode, List.of("auto", "on", "off").contains(mode), "auto, on or off");
         final long ageMs = read("--keep-age", age, Keep::parseAge, output);
         return new RetentionLimits(RetentionLimits.Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
             new Keep(ageMs, read("--keep-log-size", logSize, Keep::parseSize, output)),

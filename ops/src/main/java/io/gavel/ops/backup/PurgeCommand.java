@@ -60,16 +60,10 @@ public final class PurgeCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (keepSnapshots < 1)
-        {
-            throw output.wrongArgument("--keep-snapshots " + keepSnapshots + ": expected 1 or more, as a node starts " +
-                "from a snapshot once its log is purged");
-        }
-        if (backups.isEmpty() != hasNoBackup)
-        {
-            throw output.wrongArgument(
-                "say by --backup DIR how far the backup is, or by --no-backup that there is none");
-        }
+        output.checkValue("--keep-snapshots", keepSnapshots, keepSnapshots >= 1,
+            "1 or more, as a node starts from a snapshot once its log is purged");
+        output.refuseIf(backups.isEmpty() != hasNoBackup,
+            "say by --backup DIR how far the backup is, or by --no-backup that there is none");
         final Members members = venue.members(output);
         final VenueStatus status = VenueStatus.ask(members, null);
         status.requireEveryNode(
@@ -94,11 +88,8 @@ public final class PurgeCommand extends VenueCommand
         for (final String backup : backups)
         {
             final JsonNode copied = copied(backup, status);
-            if (!copied.isIntegralNumber() || copied.asLong() < 0)
-            {
-                throw output.wrongArgument("--backup " + backup + " does not say how far the backup is: name a " +
-                    "backup, or start the backup again");
-            }
+            output.refuseIf(!copied.isIntegralNumber() || copied.asLong() < 0,
+                "--backup " + backup + " does not say how far the backup is: name a backup, or start the backup again");
             position = Math.min(position, copied.asLong());
         }
         return position;

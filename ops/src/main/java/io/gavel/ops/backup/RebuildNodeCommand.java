@@ -64,10 +64,7 @@ public final class RebuildNodeCommand extends VenueCommand
     public Integer call() throws IOException, InterruptedException
     {
         final NodeConfiguration node = NodeConfiguration.read(config, output);
-        if (from != null && peer != null)
-        {
-            throw output.wrongArgument("--from and --peer both name where to copy from: leave one out");
-        }
+        output.refuseIf(from != null && peer != null, "--from and --peer both name where to copy from: leave one out");
         if (node.members().nodes().size() == 1)
         {
             throw new CommandFailure("the venue has no other node to catch up from, so it would give lost ids out " +

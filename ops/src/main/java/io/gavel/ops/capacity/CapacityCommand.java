@@ -98,10 +98,8 @@ public final class CapacityCommand extends CommandGroup
         protected void check() throws IOException, InterruptedException
         {
             final Matcher given = SIZE.matcher(size.toLowerCase(Locale.ROOT));
-            if (!given.matches() && !"auto".equals(size))
-            {
-                throw output.wrongArgument("SIZE " + size + ": expected whole MiB or GiB such as 800m or 6g, or auto");
-            }
+            output.checkValue("SIZE", size, given.matches() || "auto".equals(size),
+                "whole MiB or GiB such as 800m or 6g, or auto");
             final VenueStatus status = VenueStatus.ask(venue.members(output), null);
             leader(status);
             status.requireEveryNode("whose heap may be too small: start it first, nothing was changed");

@@ -47,16 +47,11 @@ public final class ContextCommand extends CommandGroup
         @Override
         public Integer call() throws IOException
         {
-            if (isNone == (name != null))
-            {
-                throw output.wrongArgument("name a context, or give --none");
-            }
+            output.refuseIf(isNone == (name != null), "name a context, or give --none");
             for (final String variable : List.of("GAVEL_VENUE", "GAVEL_CONTEXT"))
             {
-                if (output.caller().variable(variable).isPresent())
-                {
-                    throw output.wrongArgument(variable + " is set, and would win over this choice: unset it first");
-                }
+                output.refuseIf(output.caller().variable(variable).isPresent(),
+                    variable + " is set, and would win over this choice: unset it first");
             }
             final Contexts contexts = new Contexts(output.caller());
             if (isNone)

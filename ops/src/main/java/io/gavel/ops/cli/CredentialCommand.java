@@ -68,10 +68,8 @@ public final class CredentialCommand extends GavelCommand
 
     private int printFollowerKey()
     {
-        if (!"follower".equals(name) || newPasswordFile != null)
-        {
-            throw output.wrongArgument("--config goes with one NAME: ./gavel credential follower --config FILE");
-        }
+        output.refuseIf(!"follower".equals(name) || newPasswordFile != null,
+            "--config goes with one NAME: ./gavel credential follower --config FILE");
         if (!Files.isRegularFile(config) || !Files.isReadable(config))
         {
             throw wrongConfig("no such file, or no permission to read it");

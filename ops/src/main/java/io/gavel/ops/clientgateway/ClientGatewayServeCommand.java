@@ -223,10 +223,8 @@ public final class ClientGatewayServeCommand extends ServerCommand
         if (sdkPort != null)
         {
             output.checkRange("--sdk-port", sdkPort, 0, 65_535);
-            if (settings.tls == null)
-            {
-                throw output.wrongArgument("expected --sdk-port together with --tls-certificate or --tls-self-signed");
-            }
+            output.refuseIf(settings.tls == null,
+                "expected --sdk-port together with --tls-certificate or --tls-self-signed");
             settings.sdkPort = sdkPort;
         }
         if (fixPort != null)
@@ -247,10 +245,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
 
     private void checkMarketData(final Output output)
     {
-        if (marketData != null && !isHttp(marketData))
-        {
-            throw output.wrongArgument("--market-data " + marketData + ": expected http://host:port/");
-        }
+        output.checkValue("--market-data", marketData, marketData == null || isHttp(marketData), "http://host:port/");
         shardMarketData.forEach((id, url) ->
         {
             if (marketData == null || id < 1 || id >= ShardMap.SHARDS_MAX || !isHttp(url))
@@ -268,10 +263,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
 
     private void applyGroups(final ClientGateway.Settings settings) throws IOException
     {
-        if (groupsTrust != null && groups.file() == null)
-        {
-            throw output.wrongArgument("expected --groups-trust together with --groups");
-        }
+        output.refuseIf(groupsTrust != null && groups.file() == null, "expected --groups-trust together with --groups");
         final Coverage coverage = groups.coverage(output);
         settings.serves = coverage.participants();
         settings.forgetsOthers = coverage.forgetsOthers();

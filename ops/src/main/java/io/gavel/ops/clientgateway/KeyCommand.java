@@ -136,10 +136,8 @@ public final class KeyCommand extends CommandGroup
         @Override
         public Integer call() throws IOException, InterruptedException
         {
-            if (Stream.of(publicKey, url, sealingKey).filter(Objects::nonNull).count() > 1)
-            {
-                throw output.wrongArgument("give only one of --ed25519, --url and --sealing-key");
-            }
+            output.refuseIf(Stream.of(publicKey, url, sealingKey).filter(Objects::nonNull).count() > 1,
+                "give only one of --ed25519, --url and --sealing-key");
             if (expireTime != null && (expireTime.isBefore(Instant.now()) || !expireTime.isBefore(END_OF_TIME)))
             {
                 throw output.wrongArgument("--expires " + expireTime + ": expected a time between now and 2262");

@@ -56,10 +56,7 @@ final class RotateMasterCommand extends OperatorCommand
         masterKey = ClientGatewayServeCommand.readMasterKey(to, "--to", output)
             .after(ClientGatewayServeCommand.readMasterKey(from, "--from", output));
         final URI known = venue.venue(output).clientGateway();
-        if (urls.isEmpty() && known == null)
-        {
-            throw output.wrongArgument("name the client gateways by --url https://host:port");
-        }
+        output.refuseIf(urls.isEmpty() && known == null, "name the client gateways by --url https://host:port");
         for (final URI url : urls.isEmpty() ? List.of(known) : urls)
         {
             checkGateway(url);
@@ -68,10 +65,8 @@ final class RotateMasterCommand extends OperatorCommand
 
     private void checkGateway(final URI url) throws InterruptedException
     {
-        if (url.getHost() == null || !url.toString().matches("https?:.*"))
-        {
-            throw output.wrongArgument("--url " + url + ": expected https://host:port");
-        }
+        output.checkValue("--url", url, url.getHost() != null && url.toString().matches("https?:.*"),
+            "https://host:port");
         final String told = NodeStatus.json(url.resolve("/v1/health")).orElseThrow(() -> new CommandFailure(
             "no answer from the client gateway at " + url + ": start it first, nothing was changed"))
             .path("newestSealingKey").asText();

@@ -56,20 +56,12 @@ public final class DropCopyReadCommand extends VenueCommand
             throw output.wrongArgument("--url " + url + ": expected ws://host:port" +
                 DropCopyServer.PATH);
         }
-        if (from != null && from < 1)
-        {
-            throw output.wrongArgument("--from " + from + ": expected 1 or more");
-        }
-        if (of != null && of < 0)
-        {
-            throw output.wrongArgument("--of " + of + ": expected 0 or more");
-        }
+        output.checkValue("--from", from, from == null || from >= 1, "1 or more");
+        output.checkValue("--of", of, of == null || of >= 0, "0 or more");
         final String name = venue.participant(output);
         final List<String> passwords = venue.passwordReadings(output, name);
-        if (trust != null && !"wss".equals(url.getScheme()))
-        {
-            throw output.wrongArgument("expected --trust together with a --url that begins with wss://");
-        }
+        output.refuseIf(trust != null && !"wss".equals(url.getScheme()),
+            "expected --trust together with a --url that begins with wss://");
         try (DropCopyClient client = connect(name, passwords))
         {
             client.read(from, of);

@@ -66,10 +66,7 @@ public final class DropCopyServeCommand extends ServerCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (port < 0 || port > PORT_MAX)
-        {
-            throw output.wrongArgument("--port " + port + ": expected 0 (any free port) to " + PORT_MAX);
-        }
+        output.checkValue("--port", port, port >= 0 && port <= PORT_MAX, "0 (any free port) to " + PORT_MAX);
         output.checkRange("--readers", readers, 1, READERS_MAX);
         final Retention kept = StoreSizeConverter.retention("--records-days", recordsDays, recordsBytes, output);
         final Members members = venue.members(output);

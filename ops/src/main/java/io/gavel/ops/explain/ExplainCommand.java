@@ -48,14 +48,9 @@ public final class ExplainCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (duration.compareTo(LONGEST) > 0)
-        {
-            throw output.wrongArgument("--for: expected 10m at most");
-        }
-        if (null != keep && Files.isRegularFile(keep))
-        {
-            throw output.wrongArgument("--keep " + keep + " is a file: expected a directory");
-        }
+        output.refuseIf(duration.compareTo(LONGEST) > 0, "--for: expected 10m at most");
+        output.refuseIf(null != keep && Files.isRegularFile(keep),
+            "--keep " + keep + " is a file: expected a directory");
         if (!files.isEmpty())
         {
             return print(files, 0, Long.MAX_VALUE);

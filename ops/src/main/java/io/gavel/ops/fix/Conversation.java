@@ -148,10 +148,7 @@ abstract class Conversation extends GavelCommand
                 password = demo.secret();
             }
         }
-        if (sender == null || password == null)
-        {
-            throw output.wrongArgument("say who logs on by --sender and --password-file");
-        }
+        output.refuseIf(sender == null || password == null, "say who logs on by --sender and --password-file");
         if (apiKey != null)
         {
             password = TextFile.strip(password);

@@ -70,10 +70,7 @@ final class SessionCommand extends CommandGroup
         SessionRegistry registry() throws IOException
         {
             final Path chosen = directory();
-            if (!Files.isDirectory(chosen))
-            {
-                throw output.wrongArgument(chosen + " is no directory: correct --fix-dir");
-            }
+            output.refuseIf(!Files.isDirectory(chosen), chosen + " is no directory: correct --fix-dir");
             return new SessionRegistry(chosen);
         }
     }
@@ -131,10 +128,8 @@ final class SessionCommand extends CommandGroup
         @Override
         public Integer call() throws IOException, InterruptedException
         {
-            if (isKeyOnly && passwordFile != null)
-            {
-                throw output.wrongArgument("give only one of --api-key-only and --new-password-file");
-            }
+            output.refuseIf(isKeyOnly && passwordFile != null,
+                "give only one of --api-key-only and --new-password-file");
             // The directory is made with the session, so a refusal leaves none behind.
             final boolean isNew = Files.notExists(directory());
             final SessionRegistry registry = isNew ? new SessionRegistry(directory()) : registry();

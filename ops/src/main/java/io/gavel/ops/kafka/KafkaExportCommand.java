@@ -106,10 +106,8 @@ public final class KafkaExportCommand extends ServerCommand
 
     private KafkaExporter.Context context() throws IOException
     {
-        if (!bootstrap.matches(BROKER + "(," + BROKER + ")*"))
-        {
-            throw output.wrongArgument("--bootstrap: expected HOST:PORT, or several with commas between them");
-        }
+        output.refuseIf(!bootstrap.matches(BROKER + "(," + BROKER + ")*"),
+            "--bootstrap: expected HOST:PORT, or several with commas between them");
         if (null != prefix && !prefix.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}"))
         {
             throw output.wrongArgument("--prefix " + prefix + ": expected up to 40 of a-z, A-Z, 0-9, '.', '_' and " +

@@ -60,14 +60,8 @@ public final class CalendarCommand extends CommandGroup
         protected void check() throws IOException
         {
             groupId = PhaseCommand.groupId(group, output);
-            if (isDefaults == (file != null))
-            {
-                throw output.wrongArgument("name a FILE, or give --defaults");
-            }
-            if (zone != null && !isDefaults)
-            {
-                throw output.wrongArgument("--zone goes with --defaults; a file names its own");
-            }
+            output.refuseIf(isDefaults == (file != null), "name a FILE, or give --defaults");
+            output.refuseIf(zone != null && !isDefaults, "--zone goes with --defaults; a file names its own");
             hours = isDefaults ? TradingHours.standard(
                 CalendarFile.zone(zone == null ? "America/New_York" : zone, "--zone")) : CalendarFile.read(file);
         }

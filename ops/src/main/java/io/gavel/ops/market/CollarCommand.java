@@ -55,10 +55,7 @@ public final class CollarCommand extends CommandGroup
         @Override
         protected Change change()
         {
-            if (pause != null && dynamicBandBps == 0)
-            {
-                throw output.wrongArgument("--pause goes with --dynamic");
-            }
+            output.refuseIf(pause != null && dynamicBandBps == 0, "--pause goes with --dynamic");
             return MarketChanges.collar(
                 symbol, new Collar(reference, staticBandBps, dynamicBandBps, pause == null ? Duration.ZERO : pause));
         }

@@ -27,19 +27,13 @@ record HostList(List<String> names, Members members)
         for (final String text : given)
         {
             final String[] parts = text.strip().split(":", 2);
-            if (!VenueHosts.isHostName(parts[0]))
-            {
-                throw output.wrongArgument("'" + text + "': expected HOST or HOST:PORT");
-            }
+            output.refuseIf(!VenueHosts.isHostName(parts[0]), "'" + text + "': expected HOST or HOST:PORT");
             names.add(parts[0]);
             final String host = hosts == null ? parts[0] : hosts.addressOf(parts[0]);
             final List<Members.Node> there =
                 present.nodes().stream().filter(node -> node.host().equalsIgnoreCase(host) &&
                 (parts.length == 1 || parts[1].equals(Integer.toString(node.basePort())))).toList();
-            if (there.size() > 1)
-            {
-                throw output.wrongArgument(text + " has several nodes: name one as HOST:PORT");
-            }
+            output.refuseIf(there.size() > 1, text + " has several nodes: name one as HOST:PORT");
             nodes.add(there.isEmpty() ? host + ":" + (parts.length > 1 ? parts[1] : present.nodes().get(0).basePort()) :
                 new Members(there).toString());
         }

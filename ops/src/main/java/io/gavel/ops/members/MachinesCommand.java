@@ -75,10 +75,7 @@ abstract class MachinesCommand extends GavelCommand
 
     private List<Path> nodeFiles() throws IOException
     {
-        if (config != null && directory != null)
-        {
-            throw output.wrongArgument("--venue and --config both name a venue: leave one out");
-        }
+        output.refuseIf(config != null && directory != null, "--venue and --config both name a venue: leave one out");
         if (config != null)
         {
             output.checkReadable("--config " + config, config);
@@ -87,10 +84,7 @@ abstract class MachinesCommand extends GavelCommand
         directory = directory != null ? directory : output.caller().variable("GAVEL_VENUE").map(Path::of)
             .orElseThrow(() -> output.wrongArgument("name the venue by --venue DIR, or by a node's --config FILE"));
         directory = Files.isRegularFile(directory) ? directory.toAbsolutePath().getParent() : directory;
-        if (!Files.isDirectory(directory))
-        {
-            throw output.wrongArgument("--venue " + directory + ": no such folder");
-        }
+        output.refuseIf(!Files.isDirectory(directory), "--venue " + directory + ": no such folder");
         hosts = new VenueHosts(directory);
         return hosts.nodeFiles();
     }

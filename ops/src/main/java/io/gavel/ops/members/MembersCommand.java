@@ -164,10 +164,7 @@ public final class MembersCommand extends CommandGroup
             {
                 final List<Members.Node> staying =
                     members.nodes().stream().filter(node -> target.idOf(node) >= 0).toList();
-                if (staying.isEmpty())
-                {
-                    throw output.wrongArgument("none of " + members + " would stay: move in two steps");
-                }
+                output.refuseIf(staying.isEmpty(), "none of " + members + " would stay: move in two steps");
                 requireRunning(staying);
                 final List<Members.Node> added =
                     target.nodes().stream().filter(node -> members.idOf(node) < 0).toList();

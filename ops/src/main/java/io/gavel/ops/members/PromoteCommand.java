@@ -93,10 +93,8 @@ public final class PromoteCommand extends MachinesCommand
 
     private void confirm(final Promotion first, final Set<Integer> shardIds)
     {
-        if (!isConfirmed && !output.caller().isPerson())
-        {
-            throw output.wrongArgument("a promotion can't be taken back: confirm it by --yes");
-        }
+        output.refuseIf(!isConfirmed && !output.caller().isPerson(),
+            "a promotion can't be taken back: confirm it by --yes");
         if (!isConfirmed && !"promote".equals(output.caller().ask(first.old.members() + " will never trade again, " +
             "and " +
             "what " + first.standby + " has not copied is lost. " +

@@ -28,10 +28,7 @@ abstract class SwitchCommand extends UrgentCommand
 
     final Party party()
     {
-        if (target == Target.MARKET && who != null)
-        {
-            throw output.wrongArgument("market takes no WHO, actual '" + who + "'");
-        }
+        output.refuseIf(target == Target.MARKET && who != null, "market takes no WHO, actual '" + who + "'");
         if (target != Target.MARKET && who == null)
         {
             throw output.wrongArgument("name which " + (target == Target.ACCOUNT ? "account" : "participant"));

@@ -118,10 +118,8 @@ public final class SandboxCommand extends GavelCommand
         output.checkRange("--port", port, 0, PORT_MAX);
         output.checkRange("--fix-port", fixPort, 0, PORT_MAX);
         output.checkRange("--rate", Objects.requireNonNullElse(rate, RATE), 0, Crowd.RATE_MAX);
-        if (speed.signum() < 0 || speed.doubleValue() > VenueClock.SPEED_MAX)
-        {
-            throw output.wrongArgument("--speed " + speed + ": expected 0 to " + VenueClock.SPEED_MAX);
-        }
+        output.checkValue("--speed", speed, speed.signum() >= 0 && speed.doubleValue() <= VenueClock.SPEED_MAX,
+            "0 to " + VenueClock.SPEED_MAX);
         if (replay == null ? stock != null : rate != null)
         {
             throw output.wrongArgument(
@@ -147,10 +145,8 @@ public final class SandboxCommand extends GavelCommand
     {
         if (file != null)
         {
-            if (!Files.isReadable(file) || Files.isDirectory(file))
-            {
-                throw output.wrongArgument(file + ": no such file, or no permission to read it");
-            }
+            output.refuseIf(!Files.isReadable(file) || Files.isDirectory(file),
+                file + ": no such file, or no permission to read it");
             return MarketFile.read(file);
         }
         final String yaml = replay != null ? "{}" : Resources.text(SandboxCommand.class, MARKET_RESOURCE);

@@ -55,10 +55,7 @@ final class ShardAddCommand extends SetupCommand
     @Override
     protected void check() throws IOException
     {
-        if (isCancel == (members != null))
-        {
-            throw output.wrongArgument("give either MEMBERS or --cancel");
-        }
+        output.refuseIf(isCancel == (members != null), "give either MEMBERS or --cancel");
         output.checkRange("--slot-ranges", slotRanges, 1, ShardMap.SHARDS_MAX - 1);
         if (!isCancel)
         {
@@ -114,10 +111,8 @@ final class ShardAddCommand extends SetupCommand
         }
 
         final Optional<ShardMap.Shard> known = shards.stream().filter((each) -> each.venueId() == venueId).findAny();
-        if (venueId == VenueOptions.await(client.shard(0).epochs()).venueId())
-        {
-            throw output.wrongArgument(members + " is the venue's own first cluster: name an empty one");
-        }
+        output.refuseIf(venueId == VenueOptions.await(client.shard(0).epochs()).venueId(),
+            members + " is the venue's own first cluster: name an empty one");
         if (known.isEmpty() && behaviour < client.behaviourVersion())
         {
             throw new CommandFailure("the cluster at " + members + " follows behaviour " + behaviour + ", and could " +

@@ -153,10 +153,7 @@ public final class CorporateActionCommand extends CommandGroup
         {
             output.checkRange("--after", afterId, 0, Long.MAX_VALUE);
             final int shards = client.isSharded() && !shard.isGiven() ? client.shards().placement().map().count() : 1;
-            if (shards > 1 && afterId > 0)
-            {
-                throw output.wrongArgument("each shard counts its own actions: give --shard with --after");
-            }
+            output.refuseIf(shards > 1 && afterId > 0, "each shard counts its own actions: give --shard with --after");
             final List<Found> actions = actions(client, shards);
             final List<Asset> assets = VenueOptions.await(client.assets());
             if (symbol != null && assets.stream().noneMatch(asset -> asset.symbol().equals(symbol)))

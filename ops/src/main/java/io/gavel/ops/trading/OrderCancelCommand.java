@@ -23,10 +23,7 @@ public final class OrderCancelCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if ((orderId == null) == (clOrdId == null))
-        {
-            throw output.wrongArgument("name the order by ORDER_ID or by --cl-ord-id");
-        }
+        output.refuseIf((orderId == null) == (clOrdId == null), "name the order by ORDER_ID or by --cl-ord-id");
         try (GavelClient client = venue.connectTrader(output))
         {
             final ExecutionReport report = VenueOptions.await(

@@ -80,10 +80,7 @@ final class OrderTerms
     NewOrder order(
         final String symbol, final Side side, final BigDecimal quantity, final BigDecimal price, final Output output)
     {
-        if ((quantity == null) == (amount == null))
-        {
-            throw output.wrongArgument("give QUANTITY, or --amount for a market order");
-        }
+        output.refuseIf((quantity == null) == (amount == null), "give QUANTITY, or --amount for a market order");
         final NewOrder order = ofType(symbol, side, quantity, price, output);
         trail(order, output);
         if (timeInForce != null)
@@ -123,16 +120,11 @@ final class OrderTerms
         {
             return NewOrder.oneCancelsOther(symbol, side, quantity, price, stop, stopLimit);
         }
-        if (stopLimit != null)
-        {
-            throw output.wrongArgument("--stop-limit goes with --type " + ONE_CANCELS_OTHER + ", PRICE and --stop");
-        }
+        output.refuseIf(stopLimit != null, "--stop-limit goes with --type " + ONE_CANCELS_OTHER + ", PRICE and --stop");
         final String implied = stop == null && trail == null ? price == null ? "MARKET" : "LIMIT" :
             price == null ? "STOP" : "STOP_LIMIT";
-        if (amount != null && !"MARKET".equals(implied))
-        {
-            throw output.wrongArgument("--amount is for market orders, and this one is " + implied);
-        }
+        output.refuseIf(amount != null && !"MARKET".equals(implied),
+            "--amount is for market orders, and this one is " + implied);
         if (given != null && !implied.equals(given))
         {
             throw output.wrongArgument("--type " + type + ": expected " + TYPES + "; with " +

@@ -39,10 +39,7 @@ public final class WhyCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (order == null && accountId == 0)
-        {
-            throw output.wrongArgument("name an ORDER, or an --account");
-        }
+        output.refuseIf(order == null && accountId == 0, "name an ORDER, or an --account");
         final OrderSearch.Found found = find();
         if (found.orders().isEmpty())
         {

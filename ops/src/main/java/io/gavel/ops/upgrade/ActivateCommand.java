@@ -50,10 +50,7 @@ public final class ActivateCommand extends OperatorCommand
     @Override
     protected void check() throws IOException, InterruptedException
     {
-        if (version < 2)
-        {
-            throw output.wrongArgument("VERSION " + version + ": expected 2 or more, as every venue begins with 1");
-        }
+        output.checkValue("VERSION", version, version >= 2, "2 or more, as every venue begins with 1");
         clusters.add(venue.members(output));
         final List<String> all = venue.shardMembers(output);
         for (int id = 1; id < all.size(); id++)

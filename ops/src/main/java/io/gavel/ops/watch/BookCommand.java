@@ -47,15 +47,9 @@ public final class BookCommand extends VenueCommand
     public Integer call() throws IOException, InterruptedException
     {
         output.checkRange("--depth", depth, 1, DEPTH_MAX);
-        if (isLive && depth > BookStream.DEPTH_MAX)
-        {
-            throw output.wrongArgument("--depth " + depth + ": expected 1 to " + BookStream.DEPTH_MAX +
-                " with --live, as the gateway streams no more");
-        }
-        if (duration != null && !isLive)
-        {
-            throw output.wrongArgument("--for belongs to --live");
-        }
+        output.checkValue("--depth", depth, !isLive || depth <= BookStream.DEPTH_MAX,
+            "1 to " + BookStream.DEPTH_MAX + " with --live, as the gateway streams no more");
+        output.refuseIf(duration != null && !isLive, "--for belongs to --live");
         final URI gateway = venue.gateways(output).listing(symbol);
         final BookView view = new BookView(symbol, depth);
         view.snapshot(get(gateway,

@@ -38,10 +38,7 @@ public final class StatusCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (!isWatching && screen.hasOptions())
-        {
-            throw output.wrongArgument("--every and --for belong to --watch");
-        }
+        output.refuseIf(!isWatching && screen.hasOptions(), "--every and --for belong to --watch");
         final VenueWatch watch = new VenueWatch(venue.venue(output));
         clientGateway = venue.venue(output).clientGateway();
         otherGroups = venue.venue(output).otherGroups();

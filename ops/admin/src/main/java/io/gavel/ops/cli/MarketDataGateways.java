@@ -19,14 +19,9 @@ public record MarketDataGateways(VenueFile venue, boolean isNamed, Output output
     public URI first()
     {
         final URI uri = venue.gateway();
-        if (uri == null)
-        {
-            throw output.wrongArgument("name the gateway by --gateway http://host:port/");
-        }
-        if (!"http".equals(uri.getScheme()) || uri.getHost() == null)
-        {
-            throw output.wrongArgument("--gateway " + uri + ": expected http://host:port/");
-        }
+        output.refuseIf(uri == null, "name the gateway by --gateway http://host:port/");
+        output.checkValue("--gateway", uri, "http".equals(uri.getScheme()) && uri.getHost() != null,
+            "http://host:port/");
         return uri;
     }
 

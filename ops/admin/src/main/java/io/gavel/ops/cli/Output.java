@@ -81,22 +81,31 @@ public final class Output
         return new picocli.CommandLine.ParameterException(spec.commandLine(), message);
     }
 
+    /** Refuses arguments that are wrong: status 2. */
+    public void refuseIf(final boolean isWrong, final String message)
+    {
+        if (isWrong)
+        {
+            throw wrongArgument(message);
+        }
+    }
+
+    /** Refuses an option's value that is not as expected: status 2. */
+    public void checkValue(final String option, final Object value, final boolean isRight, final String expected)
+    {
+        refuseIf(!isRight, option + " " + value + ": expected " + expected);
+    }
+
     /** Refuses an option's number that is out of its range: status 2. */
     public void checkRange(final String option, final long value, final long least, final long most)
     {
-        if (value < least || value > most)
-        {
-            throw wrongArgument(option + " " + value + ": expected " + least + " to " + most);
-        }
+        checkValue(option, value, value >= least && value <= most, least + " to " + most);
     }
 
     /** Refuses a file that can't be read. {@code given} is how the arguments name it. */
     public void checkReadable(final String given, final Path file)
     {
-        if (!Files.isReadable(file))
-        {
-            throw wrongArgument(given + ": no such file, or no permission to read it");
-        }
+        refuseIf(!Files.isReadable(file), given + ": no such file, or no permission to read it");
     }
 
     /** What is made of an argument. An {@link IllegalArgumentException} refuses it, and {@code given} names it. */

@@ -88,11 +88,8 @@ final class Passwords
             return SecretLine.of(environment);
         }
         final String known = venue.venue(output).passwords().get(name);
-        if (known == null)
-        {
-            throw output.wrongArgument("the password of " + name + " is not known: give --password-file or " +
-                "GAVEL_PASSWORD");
-        }
+        output.refuseIf(known == null,
+            "the password of " + name + " is not known: give --password-file or GAVEL_PASSWORD");
         return SecretLine.of(known);
     }
 }

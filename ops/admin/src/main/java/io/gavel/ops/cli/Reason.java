@@ -29,10 +29,7 @@ public final class Reason
     /** Refuses a call without a reason, unless somebody is there to be asked. */
     public void check(final Output output)
     {
-        if (why == null && !output.caller().isPerson())
-        {
-            throw output.wrongArgument("Missing required option: '--why=TEXT'");
-        }
+        output.refuseIf(why == null && !output.caller().isPerson(), "Missing required option: '--why=TEXT'");
     }
 
     /**

@@ -70,10 +70,7 @@ public final class ServerOptions
         {
             throw output.wrongArgument("expected --tls-certificate together with --tls-key, or --tls-self-signed");
         }
-        if (tlsDirectory != null && !isSelfSigned)
-        {
-            throw output.wrongArgument("expected --tls-dir together with --tls-self-signed");
-        }
+        output.refuseIf(tlsDirectory != null && !isSelfSigned, "expected --tls-dir together with --tls-self-signed");
         if (isPlainToo && key == null && !isSelfSigned)
         {
             throw output.wrongArgument("expected --plain-too together with --tls-certificate");
@@ -100,10 +97,7 @@ public final class ServerOptions
     /** Reads the files of --tls-certificate and --tls-key; null where neither is given. */
     public static SSLContext tls(final Path certificate, final Path key, final Output output)
     {
-        if (certificate == null != (key == null))
-        {
-            throw output.wrongArgument("expected --tls-certificate together with --tls-key");
-        }
+        output.refuseIf(certificate == null != (key == null), "expected --tls-certificate together with --tls-key");
         try
         {
             return key == null ? null : Certificates.forJdk(Certificates.ofFiles(certificate, key));

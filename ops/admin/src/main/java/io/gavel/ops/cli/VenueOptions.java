@@ -311,10 +311,7 @@ public final class VenueOptions
     public String participant(final Output output) throws IOException
     {
         final String name = participant == null ? venue(output).defaultParticipant() : participant;
-        if (name == null)
-        {
-            throw output.wrongArgument("name who trades by --participant");
-        }
+        output.refuseIf(name == null, "name who trades by --participant");
         return name;
     }
 

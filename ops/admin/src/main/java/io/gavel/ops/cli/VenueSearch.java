@@ -48,18 +48,13 @@ final class VenueSearch
     {
         if (context != null)
         {
-            if (venue != null || members != null)
-            {
-                throw output.wrongArgument("--context names a venue: leave out --venue and --members");
-            }
+            output.refuseIf(venue != null || members != null,
+                "--context names a venue: leave out --venue and --members");
             return readContext(output);
         }
         if (members != null)
         {
-            if (venue != null)
-            {
-                throw output.wrongArgument("--venue and --members both name a venue: leave one out");
-            }
+            output.refuseIf(venue != null, "--venue and --members both name a venue: leave one out");
             return check(new VenueFile(members, gateway, null, Map.of(), null), "--members", output);
         }
         final String environment = System.getenv("GAVEL_VENUE");

@@ -28,10 +28,7 @@ public final class ShardReportsOption
     {
         if (null == first)
         {
-            if (!given.isEmpty())
-            {
-                throw output.wrongArgument(NAME + " needs --reports too, for shard 0");
-            }
+            output.refuseIf(!given.isEmpty(), NAME + " needs --reports too, for shard 0");
             return null;
         }
         final Map<Integer, String> places = new TreeMap<>(given.isEmpty() ? byDefault : Map.of());

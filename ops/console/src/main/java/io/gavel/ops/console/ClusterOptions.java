@@ -39,18 +39,14 @@ final class ClusterOptions
 
     void applyTo(final Console.Settings settings, final Output output)
     {
-        if ((startCommand == null) != (restartCommand == null))
-        {
-            throw output.wrongArgument("give both --start-command and --restart-command, or neither");
-        }
+        output.refuseIf((startCommand == null) != (restartCommand == null),
+            "give both --start-command and --restart-command, or neither");
         if (startCommand != null)
         {
             settings.supervisor = new CommandSupervisor(startCommand, restartCommand, COMMAND_TIMEOUT);
         }
-        if ((shardStartCommand == null) != (shardRestartCommand == null))
-        {
-            throw output.wrongArgument("give both --shard-start-command and --shard-restart-command, or neither");
-        }
+        output.refuseIf((shardStartCommand == null) != (shardRestartCommand == null),
+            "give both --shard-start-command and --shard-restart-command, or neither");
         if (shardStartCommand != null)
         {
             settings.shardSupervisors = id -> new CommandSupervisor(shardStartCommand.replace("{shard}", "" + id),

@@ -68,21 +68,13 @@ public final class UpgradeCommand extends GavelCommand
 
     private void checkArguments() throws IOException
     {
-        if (!Files.isDirectory(from))
-        {
-            throw output.wrongArgument("--from " + from + ": no such directory");
-        }
+        output.refuseIf(!Files.isDirectory(from), "--from " + from + ": no such directory");
         from = from.toRealPath();
         to = Directories.real(to);
         final ReplacedDirectory place = new ReplacedDirectory(to);
-        if (to.startsWith(from) || Staging.covers(place, from))
-        {
-            throw output.wrongArgument("--to " + to + " would write into --from: name a directory outside it");
-        }
-        if (!place.isBlank())
-        {
-            throw output.wrongArgument("--to " + to + " is not a blank directory: move it away, or name another");
-        }
+        output.refuseIf(to.startsWith(from) || Staging.covers(place, from),
+            "--to " + to + " would write into --from: name a directory outside it");
+        output.refuseIf(!place.isBlank(), "--to " + to + " is not a blank directory: move it away, or name another");
     }
 
     private void refuse(final String reason, final List<String> commands)

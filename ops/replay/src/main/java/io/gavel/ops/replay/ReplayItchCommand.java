@@ -68,22 +68,13 @@ public final class ReplayItchCommand extends GavelCommand
 
     private void checkOptions()
     {
-        if (killLeaderAt != null && isConnect)
-        {
-            throw output.wrongArgument(
-                "--kill-leader-at kills a node of a venue that this command started: leave --connect out");
-        }
-        if (killLeaderAt != null && killLeaderAt < 0)
-        {
-            throw output.wrongArgument("--kill-leader-at " + killLeaderAt + ": expected 0 or more");
-        }
+        output.refuseIf(killLeaderAt != null && isConnect,
+            "--kill-leader-at kills a node of a venue that this command started: leave --connect out");
+        output.checkValue("--kill-leader-at", killLeaderAt, killLeaderAt == null || killLeaderAt >= 0, "0 or more");
         for (final String option : VENUE_OPTIONS)
         {
-            if (!isConnect && output.spec().commandLine().getParseResult().hasMatchedOption(option))
-            {
-                throw output.wrongArgument(
-                    option + " needs --connect, as without it the replay starts a venue of its own");
-            }
+            output.refuseIf(!isConnect && output.spec().commandLine().getParseResult().hasMatchedOption(option),
+                option + " needs --connect, as without it the replay starts a venue of its own");
         }
     }
 

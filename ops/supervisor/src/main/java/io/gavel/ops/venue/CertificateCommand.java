@@ -44,16 +44,12 @@ public final class CertificateCommand extends CommandGroup
         @Override
         public Integer call() throws IOException
         {
-            if (!Files.isDirectory(directory))
-            {
-                throw output.wrongArgument(directory + " is not a folder: name the one that init wrote");
-            }
+            output.refuseIf(!Files.isDirectory(directory),
+                directory + " is not a folder: name the one that init wrote");
             final FolderCertificates folder = new FolderCertificates(directory);
             final List<Server> servers = folder.servers();
-            if (servers.isEmpty() && !Files.exists(folder.authorityFile()))
-            {
-                throw output.wrongArgument(directory + " has no certificate: name the folder that init wrote");
-            }
+            output.refuseIf(servers.isEmpty() && !Files.exists(folder.authorityFile()),
+                directory + " has no certificate: name the folder that init wrote");
             run(folder, servers);
             return 0;
         }
@@ -159,10 +155,7 @@ public final class CertificateCommand extends CommandGroup
                         " issued it: get its successor there");
                 }
             }
-            if (renewed.isEmpty())
-            {
-                throw output.wrongArgument(directory + " has no server's certificate that Gavel has issued");
-            }
+            output.refuseIf(renewed.isEmpty(), directory + " has no server's certificate that Gavel has issued");
 
             final ObjectNode document = Output.object().put("ends", end(renewed.get(0).certificate()).toString());
             final List<Path> files = new ArrayList<>();
@@ -197,11 +190,9 @@ public final class CertificateCommand extends CommandGroup
                 throw output.wrongArgument("the authority of " + server.file() + " is not in " + directory +
                     ": renew in the folder that has authority/, and copy the file here");
             }
-            if (!staysSelfSigned)
-            {
-                throw output.wrongArgument("renewing a self-signed certificate would lock out all who trust it: " +
-                    "first run ./gavel certificate authority " + directory + ", or give --self-signed");
-            }
+            output.refuseIf(!staysSelfSigned,
+                "renewing a self-signed certificate would lock out all who trust it: " +
+                "first run ./gavel certificate authority " + directory + ", or give --self-signed");
             return Authority.extend(server.certified(), Duration.ofDays(days));
         }
     }
@@ -224,10 +215,7 @@ public final class CertificateCommand extends CommandGroup
             final Duration validity = Duration.ofDays(days);
             final List<X509Certificate> trusted = folder.trusted();
             final Path place = folder.authorityDirectory();
-            if (isLost && Files.exists(folder.authorityFile()))
-            {
-                throw output.wrongArgument("--lost: first move " + place + " away");
-            }
+            output.refuseIf(isLost && Files.exists(folder.authorityFile()), "--lost: first move " + place + " away");
             final Authority old = folder.authority();
             if (old == null && !isLost && servers.stream().map(Server::certificate).anyMatch(Authority::isIssuerOf))
             {

@@ -241,15 +241,10 @@ public final class InitCommand extends GavelCommand
         {
             output.checkRange("--groups", groups, 1, GROUPS_MAX);
         }
-        if (nodes != null && !hosts.isEmpty())
-        {
-            throw output.wrongArgument("--hosts gives each machine one node: leave out --nodes");
-        }
+        output.refuseIf(nodes != null && !hosts.isEmpty(), "--hosts gives each machine one node: leave out --nodes");
         final int count = hosts.isEmpty() ? nodesHere() : hosts.size();
-        if (!NODE_COUNTS.contains(count))
-        {
-            throw output.wrongArgument(count + " nodes: expected 1, 3, 5 or 7, as a majority of them has to agree");
-        }
+        output.refuseIf(!NODE_COUNTS.contains(count),
+            count + " nodes: expected 1, 3, 5 or 7, as a majority of them has to agree");
         checkHosts();
         if (Files.exists(directory) && (!Files.isDirectory(directory) || !contents().isEmpty()))
         {

@@ -75,14 +75,9 @@ public final class KitCommand extends GavelCommand
     @Override
     public Integer call() throws IOException
     {
-        if (!name.matches("[!-~]+") || VenueFile.OPERATOR.equalsIgnoreCase(name))
-        {
-            throw output.wrongArgument("'" + name + "': expected the name of a participant who trades");
-        }
-        if (Files.exists(to))
-        {
-            throw output.wrongArgument("--to " + to + " is there already: name a new folder");
-        }
+        output.refuseIf(!name.matches("[!-~]+") || VenueFile.OPERATOR.equalsIgnoreCase(name),
+            "'" + name + "': expected the name of a participant who trades");
+        output.refuseIf(Files.exists(to), "--to " + to + " is there already: name a new folder");
         final List<VenueFolder> machines = Files.isDirectory(from) ? new VenueFolder(from).machines() : List.of();
         final List<FolderProcess> gateways = gateways(machines);
         if (gateways.stream().anyMatch(gateway -> name.equalsIgnoreCase(gateway.option("--participant"))))
@@ -92,11 +87,9 @@ public final class KitCommand extends GavelCommand
         final List<String> sdk = addresses(gateways, "tls://", "--sdk-port");
         final List<String> rest = addresses(gateways, "https://", "--port");
         final List<String> fix = addresses(gateways, "", "--fix-port");
-        if (sdk.isEmpty() || rest.isEmpty())
-        {
-            throw output.wrongArgument("--from " + from + " has no client gateway with --port and --sdk-port in a " +
-                VenueFolder.PROCESSES + ": name the folder that init wrote");
-        }
+        output.refuseIf(sdk.isEmpty() || rest.isEmpty(),
+            "--from " + from + " has no client gateway with --port and --sdk-port in a " +
+            VenueFolder.PROCESSES + ": name the folder that init wrote");
         final List<X509Certificate> trusted = CertifiedKey.certificates(
             (Files.exists(from.resolve(VenueFolder.CERTIFICATES)) ? from : machines.get(0).path())
             .resolve(VenueFolder.CERTIFICATES));

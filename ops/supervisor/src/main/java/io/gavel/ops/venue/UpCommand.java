@@ -52,11 +52,9 @@ public final class UpCommand extends GavelCommand
     public Integer call() throws IOException, InterruptedException
     {
         folder = new VenueFolder(directory.toAbsolutePath().normalize());
-        if (!folder.exists() && folder.shards().isEmpty())
-        {
-            throw output.wrongArgument(directory + " has no " + VenueFolder.PROCESSES + ": write a venue by " +
-                "./gavel init, and after --hosts name one machine's folder");
-        }
+        output.refuseIf(!folder.exists() && folder.shards().isEmpty(),
+            directory + " has no " + VenueFolder.PROCESSES + ": write a venue by " +
+            "./gavel init, and after --hosts name one machine's folder");
         try (FileChannel lock = folder.lock())
         {
             if (lock == null)
