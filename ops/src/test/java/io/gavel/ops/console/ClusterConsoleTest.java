@@ -142,7 +142,7 @@ class ClusterConsoleTest extends ConsoleFixture
         venue.cluster().stop(followers.get(0));
         venue.cluster().stop(followers.get(1));
         see(".sentence", "The venue has lost its quorum and does not trade.");
-        see(".banner", "Delete and restore nothing");
+        see(".banner", "Delete nothing.");
         picture("console-overview-no-quorum");
 
         click("Cluster");
