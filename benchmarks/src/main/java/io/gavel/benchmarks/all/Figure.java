@@ -24,6 +24,8 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
         at("cluster", "the same to an echo", "/throughputToEcho"),
         at("cluster", "the same to an echo with batches", "/throughputToEchoWithBatches"),
+        of("cluster", "median answer at that rate, ms", run -> answerMs(run.at("/gavel/closed"), "p50")),
+        of("cluster", "p99 at that rate, ms", run -> answerMs(run.at("/gavel/closed"), "p99")),
         new Figure("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"), true),
         of("cluster", "median answer at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p50")),
         of("cluster", "p99 at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p99")),
@@ -56,10 +58,13 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     private static final List<Figure> GATEWAYS = List.of(
         at("rest", "orders a second over REST", "/gateway/ordersPerSecond"),
         at("rest", "the same to an echo", "/ofEcho"),
+        at("rest", "p99 of an answer at that rate, ms", "/gateway/latencyMs/p99"),
         at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50"),
         of("fix", "orders a second over FIX",
             run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/ordersPerSecond")),
         at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock"),
+        of("fix", "p99 of an answer at that rate, ms",
+            run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/latencyMs/p99")),
         of("fix", "median answer to one FIX order alone, ms", run -> number(find(run.path("rows"),
             row -> "gateway".equals(row.path("acceptor").asText()) && 1 == row.path("window").asInt()),
             "/latencyMs/p50")),
@@ -127,7 +132,7 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    /** Of a step of the open loop of {@code cluster}. */
+    /** Of a step of {@code cluster}. */
     static double answerMs(final JsonNode step, final String percentile)
     {
         return number(step, "/latencyUs/" + percentile) / 1e3;
