@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClusterMarkFile;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.OpenRecordings;
+import io.gavel.format.UncheckedIo;
 
 import java.io.File;
 import java.io.IOException;
@@ -86,15 +87,9 @@ public final class CrashRecovery
 
     private static void remove(final File file)
     {
-        try
-        {
-            Files.deleteIfExists(file.toPath());
-        }
-        catch (final IOException e)
-        {
-            throw new NodeException(file + " cannot be removed, which a dead process left (" + e.getMessage() +
-                "): remove it, and start the node again", e);
-        }
+        UncheckedIo.run(() -> Files.deleteIfExists(file.toPath()),
+            e -> new NodeException(file + " cannot be removed, which a dead process left (" + e.getMessage() +
+                "): remove it, and start the node again", e));
     }
 
     /**

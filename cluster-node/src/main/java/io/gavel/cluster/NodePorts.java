@@ -1,6 +1,7 @@
 package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.format.UncheckedIo;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
@@ -52,15 +53,9 @@ public final class NodePorts
 
     private static InetAddress resolve(final Members.Node node, final String host)
     {
-        try
-        {
-            return InetAddress.getByName(host);
-        }
-        catch (final IOException e)
-        {
-            throw new NodeException("host " + host + " of node " + node.nodeId() +
-                " has no address: correct it in " + NodeSetting.MEMBERS.key(), e);
-        }
+        return UncheckedIo.call(() -> InetAddress.getByName(host),
+            e -> new NodeException("host " + host + " of node " + node.nodeId() + " has no address: correct it in " +
+                NodeSetting.MEMBERS.key(), e));
     }
 
     private static NodeException inUse(final Members.Node node, final String host, final String protocol,

@@ -2,6 +2,7 @@ package io.gavel.gateway;
 
 import io.gavel.events.EventSource;
 import io.gavel.format.SyncedFiles;
+import io.gavel.format.UncheckedIo;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
@@ -249,17 +250,10 @@ public final class Gateway implements Monitored, AutoCloseable
         {
             return new OutsideListings();
         }
-        try
-        {
-            final OutsideListings listings = new OutsideListings(context.dataDir());
-            outsideHistory = OutsideHistory.launch(context.dataDir(), context.historyUrl(), context.historyRetention());
-            return listings;
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException(
-                GatewayContext.DATA_DIR + "='" + context.dataDir() + "': " + e.getMessage(), e);
-        }
+        final OutsideListings listings = inDataDir(() -> new OutsideListings(context.dataDir()));
+        outsideHistory = inDataDir(
+            () -> OutsideHistory.launch(context.dataDir(), context.historyUrl(), context.historyRetention()));
+        return listings;
     }
 
     /** One refused file leaves all others as they are, too. */
@@ -270,30 +264,18 @@ public final class Gateway implements Monitored, AutoCloseable
         {
             History.inspect(context.dataDir());
         }
-        try
-        {
-            AlertDesk.inspect(context.dataDir());
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException(
-                "cannot read alerts.version in " + context.dataDir() + ": " + GatewayContext.reason(e), e);
-        }
+        UncheckedIo.run(() -> AlertDesk.inspect(context.dataDir()),
+            e -> new GatewayConfigurationException(
+                "cannot read alerts.version in " + context.dataDir() + ": " + GatewayContext.reason(e), e));
     }
 
     private MonitorServer openMonitor()
     {
         final InetSocketAddress address = context.metricsAddress();
-        try
-        {
-            return new MonitorServer(address, "gateway", this, Map.of());
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException("cannot listen on " + GatewayContext.METRICS_HOST + "='" +
+        return UncheckedIo.call(() -> new MonitorServer(address, "gateway", this, Map.of()),
+            e -> new GatewayConfigurationException("cannot listen on " + GatewayContext.METRICS_HOST + "='" +
                 address.getHostString() + "' " + GatewayContext.METRICS_PORT + "='" + address.getPort() + "' (" +
-                e.getMessage() + "): choose another port or address, or end the process that has it", e);
-        }
+                e.getMessage() + "): choose another port or address, or end the process that has it", e));
     }
 
     /** Two gateways that write to the same files would spoil them. */
@@ -325,17 +307,15 @@ public final class Gateway implements Monitored, AutoCloseable
 
     private History openHistory(final BiFunction<Checkpoint, EventListener, History.Stream> streams)
     {
-        try
-        {
-            return context.historyUrl().isEmpty() ?
-                History.launch(context.dataDir(), context.historyRetention(), streams) :
-                History.launch(context.historyUrl(), context.historyRetention(), streams);
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException(
-                GatewayContext.DATA_DIR + "='" + context.dataDir() + "': " + e.getMessage(), e);
-        }
+        return inDataDir(() -> context.historyUrl().isEmpty() ?
+            History.launch(context.dataDir(), context.historyRetention(), streams) :
+            History.launch(context.historyUrl(), context.historyRetention(), streams));
+    }
+
+    private <T> T inDataDir(final UncheckedIo.Call<T> opening)
+    {
+        return UncheckedIo.call(opening, e -> new GatewayConfigurationException(
+            GatewayContext.DATA_DIR + "='" + context.dataDir() + "': " + e.getMessage(), e));
     }
 
     private FeedDriver launchDriver()
@@ -353,16 +333,11 @@ public final class Gateway implements Monitored, AutoCloseable
 
     private HttpServer openServer(final Republisher republisher)
     {
-        try
-        {
-            return new HttpServer(context.http(), republisher, counters, alerts, List.of(itch.route(), feeds.route()));
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException("cannot listen on " + GatewayContext.HTTP_HOST + "='" +
+        return UncheckedIo.call(
+            () -> new HttpServer(context.http(), republisher, counters, alerts, List.of(itch.route(), feeds.route())),
+            e -> new GatewayConfigurationException("cannot listen on " + GatewayContext.HTTP_HOST + "='" +
                 context.httpHost() + "' " + GatewayContext.HTTP_PORT + "='" + context.httpPort() + "' (" +
-                e.getMessage() + "): choose another port or address, or end the process that has it", e);
-        }
+                e.getMessage() + "): choose another port or address, or end the process that has it", e));
     }
 
     private void writePort()

@@ -3,6 +3,7 @@ package io.gavel.gateway;
 import io.aeron.CncFileDescriptor;
 import io.gavel.events.EventSource;
 import io.gavel.format.Directories;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.AlertMigration;
@@ -331,15 +332,9 @@ public final class GatewayContext
         {
             return null;
         }
-        try
-        {
-            return Users.read(path(USERS, ""));
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException(
-                USERS + "='" + settings.text(USERS, "") + "' cannot be read: " + reason(e), e);
-        }
+        return UncheckedIo.call(() -> Users.read(path(USERS, "")),
+            e -> new GatewayConfigurationException(
+                USERS + "='" + settings.text(USERS, "") + "' cannot be read: " + reason(e), e));
     }
 
     /** Null where nobody may have alerts. */

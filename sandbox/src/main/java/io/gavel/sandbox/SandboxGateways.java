@@ -7,6 +7,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.Participant;
 import io.gavel.client.Report;
 import io.gavel.events.EventSource;
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.notifier.NotifierApi;
@@ -132,14 +133,8 @@ public final class SandboxGateways implements AutoCloseable
      */
     public static SandboxGateways start(final Sandbox sandbox, final Settings settings)
     {
-        try
-        {
-            return new SandboxGateways(sandbox, settings);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e.getMessage(), e);
-        }
+        return UncheckedIo.call(() -> new SandboxGateways(sandbox, settings),
+            e -> new UncheckedIOException(e.getMessage(), e));
     }
 
     /** Returns the port for the client gateway. Those that send mail must know it before that starts. */

@@ -2,8 +2,12 @@ package io.gavel.format;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Function;
 
-/** Reads and writes where no checked exception may be thrown. A failure becomes an {@link UncheckedIOException}. */
+/**
+ * Reads and writes where no checked exception may be thrown. A failure becomes an {@link UncheckedIOException}, or
+ * the exception that the caller makes of it.
+ */
 public final class UncheckedIo
 {
     /** Input or output that gives a result. */
@@ -24,22 +28,34 @@ public final class UncheckedIo
 
     public static <T> T call(final Call<T> call)
     {
+        return call(call, UncheckedIOException::new);
+    }
+
+    /** Throws what {@code failure} makes of an {@link IOException}. */
+    public static <T> T call(final Call<T> call, final Function<IOException, RuntimeException> failure)
+    {
         try
         {
             return call.call();
         }
         catch (final IOException e)
         {
-            throw new UncheckedIOException(e);
+            throw failure.apply(e);
         }
     }
 
     public static void run(final Work work)
     {
+        run(work, UncheckedIOException::new);
+    }
+
+    /** Throws what {@code failure} makes of an {@link IOException}. */
+    public static void run(final Work work, final Function<IOException, RuntimeException> failure)
+    {
         call(() ->
         {
             work.run();
             return null;
-        });
+        }, failure);
     }
 }

@@ -1,6 +1,6 @@
 package io.gavel.chaos.fault;
 
-import java.io.IOException;
+import io.gavel.format.UncheckedIo;
 
 /** A fault could not be made or ended. The message is one sentence for a person. */
 public final class FaultException extends RuntimeException
@@ -19,22 +19,9 @@ public final class FaultException extends RuntimeException
         super(message, cause);
     }
 
-    /** Work on the machine's files. */
-    interface FileWork<T>
-    {
-        T run() throws IOException;
-    }
-
     /** Does the work. Where it fails, the exception says {@code failure} and the system's reason. */
-    static <T> T attempt(final String failure, final FileWork<T> work)
+    static <T> T attempt(final String failure, final UncheckedIo.Call<T> work)
     {
-        try
-        {
-            return work.run();
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException(failure + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.call(work, e -> new FaultException(failure + ": " + e.getMessage(), e));
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.chaos.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.Output;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -8,7 +9,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -80,14 +80,8 @@ public final class TopicReader implements AutoCloseable
 
     public static JsonNode json(final ConsumerRecord<String, String> record)
     {
-        try
-        {
-            return Output.JSON.readTree(record.value());
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException("no JSON at offset " + record.offset() + ": " + record.value(), e);
-        }
+        return UncheckedIo.call(() -> Output.JSON.readTree(record.value()),
+            e -> new UncheckedIOException("no JSON at offset " + record.offset() + ": " + record.value(), e));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.venue.Patience;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
@@ -172,14 +173,8 @@ public final class BrokerProcess implements AutoCloseable
         {
             return;
         }
-        try
-        {
-            process.process().outputWriter().append(order + "\n").flush();
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(name + " does not take orders: its process is gone", e);
-        }
+        UncheckedIo.run(() -> process.process().outputWriter().append(order + "\n").flush(),
+            e -> new UncheckedIOException(name + " does not take orders: its process is gone", e));
     }
 
     /** Waits until it does what it was last told by {@link #rest()}; false where it does not in time. */

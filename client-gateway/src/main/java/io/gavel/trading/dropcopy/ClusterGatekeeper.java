@@ -7,6 +7,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.aeron.security.CredentialsSupplier;
+import io.gavel.format.UncheckedIo;
 import io.gavel.proof.ProvedSession;
 import io.gavel.proof.SessionKeys;
 import io.gavel.schema.*;
@@ -16,7 +17,6 @@ import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -79,14 +79,8 @@ final class ClusterGatekeeper implements Gatekeeper
     /** The address of this machine that the nodes can send to. */
     private String localHost()
     {
-        try
-        {
-            return members.get().localAddress();
-        }
-        catch (final IOException e)
-        {
-            throw new LogonRefusedException("the venue's host is not known: " + e.getMessage());
-        }
+        return UncheckedIo.call(() -> members.get().localAddress(),
+            e -> new LogonRefusedException("the venue's host is not known: " + e.getMessage()));
     }
 
     /** It never learns the reader's key, so it names one of its own, under which the session may only ask. */

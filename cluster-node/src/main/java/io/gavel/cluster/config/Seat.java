@@ -1,6 +1,7 @@
 package io.gavel.cluster.config;
 
 import io.gavel.format.SyncedFiles;
+import io.gavel.format.UncheckedIo;
 import io.gavel.text.TextFile;
 import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
@@ -88,14 +89,8 @@ public record Seat(
     /** Returns when the disk has it. */
     public void store(final Path dataDir)
     {
-        try
-        {
-            SyncedFiles.replace(dataDir.resolve(FILE_NAME), text().getBytes(StandardCharsets.UTF_8));
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(dataDir.resolve(FILE_NAME) + " cannot be written: " + e, e);
-        }
+        UncheckedIo.run(() -> SyncedFiles.replace(dataDir.resolve(FILE_NAME), text().getBytes(StandardCharsets.UTF_8)),
+            e -> new UncheckedIOException(dataDir.resolve(FILE_NAME) + " cannot be written: " + e, e));
     }
 
     /** As properties. */

@@ -2,6 +2,7 @@ package io.gavel.cluster.storage;
 
 import io.gavel.format.Boot;
 import io.gavel.format.SyncedFiles;
+import io.gavel.format.UncheckedIo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,14 +71,8 @@ public final class BootMark
 
     private static String text(final Path file)
     {
-        try
-        {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        }
-        catch (final IOException e)
-        {
-            throw new StorageException(file + " cannot be read: " + e.getMessage(), e);
-        }
+        return UncheckedIo.call(() -> Files.readString(file, StandardCharsets.ISO_8859_1),
+            e -> new StorageException(file + " cannot be read: " + e.getMessage(), e));
     }
 
     /** Whether the machine has booted since a process wrote to the directory, which did not stop cleanly. */

@@ -1,5 +1,6 @@
 package io.gavel.cluster.storage;
 
+import io.gavel.format.UncheckedIo;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.format.VersionFile;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -7,7 +8,6 @@ import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -46,15 +46,8 @@ public final class NodeFormat
     public int check()
     {
         FileSwap.requireFinished(files.dir());
-        final int marked;
-        try
-        {
-            marked = mark.check();
-        }
-        catch (final IOException e)
-        {
-            throw new StorageException(mark.file() + " cannot be read: " + e, e);
-        }
+        final int marked = UncheckedIo.call(mark::check,
+            e -> new StorageException(mark.file() + " cannot be read: " + e, e));
         final int found = versionOfRecordings();
         if (SchemaVersion.RETIRED == found)
         {
@@ -75,14 +68,8 @@ public final class NodeFormat
         {
             return;
         }
-        try
-        {
-            mark.raiseTo(SchemaVersion.numberOf(behaviourVersion));
-        }
-        catch (final IOException e)
-        {
-            throw new StorageException(mark.file() + " cannot be written: " + e, e);
-        }
+        UncheckedIo.run(() -> mark.raiseTo(SchemaVersion.numberOf(behaviourVersion)),
+            e -> new StorageException(mark.file() + " cannot be written: " + e, e));
         markedBehaviour = behaviourVersion;
     }
 
@@ -149,26 +136,13 @@ public final class NodeFormat
 
     private static void delete(final VersionFile note)
     {
-        try
-        {
-            Files.deleteIfExists(note.file());
-        }
-        catch (final IOException e)
-        {
-            throw new StorageException(note.file() + " cannot be deleted: " + e, e);
-        }
+        UncheckedIo.run(() -> Files.deleteIfExists(note.file()),
+            e -> new StorageException(note.file() + " cannot be deleted: " + e, e));
     }
 
     private static void write(final VersionFile note)
     {
-        try
-        {
-            note.mark();
-        }
-        catch (final IOException e)
-        {
-            throw new StorageException(note.file() + " cannot be written: " + e, e);
-        }
+        UncheckedIo.run(note::mark, e -> new StorageException(note.file() + " cannot be written: " + e, e));
     }
 
     private int versionOfRecordings()

@@ -1,5 +1,7 @@
 package io.gavel.cluster.storage;
 
+import io.gavel.format.UncheckedIo;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -173,14 +175,8 @@ public final class NodeLock implements AutoCloseable
             if (0 == --held.count)
             {
                 HELD.remove(file);
-                try
-                {
-                    held.channel.close();
-                }
-                catch (final IOException e)
-                {
-                    throw new StorageException("the lock " + file + " could not be given back: " + e.getMessage(), e);
-                }
+                UncheckedIo.run(held.channel::close,
+                    e -> new StorageException("the lock " + file + " could not be given back: " + e.getMessage(), e));
             }
         }
     }

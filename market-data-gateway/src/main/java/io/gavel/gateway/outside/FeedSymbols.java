@@ -1,10 +1,10 @@
 package io.gavel.gateway.outside;
 
+import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Listing;
 
-import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -110,15 +110,8 @@ final class FeedSymbols
 
     private void readFile(final FeedSettings settings)
     {
-        final List<String> lines;
-        try
-        {
-            lines = TextFile.lines(settings.path(FILE));
-        }
-        catch (final IOException e)
-        {
-            throw settings.problem(FILE, "cannot be read: " + FeedsFile.reason(e));
-        }
+        final List<String> lines = UncheckedIo.call(() -> TextFile.lines(settings.path(FILE)),
+            e -> settings.problem(FILE, "cannot be read: " + FeedsFile.reason(e)));
         for (int i = 0; i < lines.size(); i++)
         {
             try

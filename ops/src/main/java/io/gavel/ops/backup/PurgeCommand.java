@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.NodeArchives;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
@@ -125,14 +126,8 @@ public final class PurgeCommand extends VenueCommand
 
     private JsonNode read(final Path file)
     {
-        try
-        {
-            return Output.JSON.readTree(Files.readString(file));
-        }
-        catch (final IOException e)
-        {
-            throw output.wrongArgument(file + " cannot be read: " + Errors.describe(e));
-        }
+        return UncheckedIo.call(() -> Output.JSON.readTree(Files.readString(file)),
+            e -> output.wrongArgument(file + " cannot be read: " + Errors.describe(e)));
     }
 
     private void purge(

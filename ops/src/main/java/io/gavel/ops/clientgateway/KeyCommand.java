@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ApiKey;
 import io.gavel.client.GavelClient;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
@@ -171,14 +172,8 @@ public final class KeyCommand extends CommandGroup
 
         private String readPublicKey()
         {
-            try
-            {
-                return TextFile.read(publicKey);
-            }
-            catch (final IOException e)
-            {
-                throw output.wrongArgument("--ed25519 " + publicKey + ": cannot be read (" + Errors.describe(e) + ")");
-            }
+            return UncheckedIo.call(() -> TextFile.read(publicKey),
+                e -> output.wrongArgument("--ed25519 " + publicKey + ": cannot be read (" + Errors.describe(e) + ")"));
         }
 
         private String askSealingKey() throws IOException, InterruptedException

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.client.TradingHours;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.settings.Settings;
@@ -43,15 +44,8 @@ record CalendarFile(String name, JsonNode root)
     /** Reads a calendar. */
     static TradingHours read(final Path file) throws IOException
     {
-        final String content;
-        try
-        {
-            content = TextFile.read(file);
-        }
-        catch (final IOException e)
-        {
-            throw wrong("cannot read the calendar " + file + ": " + Errors.describe(e), e);
-        }
+        final String content = UncheckedIo.call(() -> TextFile.read(file),
+            e -> wrong("cannot read the calendar " + file + ": " + Errors.describe(e), e));
         try
         {
             return new CalendarFile(file.toString(), JSON.readTree(content)).hours();

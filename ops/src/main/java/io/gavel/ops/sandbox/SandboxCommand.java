@@ -2,6 +2,7 @@ package io.gavel.ops.sandbox;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.format.Resources;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -155,14 +156,8 @@ public final class SandboxCommand extends GavelCommand
 
     private Recording recording()
     {
-        try
-        {
-            return replay == null ? null : Recording.read(replay, stock);
-        }
-        catch (final IOException e)
-        {
-            throw new CommandFailure(replay + ": " + e.getMessage(), Errors.WRONG_ARGUMENT, e);
-        }
+        return UncheckedIo.call(() -> replay == null ? null : Recording.read(replay, stock),
+            e -> new CommandFailure(replay + ": " + e.getMessage(), Errors.WRONG_ARGUMENT, e));
     }
 
     private void introduce(final ServedSandbox served)

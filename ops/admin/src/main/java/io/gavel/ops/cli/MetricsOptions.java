@@ -1,5 +1,6 @@
 package io.gavel.ops.cli;
 
+import io.gavel.format.UncheckedIo;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.Monitored;
 import picocli.CommandLine.Option;
@@ -49,14 +50,8 @@ public final class MetricsOptions
 
     private MonitorServer open(final String process, final Monitored server)
     {
-        try
-        {
-            return new MonitorServer(new InetSocketAddress(host, port), process, server, pages);
-        }
-        catch (final IOException e)
-        {
-            throw new CommandFailure("cannot serve metrics on " + host + ":" + port + " (" + e.getMessage() +
-                "): choose another --metrics-port or --metrics-host", e);
-        }
+        return UncheckedIo.call(() -> new MonitorServer(new InetSocketAddress(host, port), process, server, pages),
+            e -> new CommandFailure("cannot serve metrics on " + host + ":" + port + " (" + e.getMessage() +
+                "): choose another --metrics-port or --metrics-host", e));
     }
 }

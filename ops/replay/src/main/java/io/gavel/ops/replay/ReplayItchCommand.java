@@ -2,6 +2,7 @@ package io.gavel.ops.replay;
 
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.config.Durability;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -80,14 +81,8 @@ public final class ReplayItchCommand extends GavelCommand
 
     private RecordedMorning read()
     {
-        try
-        {
-            return RecordedMorning.read(file, new RecordedMorning.StockChoice(stock, locate));
-        }
-        catch (final IOException e)
-        {
-            throw new CommandFailure(file + ": " + e.getMessage(), Errors.WRONG_ARGUMENT, e);
-        }
+        return UncheckedIo.call(() -> RecordedMorning.read(file, new RecordedMorning.StockChoice(stock, locate)),
+            e -> new CommandFailure(file + ": " + e.getMessage(), Errors.WRONG_ARGUMENT, e));
     }
 
     private ReplayResult replayAtOwn(final RecordedMorning morning) throws InterruptedException, IOException
