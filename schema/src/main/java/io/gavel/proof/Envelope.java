@@ -1,8 +1,9 @@
 package io.gavel.proof;
 
+import io.gavel.crypto.Crypto;
+
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -47,14 +48,7 @@ public final class Envelope
     {
         innerPad = padded(key, 0x36);
         outerPad = padded(key, 0x5C);
-        try
-        {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException e)
-        {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
+        sha256 = Crypto.sha256();
     }
 
     private static byte[] padded(final byte[] key, final int pad)

@@ -1,13 +1,10 @@
 package io.gavel.venue;
 
+import io.gavel.crypto.Crypto;
+
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Salted challenge and response, as RFC 5802 and RFC 7677 define it (SCRAM-SHA-256, no channel binding): the password
@@ -20,8 +17,6 @@ public final class ScramSha256
 
     /** Bytes of a salt. */
     public static final int SALT_LENGTH = 16;
-
-    private static final String HMAC = "HmacSHA256";
 
     private ScramSha256()
     {
@@ -91,7 +86,7 @@ public final class ScramSha256
      */
     public static Verifier verifier(final char[] password, final byte[] salt, final int iterations)
     {
-        final byte[] salted = saltedPassword(password, salt, iterations);
+        final byte[] salted = Crypto.pbkdf2(password, salt, iterations);
         return new Verifier(iterations, salt.clone(),
             sha256(hmac(salted, "Client Key")), hmac(salted, "Server Key"));
     }
@@ -156,7 +151,7 @@ public final class ScramSha256
         {
             throw new IllegalArgumentException("the challenge asks for " + iterations + " iterations");
         }
-        final byte[] salted = saltedPassword(
+        final byte[] salted = Crypto.pbkdf2(
             password, Base64.getDecoder().decode(attribute(serverFirst, 's')), iterations);
         return hmac(salted, "Client Key");
     }
@@ -236,44 +231,15 @@ public final class ScramSha256
         throw new IllegalArgumentException("no attribute " + name + " in the logon message");
     }
 
-    private static byte[] saltedPassword(final char[] password, final byte[] salt, final int iterations)
-    {
-        try
-        {
-            return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                .generateSecret(new PBEKeySpec(password, salt, iterations, 256)).getEncoded();
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK has no PBKDF2WithHmacSHA256", e);
-        }
-    }
-
     /** HMAC-SHA-256 of a text in UTF-8. */
     public static byte[] hmac(final byte[] key, final String text)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(key, HMAC));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK has no " + HMAC, e);
-        }
+        return Crypto.hmac(key).doFinal(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static byte[] sha256(final byte[] bytes)
     {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
+        return Crypto.sha256().digest(bytes);
     }
 
     private static byte[] xor(final byte[] a, final byte[] b)

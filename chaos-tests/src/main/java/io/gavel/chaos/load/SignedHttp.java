@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.crypto.Crypto;
 import io.gavel.ops.cli.Output;
 import io.gavel.trading.keys.NewKey;
 
@@ -12,14 +13,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
 /** Speaks the dialects with one key, as their documents have it and without the gateway's code. For any thread. */
@@ -29,7 +28,6 @@ public final class SignedHttp
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final String STREAM = "/v1/private";
-    private static final String ALGORITHM = "HmacSHA256";
 
     private final HttpClient http;
     private final String url;
@@ -81,15 +79,7 @@ public final class SignedHttp
         this.url = url;
         this.keyId = keyId;
         this.secret = secret;
-        try
-        {
-            mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK cannot sign by " + ALGORITHM, e);
-        }
+        mac = Crypto.hmac(secret.getBytes(StandardCharsets.UTF_8));
     }
 
     Reply send(final String method, final String path, final String query, final String body)

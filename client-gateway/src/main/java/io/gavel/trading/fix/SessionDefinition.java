@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.crypto.Crypto;
 import io.gavel.trading.keys.Networks;
 
 import java.security.GeneralSecurityException;
@@ -14,8 +15,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -65,16 +64,8 @@ public final class SessionDefinition
 
     private static String hash(final String clear, final String salt)
     {
-        try
-        {
-            return salt + ":" + HexFormat.of().formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                .generateSecret(new PBEKeySpec(clear.toCharArray(), salt.getBytes(ISO_8859_1), HASH_ITERATIONS, 256))
-                .getEncoded());
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException(e);
-        }
+        return salt + ":" +
+            HexFormat.of().formatHex(Crypto.pbkdf2(clear.toCharArray(), salt.getBytes(ISO_8859_1), HASH_ITERATIONS));
     }
 
     /** SHA-256 in hex. */

@@ -1,6 +1,7 @@
 package io.gavel.trading.keys;
 
 import io.gavel.client.ApiKey;
+import io.gavel.crypto.Crypto;
 import io.gavel.schema.KeyKind;
 
 import java.math.BigInteger;
@@ -20,8 +21,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import javax.crypto.KeyAgreement;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Opens the secrets of HMAC keys. Only gateways have it; its public half, the sealing key, is enough to make a secret.
@@ -228,16 +227,7 @@ public final class MasterKey
 
     static byte[] hmac(final byte[] key, final byte[] text)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text);
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
-        }
+        return Crypto.hmac(key).doFinal(text);
     }
 
     static byte[] bytes(final String text)

@@ -1,8 +1,9 @@
 package io.gavel.cluster.logon;
 
+import io.gavel.crypto.Crypto;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Counts logons that failed, and says how long the next answer to a name has to wait. Written by the consensus module's
@@ -34,7 +34,6 @@ public final class FailedLogons
 
     private static final int SLOTS = 1 << 16;
     private static final int RECENT_MAX = 30;
-    private static final String HMAC = "HmacSHA256";
 
     private final byte[] recent = new byte[SLOTS];
     private final long[] lastMs = new long[SLOTS];
@@ -53,15 +52,7 @@ public final class FailedLogons
     {
         final byte[] key = new byte[32];
         new SecureRandom().nextBytes(key);
-        try
-        {
-            hash = Mac.getInstance(HMAC);
-            hash.init(new SecretKeySpec(key, HMAC));
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK has no " + HMAC, e);
-        }
+        hash = Crypto.hmac(key);
     }
 
     /** Where a name is kept. */
