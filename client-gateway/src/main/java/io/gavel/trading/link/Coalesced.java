@@ -1,5 +1,7 @@
 package io.gavel.trading.link;
 
+import io.gavel.client.query.SharedQuestion;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -9,59 +11,17 @@ import java.util.function.Supplier;
  */
 public class Coalesced<T>
 {
-    private final Supplier<CompletableFuture<T>> question;
-    private CompletableFuture<T> next;
-    private boolean isAsking;
+    private final SharedQuestion<T> question;
 
     public Coalesced(final Supplier<CompletableFuture<T>> question)
     {
-        this.question = question;
+        this.question = new SharedQuestion<>(question);
     }
 
     /** Fails as the question does. */
     public CompletableFuture<T> ask()
     {
-        final CompletableFuture<T> answer;
-        synchronized (this)
-        {
-            if (next == null)
-            {
-                next = new CompletableFuture<>();
-            }
-            answer = next.copy();
-            if (isAsking)
-            {
-                return answer;
-            }
-            isAsking = true;
-        }
-        askNext();
-        return answer;
-    }
-
-    private void askNext()
-    {
-        final CompletableFuture<T> waiting;
-        synchronized (this)
-        {
-            waiting = next;
-            next = null;
-            isAsking = waiting != null;
-        }
-        if (waiting != null)
-        {
-            CompletableFuture.completedFuture(question).thenCompose(Supplier::get).whenComplete((answer, failure) ->
-            {
-                if (failure == null)
-                {
-                    waiting.complete(answer);
-                }
-                else
-                {
-                    waiting.completeExceptionally(failure);
-                }
-                askNext();
-            });
-        }
+        // A copy, so that a caller who cancels or times out does not end the answer of the others.
+        return question.ask().copy();
     }
 }

@@ -6,6 +6,7 @@ import io.gavel.client.query.Places;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.client.query.SharedQuestion;
 import io.gavel.venue.Epochs;
 
 import java.time.Duration;

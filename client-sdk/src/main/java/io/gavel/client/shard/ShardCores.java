@@ -9,6 +9,7 @@ import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardCore;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.client.query.SharedQuestion;
 import io.gavel.venue.ShardMap;
 
 import java.time.Duration;

@@ -7,6 +7,7 @@ import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardCore;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.Shards;
+import io.gavel.client.query.SharedQuestion;
 import io.gavel.client.query.SpreadQueries;
 import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,6 +1,4 @@
-package io.gavel.client.shard;
-
-import io.gavel.client.query.Futures;
+package io.gavel.client.query;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -8,19 +6,19 @@ import java.util.function.Supplier;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** A question that many want answered: one is under way at a time, and all who ask meanwhile share the next. */
-final class SharedQuestion<T>
+public final class SharedQuestion<T>
 {
     private final Supplier<CompletableFuture<T>> question;
     private CompletableFuture<T> next;
     private boolean isAsking;
 
-    SharedQuestion(final Supplier<CompletableFuture<T>> question)
+    public SharedQuestion(final Supplier<CompletableFuture<T>> question)
     {
         this.question = question;
     }
 
     /** Gives the answer to a question that is asked after this call. For any thread. */
-    CompletableFuture<T> ask()
+    public CompletableFuture<T> ask()
     {
         final CompletableFuture<T> answer;
         synchronized (this)
