@@ -8,20 +8,8 @@ enum NoConsumer implements SnapshotConsumer, LogConsumer
     NONE;
 
     @Override
-    public void onSession(final long sessionId, final byte[] principal)
-    {
-        // The reader has checked it.
-    }
-
-    @Override
-    public void onEventPosition(final long eventSeq, final long eventPosition)
-    {
-        // As above.
-    }
-
-    @Override
     public void onRecord(final DirectBuffer buffer, final int offset, final int length)
     {
-        // As above.
+        // The reader has checked it.
     }
 }

@@ -6,10 +6,14 @@ import org.agrona.DirectBuffer;
 public interface SnapshotConsumer
 {
     /** A session that was open. */
-    void onSession(long sessionId, byte[] principal);
+    default void onSession(final long sessionId, final byte[] principal)
+    {
+    }
 
     /** Where the event stream stood; first of the node's own records. */
-    void onEventPosition(long eventSeq, long eventPosition);
+    default void onEventPosition(final long eventSeq, final long eventPosition)
+    {
+    }
 
     /**
      * A record of the engine, from its header to its end record.

@@ -6,16 +6,24 @@ package io.gavel.gateway.book;
 public interface MarketListener
 {
     /** An instrument was added, or its book, its last trade, its state or the figures of its day changed. */
-    void onMarketChange(Market market);
+    default void onMarketChange(final Market market)
+    {
+    }
 
     /** A trade, before {@link #onMarketChange(Market)} is called for it. */
-    void onTrade(Market market, Trade trade);
+    default void onTrade(final Market market, final Trade trade)
+    {
+    }
 
     /** A trade of before is void or corrected, before {@link #onMarketChange(Market)} is called for it. */
-    void onTradeChange(Market market, TradeChange change);
+    default void onTradeChange(final Market market, final TradeChange change)
+    {
+    }
 
     /** An auction is over, before {@link #onMarketChange(Market)} is called for it. Its trades came before. */
-    void onAuction(Market market, Uncrossing auction);
+    default void onAuction(final Market market, final Uncrossing auction)
+    {
+    }
 
     /** A new market has taken the symbol of a delisted one, before {@link #onMarketChange(Market)} is called for it. */
     default void onSuccessor(final Market delisted, final Market successor)

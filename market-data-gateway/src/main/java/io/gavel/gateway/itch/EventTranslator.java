@@ -5,9 +5,6 @@ import io.gavel.gateway.book.BookOrder;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.MarketListener;
 import io.gavel.gateway.book.Markets;
-import io.gavel.gateway.book.Trade;
-import io.gavel.gateway.book.TradeChange;
-import io.gavel.gateway.book.Uncrossing;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.itch.ItchEncoder;
@@ -397,24 +394,5 @@ final class EventTranslator
     /** For markets that only read a snapshot, and so have no changes to tell. */
     private static final class Unheard implements MarketListener
     {
-        @Override
-        public void onMarketChange(final Market market)
-        {
-        }
-
-        @Override
-        public void onTrade(final Market market, final Trade trade)
-        {
-        }
-
-        @Override
-        public void onTradeChange(final Market market, final TradeChange change)
-        {
-        }
-
-        @Override
-        public void onAuction(final Market market, final Uncrossing auction)
-        {
-        }
     }
 }

@@ -45,12 +45,6 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     }
 
     @Override
-    public void onEventPosition(final long eventSeq, final long eventPosition)
-    {
-        // Of no interest to the log.
-    }
-
-    @Override
     public void onRecord(final DirectBuffer buffer, final int offset, final int length)
     {
         if (SnapshotSessionDecoder.TEMPLATE_ID == templateId(buffer, offset))

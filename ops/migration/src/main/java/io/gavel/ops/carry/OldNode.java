@@ -72,20 +72,9 @@ final class OldNode
     /** Reads the newest snapshot, and checks its hash. */
     void forEachRecord(final Consumer<OldMessage> consumer)
     {
+        // Aeron's own records are copied by NewNode, and the rewritten events have other positions.
         storage.snapshots().read(storage.newestSnapshot(), new SnapshotConsumer()
         {
-            @Override
-            public void onSession(final long sessionId, final byte[] principal)
-            {
-                // Aeron's own records are copied by NewNode.
-            }
-
-            @Override
-            public void onEventPosition(final long eventSeq, final long eventPosition)
-            {
-                // The rewritten events have other positions.
-            }
-
             @Override
             public void onRecord(final DirectBuffer buffer, final int offset, final int length)
             {
