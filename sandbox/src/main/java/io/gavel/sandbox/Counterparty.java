@@ -10,17 +10,8 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 
 /** Makes fills happen by real orders, which keep to price and time. The caller holds the engine's monitor. */
-final class Counterparty
+record Counterparty(Venue venue, HouseTrader trader)
 {
-    private final Venue venue;
-    private final HouseTrader trader;
-
-    Counterparty(final Venue venue, final HouseTrader trader)
-    {
-        this.venue = venue;
-        this.trader = trader;
-    }
-
     /** What an order could trade at once, with what icebergs hide. */
     long lotsFor(final Instrument instrument, final Side side, final long limitTicks)
     {

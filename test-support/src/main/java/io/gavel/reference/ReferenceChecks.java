@@ -4,15 +4,8 @@ import io.gavel.reference.ReferenceOrder.Where;
 import io.gavel.schema.*;
 
 /** Why an order or a change of one is refused: the first check that fails, in the order of RejectReason. */
-final class ReferenceChecks
+record ReferenceChecks(ReferenceState state)
 {
-    private final ReferenceState state;
-
-    ReferenceChecks(final ReferenceState state)
-    {
-        this.state = state;
-    }
-
     RejectReason entry(final VenueOrder order)
     {
         final RejectReason reason = terms(order);

@@ -27,15 +27,8 @@ import static io.gavel.trading.binance.Wire.padded;
 import static io.gavel.trading.binance.Wire.with;
 
 /** Writes instruments, orders, trades and accounts as Binance does. */
-final class TradingAnswers
+record TradingAnswers(Symbols symbols)
 {
-    private final Symbols symbols;
-
-    TradingAnswers(final Symbols symbols)
-    {
-        this.symbols = symbols;
-    }
-
     Map<String, Object> symbol(final TradingState state)
     {
         final Listing listing = state.instrument();

@@ -16,15 +16,12 @@ import java.util.stream.Stream;
  * change
  * of symbol, and shard 0's stands for all.
  */
-final class JoinedActions
+record JoinedActions(MarketGateways gateways, ShardedQueries queries)
 {
     private static final String LIST = "actions";
     private static final String ID = "actionId";
     private static final int PAGE_MAX = 1_000;
     private static final Place START = new Place(0, 0);
-
-    private final MarketGateways gateways;
-    private final ShardedQueries queries;
 
     /** Where an action is in the joined list. */
     private record Place(long timeNs, long id) implements Comparable<Place>
@@ -39,12 +36,6 @@ final class JoinedActions
         {
             return timeNs != other.timeNs ? Long.compare(timeNs, other.timeNs) : Long.compare(id, other.id);
         }
-    }
-
-    JoinedActions(final MarketGateways gateways, final ShardedQueries queries)
-    {
-        this.gateways = gateways;
-        this.queries = queries;
     }
 
     CompletableFuture<ObjectNode> answer(final MarketRequest request)

@@ -20,20 +20,11 @@ import java.util.stream.Collectors;
  * joined
  * by time, as the symbol is on one shard at a time.
  */
-final class MovedHistory
+record MovedHistory(MarketGateways gateways, ShardedQueries queries)
 {
     private static final Pattern PATH = Pattern.compile("/v1/marketdata/(trades|candles|averages|auctions)");
     private static final Pattern CURSOR = Pattern.compile("(\\d{1,2}):(\\d{1,19})");
     private static final int PAGE_MAX = 1_000;
-
-    private final MarketGateways gateways;
-    private final ShardedQueries queries;
-
-    MovedHistory(final MarketGateways gateways, final ShardedQueries queries)
-    {
-        this.gateways = gateways;
-        this.queries = queries;
-    }
 
     boolean isInParts(final MarketRequest request)
     {

@@ -32,15 +32,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Answers questions from all shards. Those that need a shard which is down wait for it. */
-final class ShardReads implements SpreadQueries
+record ShardReads(ShardCores<?> cores) implements SpreadQueries
 {
-    private final ShardCores<?> cores;
-
-    ShardReads(final ShardCores<?> cores)
-    {
-        this.cores = cores;
-    }
-
     @Override
     public <T> CompletableFuture<T> ask(final int shardId, final int onBehalfOf, final Query<?, ?, T> query)
     {

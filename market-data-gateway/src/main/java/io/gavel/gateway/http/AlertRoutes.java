@@ -23,21 +23,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The REST answers of alerts: each user has those of its own. */
-final class AlertRoutes
+record AlertRoutes(Republisher republisher, AlertAccess alerts)
 {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 1_000;
     private static final int PAUSE_SECONDS_MAX = 31_536_000;
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,15}([.][0-9]{1,12})?");
-
-    private final Republisher republisher;
-    private final AlertAccess alerts;
-
-    AlertRoutes(final Republisher republisher, final AlertAccess alerts)
-    {
-        this.republisher = republisher;
-        this.alerts = alerts;
-    }
 
     List<Route> routes()
     {

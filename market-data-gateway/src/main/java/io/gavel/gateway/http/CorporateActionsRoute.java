@@ -21,22 +21,15 @@ import java.util.stream.Stream;
  * Answers with the corporate actions that the gateway and its history know. A request that names no place to start from
  * gets the newest splits and dividends, newest first, as the broker of release 0.2.0 expects.
  */
-final class CorporateActionsRoute
+record CorporateActionsRoute(Republisher republisher)
 {
     private static final Logger LOGGER = System.getLogger(CorporateActionsRoute.class.getName());
     private static final long HISTORY_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long HISTORY_TIMEOUT_SECONDS = 3;
 
-    private final Republisher republisher;
-
     /** What the history has. It is stale where that may not be all up to an event. */
     private record Older(List<Stored> actions, long eventSeq, boolean isStale)
     {
-    }
-
-    CorporateActionsRoute(final Republisher republisher)
-    {
-        this.republisher = republisher;
     }
 
     CompletableFuture<String> answer(final RestRequest request)

@@ -19,19 +19,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What the drills of a venue with two shards have in common. */
-final class ShardSteps
+record ShardSteps(DrillStage stage)
 {
     static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final long POLL_MS = 10;
     private static final int ANSWERS = 100;
-
-    private final DrillStage stage;
-
-    ShardSteps(final DrillStage stage)
-    {
-        this.stage = stage;
-    }
 
     /** Two shards of three nodes, and a client gateway. */
     static VenueContext venue()
