@@ -1,5 +1,7 @@
 package io.gavel.sandbox;
 
+import io.gavel.threads.Daemons;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -250,8 +252,7 @@ public final class VenueClock implements InstantSource
             checkFailure();
             speed = newSpeed;
             spaceCommands();
-            runner = new Thread(this::keepTime, "gavel-sandbox-clock");
-            runner.setDaemon(true);
+            runner = Daemons.named("gavel-sandbox-clock").newThread(this::keepTime);
             runner.start();
         }
     }

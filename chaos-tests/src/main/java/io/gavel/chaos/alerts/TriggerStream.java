@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.process.Threads;
 import io.gavel.text.TextListener;
+import io.gavel.threads.Daemons;
 
 import java.io.IOException;
 import java.net.http.WebSocket;
@@ -31,8 +32,7 @@ final class TriggerStream implements AutoCloseable
     TriggerStream(final String user, final List<AlertGateway> gateways, final int first)
     {
         this.user = user;
-        thread = new Thread(() -> run(gateways, first), "drill-trigger-stream");
-        thread.setDaemon(true);
+        thread = Daemons.named("drill-trigger-stream").newThread(() -> run(gateways, first));
         thread.start();
     }
 

@@ -7,6 +7,7 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 import io.gavel.process.Threads;
+import io.gavel.threads.Daemons;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,8 +60,7 @@ public final class BrokerProcess implements AutoCloseable
             properties.store(writer, "A broker of a drill");
         }
         tail = new JournalTail(directory.resolve(name + ".journal"), journal);
-        follower = new Thread(this::follow, "journal-of-" + name);
-        follower.setDaemon(true);
+        follower = Daemons.named("journal-of-" + name).newThread(this::follow);
         follower.start();
     }
 

@@ -127,7 +127,7 @@ public final class TradingLoad implements AutoCloseable
             journals.add(new Journal(name, participantId, 0, isTimed ? clock : new FaultClock()));
             if (i < brokerCount - 1)
             {
-                brokers.add(new Broker(settings, journals.get(i), settings.context(), this::onEvent));
+                brokers.add(new Broker(settings, journals.get(i), settings.context(), line -> watcher.accept(line)));
             }
             else
             {
@@ -230,11 +230,6 @@ public final class TradingLoad implements AutoCloseable
         }
         accountIds.add(accountId);
         return accountId;
-    }
-
-    private void onEvent(final String line)
-    {
-        watcher.accept(line);
     }
 
     /** Who is told of changes of the brokers' connections. */

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -112,12 +111,9 @@ final class RestoreDirectories implements AutoCloseable
     static void copy(final Path from, final Path to, final ReadingProgress progress, final String step)
         throws IOException
     {
-        final List<Path> files = new ArrayList<>();
-        try (Stream<Path> archive = Files.list(NodeFiles.ofLocked(from).archive()))
-        {
-            archive.filter((file) -> file.getFileName().toString().endsWith(SEGMENT) ||
-                file.equals(NodeFiles.ofLocked(from).catalog())).sorted().forEach(files::add);
-        }
+        final List<Path> files = new ArrayList<>(Directories.entries(NodeFiles.ofLocked(from).archive()));
+        files.removeIf((file) ->
+            !file.getFileName().toString().endsWith(SEGMENT) && !file.equals(NodeFiles.ofLocked(from).catalog()));
         files.add(NodeFiles.ofLocked(from).recordingLog());
         long total = 0;
         for (final Path file : files)

@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.mark.MessageHeaderDecoder;
 import io.aeron.cluster.service.ClusterMarkFile;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.format.UnknownFormatException;
+import org.agrona.CloseHelper;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,9 +153,6 @@ public final class NodeFiles implements AutoCloseable
     @Override
     public void close()
     {
-        if (null != lock)
-        {
-            lock.close();
-        }
+        CloseHelper.close(lock);
     }
 }

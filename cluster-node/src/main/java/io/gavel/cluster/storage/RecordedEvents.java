@@ -2,6 +2,7 @@ package io.gavel.cluster.storage;
 
 import java.util.function.Consumer;
 import io.gavel.cluster.events.EventPositions;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /** One node's recorded events, held against those that the engine makes again, message by message. */
@@ -118,9 +119,6 @@ final class RecordedEvents implements AutoCloseable
     @Override
     public void close()
     {
-        if (null != messages)
-        {
-            messages.close();
-        }
+        CloseHelper.close(messages);
     }
 }

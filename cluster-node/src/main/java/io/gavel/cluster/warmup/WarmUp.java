@@ -2,6 +2,7 @@ package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.monitoring.JsonObject;
+import io.gavel.threads.Daemons;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -69,9 +70,7 @@ public final class WarmUp
             warmUp.result.complete(Result.NONE);
             return warmUp;
         }
-        final Thread thread = new Thread(warmUp::complete, "warm-up");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.named("warm-up").newThread(warmUp::complete).start();
         return warmUp;
     }
 

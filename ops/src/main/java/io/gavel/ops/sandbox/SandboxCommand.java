@@ -13,6 +13,7 @@ import io.gavel.ops.yaml.YamlFile;
 import io.gavel.process.ShutdownHook;
 import io.gavel.sandbox.VenueClock;
 import io.gavel.sandbox.crowd.Crowd;
+import io.gavel.threads.Daemons;
 import io.gavel.trading.http.WebServer;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
@@ -92,9 +93,7 @@ public final class SandboxCommand extends GavelCommand
     public Integer call() throws IOException, InterruptedException
     {
         checkOptions();
-        final Thread preloader = new Thread(this::preload, "preload");
-        preloader.setDaemon(true);
-        preloader.start();
+        Daemons.named("preload").newThread(this::preload).start();
         final Scenario scenario = new Scenario(
             market(), recording(), time, seed, Objects.requireNonNullElse(rate, RATE), speed.doubleValue(), trader);
         final SandboxServer server = new SandboxServer(scenario, port, fixPort);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Three nodes are killed under load and their directories taken away; a venue is restored from the backup. */
 final class BackupRestore
@@ -29,13 +30,13 @@ final class BackupRestore
             for (int i = 0; i < 3; i++)
             {
                 followed.venue().killNode(i);
-                Files.move(followed.nodeDir(i), gone(followed, i));
+                Files.move(followed.venue().nodeData(i), gone(followed, i));
             }
             final long lostNs = System.nanoTime();
             final BackupStatus backup = followed.endBackup();
             stage.check(backup.snapshotPositions().size() > 0, "the backup holds no snapshot");
             final RestoreResult result = Restore.run(followed.backupDir(),
-                List.of(followed.nodeDir(0), followed.nodeDir(1), followed.nodeDir(2)), Long.MAX_VALUE, Long.MAX_VALUE,
+                IntStream.range(0, 3).mapToObj(followed.venue()::nodeData).toList(), Long.MAX_VALUE, Long.MAX_VALUE,
                 ReadingProgress.NONE);
             stage.progress("restored: log position " + result.logPosition() + ", event " + result.eventSeq() +
                 ", state hash " + result.stateHash());

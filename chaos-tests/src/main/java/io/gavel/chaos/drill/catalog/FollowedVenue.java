@@ -77,11 +77,6 @@ final class FollowedVenue implements AutoCloseable
         return venue.directory().resolve("backup");
     }
 
-    Path nodeDir(final int nodeId)
-    {
-        return venue.nodeData(nodeId);
-    }
-
     BackupStatus endBackup()
     {
         final BackupStatus status = backup.status();

@@ -6,11 +6,13 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.DayDesk;
 import io.gavel.client.TradingHours;
 import io.gavel.format.Directories;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.Patience;
 import io.gavel.venue.Members;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.EnumSet;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,7 @@ record PurgedLog(long olderSnapshot)
     private static final int GROUP = 200;
     private static final int BATCH = 32;
     private static final int HOLIDAYS = 512;
-    private static final long PATIENCE_S = 60;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long POLL_MS = 20;
     private static final String SEGMENT_SUFFIX = ".rec";
 
@@ -85,24 +86,16 @@ record PurgedLog(long olderSnapshot)
             "expected node " + nodeId + " to free a file, found: " + purged);
         final long recordingId = stage.status(nodeId).document().path("logRecordingId").asLong(-1);
         final Path archive = stage.venue().nodeData(nodeId).resolve("archive");
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        List<Long> positions = segments(archive, recordingId);
-        while (positions.isEmpty() || positions.get(0) < start)
-        {
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                throw new IllegalStateException("expected the files of node " + nodeId + "'s log to begin at " + start +
-                    ", found: " + positions);
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-            positions = segments(archive, recordingId);
-        }
+        new Patience(PATIENCE, POLL_MS).await(
+            () -> segments(archive, recordingId).stream().findFirst().filter(first -> first >= start).isPresent(),
+            () -> new IllegalStateException("expected the files of node " + nodeId + "'s log to begin at " + start +
+                ", found: " + segments(archive, recordingId)));
     }
 
-    private static List<Long> segments(final Path archive, final long recordingId) throws IOException
+    private static List<Long> segments(final Path archive, final long recordingId)
     {
         final String prefix = recordingId + "-";
-        return Directories.entries(archive).stream().map(file -> file.getFileName().toString())
+        return UncheckedIo.call(() -> Directories.entries(archive)).stream().map(file -> file.getFileName().toString())
             .filter(name -> name.startsWith(prefix) && name.endsWith(SEGMENT_SUFFIX))
             .map(name -> Long.valueOf(name.substring(prefix.length(), name.length() - SEGMENT_SUFFIX.length())))
             .sorted().toList();

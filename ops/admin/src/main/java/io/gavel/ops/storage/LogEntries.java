@@ -15,7 +15,6 @@ import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -211,9 +210,8 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
             line.append(" seq ").append(entry.path("clientSeq").asText());
         }
         line.append(' ').append(entry.path("entry").asText());
-        for (final Iterator<Map.Entry<String, JsonNode>> fields = entry.fields(); fields.hasNext();)
+        for (final Map.Entry<String, JsonNode> field : entry.properties())
         {
-            final Map.Entry<String, JsonNode> field = fields.next();
             switch (field.getKey())
             {
                 case "position", "entry", "timeNs", "sessionId", "participant", "connection", "clientSeq" ->

@@ -2,6 +2,7 @@ package io.gavel.ops.demo;
 
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Errors;
+import io.gavel.threads.Daemons;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,9 +27,7 @@ final class DemoBank implements AutoCloseable
         this.folder = Files.createDirectories(folder);
         client = PretendBank.connect(logon);
         final PretendBank bank = new PretendBank(client, folder, line -> progress.accept("bank: " + line));
-        final Thread thread = new Thread(() -> run(bank), "demo-bank");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.named("demo-bank").newThread(() -> run(bank)).start();
     }
 
     private void run(final PretendBank bank)

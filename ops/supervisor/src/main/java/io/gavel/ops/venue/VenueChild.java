@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.NodeMain;
 import io.gavel.gateway.GatewayMain;
 import io.gavel.ops.cli.Commands;
+import io.gavel.threads.Daemons;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,9 +56,7 @@ public final class VenueChild
     /** From now on this process ends when its parent does, which holds the other end of its standard input. */
     public static void watchParent()
     {
-        final Thread watch = new Thread(VenueChild::endWithParent, "parent-watch");
-        watch.setDaemon(true);
-        watch.start();
+        Daemons.named("parent-watch").newThread(VenueChild::endWithParent).start();
     }
 
     private static void endWithParent()
