@@ -5,6 +5,7 @@ import io.gavel.crypto.Crypto;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.stream.Stream;
 
 /**
  * Salted challenge and response, as RFC 5802 and RFC 7677 define it (SCRAM-SHA-256, no channel binding): the password
@@ -221,14 +222,9 @@ public final class ScramSha256
      */
     public static String attribute(final String message, final char name)
     {
-        for (final String part : message.split(","))
-        {
-            if (part.length() >= 2 && part.charAt(0) == name && part.charAt(1) == '=')
-            {
-                return part.substring(2);
-            }
-        }
-        throw new IllegalArgumentException("no attribute " + name + " in the logon message");
+        return Stream.of(message.split(",")).filter(part -> part.startsWith(name + "=")).findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("no attribute " + name + " in the logon message"))
+            .substring(2);
     }
 
     /** HMAC-SHA-256 of a text in UTF-8. */

@@ -195,26 +195,14 @@ public final class Restore
     private LogTerms readLog(final StagedNode node)
     {
         final List<RecordingLog.Entry> snapshots = new ArrayList<>();
-        RecordingLog.Entry firstTerm = null;
         try (RecordingLog log = new RecordingLog(node.cluster(), false))
         {
-            for (final RecordingLog.Entry entry : log.entries())
-            {
-                if (entry.isValid && RecordingLog.ENTRY_TYPE_TERM == entry.type && null == firstTerm)
-                {
-                    firstTerm = entry;
-                }
-                else if (entry.isValid && RecordingLog.ENTRY_TYPE_SNAPSHOT == entry.type)
-                {
-                    snapshots.add(entry);
-                }
-            }
+            final List<RecordingLog.Entry> valid = log.entries().stream().filter((entry) -> entry.isValid).toList();
+            valid.stream().filter((entry) -> RecordingLog.ENTRY_TYPE_SNAPSHOT == entry.type).forEach(snapshots::add);
+            logRecordingId = valid.stream().filter((entry) -> RecordingLog.ENTRY_TYPE_TERM == entry.type).findFirst()
+                .orElseThrow(() -> new BackupException(from + " has no log yet: let the backup follow the venue first"))
+                .recordingId;
         }
-        if (null == firstTerm)
-        {
-            throw new BackupException(from + " has no log yet: let the backup follow the venue first");
-        }
-        logRecordingId = firstTerm.recordingId;
         final AeronArchive archive = node.archive();
         final long start = archive.getStartPosition(logRecordingId);
         final long stop = archive.getStopPosition(logRecordingId);

@@ -6,6 +6,7 @@ import io.gavel.settings.Units;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Reads the text of one setting; each failure names the key, the value and the form that was expected. */
 final class SettingText
@@ -104,15 +105,11 @@ final class SettingText
 
     <E extends Enum<E>> E oneOf(final Class<E> type)
     {
-        for (final E value : type.getEnumConstants())
-        {
-            // Some of the names are Aeron's, which has underscores in them.
-            if (value.name().equalsIgnoreCase(text) || value.name().replace('_', '-').equalsIgnoreCase(text))
-            {
-                return value;
-            }
-        }
-        throw new ConfigurationException(wrong("is not known"));
+        // Some of the names are Aeron's, which has underscores in them.
+        return Stream.of(type.getEnumConstants())
+            .filter((each) -> each.name().equalsIgnoreCase(text) ||
+                each.name().replace('_', '-').equalsIgnoreCase(text))
+            .findFirst().orElseThrow(() -> new ConfigurationException(wrong("is not known")));
     }
 
     private long inRange(final long value, final long min, final long max, final LongFunction<String> shown)

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -59,14 +60,7 @@ public final class ArchiveCatalog
     /** One recording: null where there is none. */
     public Recording find(final long recordingId)
     {
-        for (final Recording recording : recordings)
-        {
-            if (recording.recordingId() == recordingId)
-            {
-                return recording;
-            }
-        }
-        return null;
+        return recordings.stream().filter((each) -> each.recordingId() == recordingId).findFirst().orElse(null);
     }
 
     /**
@@ -210,15 +204,9 @@ public final class ArchiveCatalog
         {
             final int at = offset + RecordingDescriptorHeaderDecoder.stateEncodingOffset();
             final int value = buffer.getInt(at, ByteOrder.LITTLE_ENDIAN);
-            for (final RecordingState state : RecordingState.values())
-            {
-                if (state != RecordingState.NULL_VAL && state.value() == value)
-                {
-                    return state;
-                }
-            }
-            require(false, at, "a recording's state", "" + value);
-            return RecordingState.NULL_VAL;
+            return Stream.of(RecordingState.values())
+                .filter((state) -> state != RecordingState.NULL_VAL && state.value() == value).findFirst()
+                .orElseThrow(() -> new FaultException(new Fault(file.path(), at, "a recording's state", "" + value)));
         }
 
         private void add(final int offset, final boolean isProtected)

@@ -35,11 +35,8 @@ public final class ArchiveCheck
         {
             return new Result(0, 0, 0, 0, List.of(e.fault()));
         }
-        long total = 0;
-        for (final Recording recording : catalog.recordings())
-        {
-            total += recording.isStopped() ? recording.stopPosition() - recording.startPosition() : 0;
-        }
+        final long total = catalog.recordings().stream().filter(Recording::isStopped)
+            .mapToLong((recording) -> recording.stopPosition() - recording.startPosition()).sum();
         long bytes = 0;
         long frames = 0;
         int torn = 0;

@@ -189,11 +189,8 @@ public final class LogAudit
 
     private Result execute(final NodeStorage source)
     {
-        final List<RecordedEvents> recorded = new ArrayList<>();
-        for (final NodeStorage storage : storages)
-        {
-            recorded.add(new RecordedEvents(storage, this::onFault));
-        }
+        final List<RecordedEvents> recorded =
+            storages.stream().map((storage) -> new RecordedEvents(storage, this::onFault)).toList();
         final int[] checked = new int[storages.size()];
         final Replay replay = new Replay((first, last, position, buffer, offset, length) ->
         {

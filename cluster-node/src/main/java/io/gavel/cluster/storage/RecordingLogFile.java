@@ -206,14 +206,7 @@ public final class RecordingLogFile
     /** The term with an id: null where there is none. */
     public Entry term(final long leadershipTermId)
     {
-        for (final Entry term : terms)
-        {
-            if (term.leadershipTermId == leadershipTermId)
-            {
-                return term;
-            }
-        }
-        return null;
+        return terms.stream().filter((term) -> term.leadershipTermId == leadershipTermId).findFirst().orElse(null);
     }
 
     /** The newest leadership term: -1 where none has begun. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
 
 /** Compares two snapshots row by row, each found by what names it. Only sections that differ are held in memory. */
 final class SnapshotDifference
@@ -172,15 +173,9 @@ final class SnapshotDifference
                 return prefix + name + "=" + row.path(name).asText();
             }
         }
-        final StringBuilder key = new StringBuilder();
-        for (final String name : PARTS)
-        {
-            if (row.has(name))
-            {
-                key.append(key.isEmpty() ? "" : " ").append(name).append('=').append(row.path(name).asText());
-            }
-        }
-        final int count = seen.merge(key.toString(), 1, Integer::sum);
-        return 1 == count ? key.toString() : key + " #" + count;
+        final String key = PARTS.stream().filter(row::has).map((name) -> name + "=" + row.path(name).asText())
+            .collect(Collectors.joining(" "));
+        final int count = seen.merge(key, 1, Integer::sum);
+        return 1 == count ? key : key + " #" + count;
     }
 }

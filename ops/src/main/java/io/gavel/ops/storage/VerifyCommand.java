@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.retention.ColdDirectory;
 import io.gavel.cluster.storage.ArchiveCheck;
 import io.gavel.cluster.storage.BootMark;
-import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.ops.cli.Errors;
@@ -15,8 +14,11 @@ import io.gavel.ops.cli.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+
+import static java.util.function.Predicate.not;
 
 /** Reads all that stopped nodes have on disk, and finds out whether it is right. */
 @Command(
@@ -114,17 +116,8 @@ public final class VerifyCommand extends GavelCommand
             .append(audit.nodes().isEmpty() ? 0 : audit.nodes().get(0).eventsCompared()).append(" events and ")
             .append(audit.nodes().isEmpty() ? 0 : audit.nodes().get(0).snapshotsChecked())
             .append(" snapshots equal; business hash ").append(String.format("%016x", audit.businessHash()));
-        for (final Fault fault : archive.faults())
-        {
-            text.append('\n').append(fault.sentence());
-        }
-        for (final Fault fault : audit.faults())
-        {
-            if (!archive.faults().contains(fault))
-            {
-                text.append('\n').append(fault.sentence());
-            }
-        }
+        Stream.concat(archive.faults().stream(), audit.faults().stream().filter(not(archive.faults()::contains)))
+            .forEach(fault -> text.append('\n').append(fault.sentence()));
         if (!isRight && BootMark.read(directory).isAfterPowerCut())
         {
             text.append("\nthe likely cause is a power cut: the process was not stopped cleanly, and its machine has " +

@@ -150,16 +150,11 @@ public final class MessageSchema
 
     private List<Part> parts(final Element parent)
     {
-        final List<Part> parts = new ArrayList<>();
-        for (final Element part : children(parent, null))
-        {
-            if (GROUP.equals(part.getTagName()) || "data".equals(part.getTagName()))
-            {
-                parts.add(new Part(part.getAttribute("name"),
-                    GROUP.equals(part.getTagName()) ? GROUP : part.getAttribute("type"), fields(part), parts(part)));
-            }
-        }
-        return parts;
+        return children(parent, null).stream()
+            .filter(part -> GROUP.equals(part.getTagName()) || "data".equals(part.getTagName()))
+            .map(part -> new Part(part.getAttribute("name"),
+                GROUP.equals(part.getTagName()) ? GROUP : part.getAttribute("type"), fields(part), parts(part)))
+            .toList();
     }
 
     /** The name of a message: null where the schema has none. */

@@ -1,6 +1,5 @@
 package io.gavel.ops.storage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.storage.SnapshotConsumer;
@@ -13,7 +12,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
 import java.util.Map;
 
 /** The rows of a snapshot, section by section, as documents: the rows of a record's group each with what they share. */
@@ -115,15 +113,8 @@ final class SnapshotRows implements SnapshotConsumer
 
     private static String groupOf(final ObjectNode record)
     {
-        for (final Iterator<Map.Entry<String, JsonNode>> fields = record.fields(); fields.hasNext();)
-        {
-            final Map.Entry<String, JsonNode> field = fields.next();
-            if (field.getValue().isArray())
-            {
-                return field.getKey();
-            }
-        }
-        return null;
+        return record.properties().stream().filter(field -> field.getValue().isArray()).map(Map.Entry::getKey)
+            .findFirst().orElse(null);
     }
 
     private static String section(final int templateId)
