@@ -95,25 +95,28 @@ public final class KnownMembers implements Supplier<Members>
     /** A node's page. Nothing where the node does not answer within a second, or is of a release without the page. */
     public static Optional<Properties> page(final Members.Node node)
     {
-        try
+        try (InputStream body = open(node, PATH))
         {
-            final URLConnection connection = node.statusPage(PATH).openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
-            try (InputStream body = connection.getInputStream())
-            {
-                final Properties page = new Properties();
-                page.load(new StringReader(new String(body.readNBytes(PAGE_BYTES_MAX), StandardCharsets.UTF_8)));
-                // What has no list, or a malformed one, is no node's page.
-                Members.parse(page.getProperty(MEMBERS));
-                earlier(page);
-                return Optional.of(page);
-            }
+            final Properties page = new Properties();
+            page.load(new StringReader(new String(body.readNBytes(PAGE_BYTES_MAX), StandardCharsets.UTF_8)));
+            // What has no list, or a malformed one, is no node's page.
+            Members.parse(page.getProperty(MEMBERS));
+            earlier(page);
+            return Optional.of(page);
         }
         catch (final IOException | URISyntaxException | IllegalArgumentException noPage)
         {
             return Optional.empty();
         }
+    }
+
+    /** Opens a page of a node's status port. */
+    static InputStream open(final Members.Node node, final String path) throws IOException, URISyntaxException
+    {
+        final URLConnection connection = node.statusPage(path).openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout(TIMEOUT_MS);
+        connection.setReadTimeout(TIMEOUT_MS);
+        return connection.getInputStream();
     }
 
     /** The list of a page, if that has replaced the given one. */

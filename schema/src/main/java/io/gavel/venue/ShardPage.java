@@ -3,9 +3,7 @@ package io.gavel.venue;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Proxy;
 import java.net.URISyntaxException;
-import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +19,6 @@ public final class ShardPage
     /** The page's key that is true while the node is part of a cluster with a leader. Another may have an old map. */
     public static final String ELECTED = "elected";
 
-    private static final int TIMEOUT_MS = 1_000;
     private static final int PAGE_BYTES_MAX = 64 * 1024;
 
     private record Answer(ShardMap map, boolean isCurrent)
@@ -56,7 +53,7 @@ public final class ShardPage
 
     private static Optional<Answer> ask(final Members.Node node)
     {
-        try (InputStream body = open(node, PATH))
+        try (InputStream body = KnownMembers.open(node, PATH))
         {
             final String text = new String(body.readNBytes(PAGE_BYTES_MAX), StandardCharsets.UTF_8);
             return Optional.of(new Answer(ShardMap.parse(text), text.contains("\n" + ELECTED + "=true\n")));
@@ -76,20 +73,12 @@ public final class ShardPage
     {
         try
         {
-            open(node, "/health").close();
+            KnownMembers.open(node, "/health").close();
             return true;
         }
         catch (final IOException | URISyntaxException notReady)
         {
             return false;
         }
-    }
-
-    private static InputStream open(final Members.Node node, final String path) throws IOException, URISyntaxException
-    {
-        final URLConnection connection = node.statusPage(path).openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        return connection.getInputStream();
     }
 }

@@ -12,13 +12,11 @@ import java.util.stream.Collectors;
 /** One snapshot in a stopped node's directory. */
 final class SnapshotSource implements AutoCloseable
 {
-    private final NodeFiles files;
     private final NodeStorage storage;
     private RecordingLogFile.Snapshot snapshot;
 
-    private SnapshotSource(final NodeFiles files, final NodeStorage storage)
+    private SnapshotSource(final NodeStorage storage)
     {
-        this.files = files;
         this.storage = storage;
     }
 
@@ -33,7 +31,7 @@ final class SnapshotSource implements AutoCloseable
         final NodeFiles files = NodeFiles.open(directory);
         try
         {
-            final SnapshotSource source = new SnapshotSource(files, NodeStorage.read(files));
+            final SnapshotSource source = new SnapshotSource(NodeStorage.read(files));
             source.choose(position);
             return source;
         }
@@ -55,11 +53,11 @@ final class SnapshotSource implements AutoCloseable
         if (all.isEmpty())
         {
             throw new CommandFailure(
-                files.dir() + " has no snapshot: take one by ./gavel snapshot while the venue runs");
+                directory() + " has no snapshot: take one by ./gavel snapshot while the venue runs");
         }
         snapshot = null == position ? storage.newestSnapshot() :
             all.stream().filter((each) -> each.logPosition() == position).findFirst().orElseThrow(
-                () -> new CommandFailure(files.dir() + " has no snapshot at log position " + position +
+                () -> new CommandFailure(directory() + " has no snapshot at log position " + position +
                 "; it has " + positions().stream().map(String::valueOf).collect(Collectors.joining(", "))));
     }
 
@@ -83,12 +81,12 @@ final class SnapshotSource implements AutoCloseable
 
     Path directory()
     {
-        return files.dir();
+        return storage.files().dir();
     }
 
     @Override
     public void close()
     {
-        files.close();
+        storage.files().close();
     }
 }

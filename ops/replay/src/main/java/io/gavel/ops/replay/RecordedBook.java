@@ -53,15 +53,15 @@ public final class RecordedBook
         }
         else if (message instanceof OrderReduced reduced)
         {
-            take(reduced, open(reduced), reduced.shares());
+            take(reduced, order(reduced), reduced.shares());
         }
         else if (message instanceof OrderDeleted deleted)
         {
-            remove(open(deleted));
+            remove(order(deleted));
         }
         else if (message instanceof OrderReplaced replaced)
         {
-            final RecordedOrder old = open(replaced);
+            final RecordedOrder old = order(replaced);
             remove(old);
             add(message,
                 new RecordedOrder(replaced.newReference(), old.side(), replaced.shares(), replaced.priceMinor()));
@@ -90,7 +90,12 @@ public final class RecordedBook
      */
     public RecordedOrder order(final ItchMessage.OfOrder message) throws ItchFormatException
     {
-        return open(message);
+        final RecordedOrder order = openOrders.get(message.reference());
+        if (order == null)
+        {
+            throw contradiction(message, "order " + message.reference() + " is not in the book");
+        }
+        return order;
     }
 
     /** Trades of displayed orders so far: in the order of the file. */
@@ -174,7 +179,7 @@ public final class RecordedBook
 
     private void execute(final OrderExecuted executed) throws ItchFormatException
     {
-        final RecordedOrder order = open(executed);
+        final RecordedOrder order = order(executed);
         if (isAtOwnPrice(executed, order.priceMinor()) &&
             levels(order.side()).firstEntry().getValue().values().iterator().next() != order)
         {
@@ -189,16 +194,6 @@ public final class RecordedBook
     static boolean isAtOwnPrice(final OrderExecuted executed, final long orderPriceMinor)
     {
         return executed.isPrintable() && (0 == executed.priceMinor() || orderPriceMinor == executed.priceMinor());
-    }
-
-    private RecordedOrder open(final ItchMessage.OfOrder message) throws ItchFormatException
-    {
-        final RecordedOrder order = openOrders.get(message.reference());
-        if (order == null)
-        {
-            throw contradiction(message, "order " + message.reference() + " is not in the book");
-        }
-        return order;
     }
 
     private void take(final ItchMessage message, final RecordedOrder order, final long shares)
