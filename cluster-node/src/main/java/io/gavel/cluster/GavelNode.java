@@ -31,6 +31,7 @@ import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.engine.Behaviour;
 import io.gavel.monitoring.MonitorServer;
+import io.gavel.process.Startup;
 import io.gavel.process.Threads;
 import io.gavel.venue.DriverDirectory;
 import org.agrona.CloseHelper;
@@ -126,17 +127,7 @@ public final class GavelNode implements AutoCloseable
         final long processMs,
         final PrintStream out)
     {
-        final GavelNode node = new GavelNode(context, build, services, processMs, out);
-        try
-        {
-            node.start(host, out);
-            return node;
-        }
-        catch (final RuntimeException | Error e)
-        {
-            node.close();
-            throw e;
-        }
+        return Startup.orClose(new GavelNode(context, build, services, processMs, out), node -> node.start(host, out));
     }
 
     private void start(final NodeHost host, final PrintStream out)

@@ -27,6 +27,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.Monitored;
 import io.gavel.notifier.NotifierSettings;
+import io.gavel.process.Startup;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
@@ -104,17 +105,7 @@ public final class Gateway implements Monitored, AutoCloseable
      */
     public static Gateway launch(final GatewayContext context)
     {
-        final Gateway gateway = new Gateway(context);
-        try
-        {
-            gateway.start();
-            return gateway;
-        }
-        catch (final RuntimeException e)
-        {
-            gateway.close();
-            throw e;
-        }
+        return Startup.orClose(new Gateway(context), Gateway::start);
     }
 
     /**

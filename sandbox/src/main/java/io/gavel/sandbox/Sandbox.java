@@ -7,6 +7,7 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Limits;
 import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
+import io.gavel.process.Startup;
 import io.gavel.schema.Role;
 import io.gavel.venue.Listing;
 import org.agrona.CloseHelper;
@@ -105,21 +106,14 @@ public final class Sandbox implements AutoCloseable
             throw new IllegalArgumentException(shardCount + " shards: expected 2 to " + SHARDS_MAX);
         }
         GavelClient.checkJvm();
-        final Sandbox sandbox = new Sandbox(time, seed, NodeBuild.newestBehaviour(), shardCount);
-        try
+        return Startup.orClose(new Sandbox(time, seed, NodeBuild.newestBehaviour(), shardCount), sandbox ->
         {
             sandbox.courier = sandbox.operator.shards().courier(Sandbox::onCourier);
             sandbox.setup.addShards();
             // A new one carries funds at once. The first would hear of the last shard only at its next look.
             sandbox.courier.close();
             sandbox.courier = sandbox.operator.shards().courier(Sandbox::onCourier);
-        }
-        catch (final RuntimeException e)
-        {
-            sandbox.close();
-            throw e;
-        }
-        return sandbox;
+        });
     }
 
     private static void onCourier(final String task, final Throwable failure)

@@ -1,6 +1,7 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.GavelOperator;
+import io.gavel.process.Startup;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -78,17 +79,7 @@ public final class TestVenue implements BeforeEachCallback, AfterEachCallback
 
     private void open()
     {
-        final Sandbox started = Sandbox.start(start, seed);
-        try
-        {
-            markets.forEach(started::list);
-        }
-        catch (final RuntimeException e)
-        {
-            started.close();
-            throw e;
-        }
-        sandbox = started;
+        sandbox = Startup.orClose(Sandbox.start(start, seed), started -> markets.forEach(started::list));
     }
 
     private void close()

@@ -2,6 +2,7 @@ package io.gavel.chaos.fault;
 
 import io.gavel.ops.venue.NodePlacement;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.process.Startup;
 import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -92,17 +93,7 @@ public final class BridgedNetwork implements AutoCloseable
     public static BridgedNetwork create(final int nodes)
     {
         removeAbandoned();
-        final BridgedNetwork network = new BridgedNetwork(nodes);
-        try
-        {
-            network.connect();
-            return network;
-        }
-        catch (final FaultException e)
-        {
-            network.close();
-            throw e;
-        }
+        return Startup.orClose(new BridgedNetwork(nodes), BridgedNetwork::connect);
     }
 
     private static String freeSubnet()

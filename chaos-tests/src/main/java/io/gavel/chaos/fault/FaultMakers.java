@@ -3,6 +3,7 @@ package io.gavel.chaos.fault;
 import io.gavel.chaos.fault.election.ElectionTraps;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.process.Startup;
 import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,35 +44,18 @@ public final class FaultMakers implements AutoCloseable
      */
     public static FaultMakers equip(final VenueContext context, final int nodes, final long seed)
     {
-        final FaultMakers makers = new FaultMakers(
-            BridgedNetwork.unavailable().isEmpty() ? BridgedNetwork.create(nodes) : null, nodes);
-        try
-        {
-            makers.place(context, nodes, seed);
-            return makers;
-        }
-        catch (final FaultException e)
-        {
-            makers.close();
-            throw e;
-        }
+        final BridgedNetwork network = BridgedNetwork.unavailable().isEmpty() ? BridgedNetwork.create(nodes) : null;
+        return Startup.orClose(new FaultMakers(network, nodes), makers -> makers.place(context, nodes, seed));
     }
 
     /** Places a venue that is not started behind its firewall, and makes nothing else. */
     public static FaultMakers behindFirewall(final VenueContext context)
     {
-        final FaultMakers makers = new FaultMakers(BridgedNetwork.create(Perimeter.MACHINES), 0);
-        try
+        return Startup.orClose(new FaultMakers(BridgedNetwork.create(Perimeter.MACHINES), 0), makers ->
         {
             makers.perimeter = new Perimeter(makers.network);
             makers.perimeter.place(context);
-            return makers;
-        }
-        catch (final FaultException e)
-        {
-            makers.close();
-            throw e;
-        }
+        });
     }
 
     /** Prepares a venue that is not started for so many {@link TestHosts}, and makes nothing else. */
@@ -79,18 +63,11 @@ public final class FaultMakers implements AutoCloseable
         throws IOException
     {
         final TestHosts hosts = new TestHosts(count);
-        final FaultMakers makers = new FaultMakers(hosts.network(), 0);
-        makers.hosts = hosts;
-        try
+        return Startup.orClose(new FaultMakers(hosts.network(), 0), makers ->
         {
+            makers.hosts = hosts;
             layout.arrange(hosts, context);
-            return makers;
-        }
-        catch (final FaultException | IOException e)
-        {
-            makers.close();
-            throw e;
-        }
+        });
     }
 
     /** The hosts of a venue that is {@linkplain #onHosts on some}. */
@@ -112,29 +89,21 @@ public final class FaultMakers implements AutoCloseable
     /** Gives each node of a venue that is not started a disk that can lose power, and makes nothing else. */
     public static FaultMakers withPoweredDisks(final VenueContext context, final int nodes) throws IOException
     {
-        final FaultMakers makers = new FaultMakers(null, 0);
-        try
+        return Startup.orClose(new FaultMakers(null, 0), makers ->
         {
             for (int nodeId = 0; nodeId < nodes; nodeId++)
             {
                 makers.poweredDisks.add(PoweredDisk.make("node" + nodeId));
                 context.node(nodeId).dataDir(makers.poweredDisk(nodeId).dataDir());
             }
-            return makers;
-        }
-        catch (final FaultException | IOException e)
-        {
-            makers.close();
-            throw e;
-        }
+        });
     }
 
     /** Gives each node of a venue that is not started a trap for its elections, and endpoints that lose packets. */
     public static FaultMakers withElectionTraps(final VenueContext context, final int nodes, final long seed)
         throws IOException
     {
-        final FaultMakers makers = new FaultMakers(null, nodes);
-        try
+        return Startup.orClose(new FaultMakers(null, nodes), makers ->
         {
             makers.elections = new ElectionTraps();
             for (int nodeId = 0; nodeId < nodes; nodeId++)
@@ -142,13 +111,7 @@ public final class FaultMakers implements AutoCloseable
                 makers.elections.place(context.node(nodeId));
                 makers.packets.place(nodeId, context.node(nodeId), seed + nodeId);
             }
-            return makers;
-        }
-        catch (final IOException e)
-        {
-            makers.close();
-            throw e;
-        }
+        });
     }
 
     /** The traps of a venue {@linkplain #withElectionTraps that has some}. */

@@ -14,6 +14,7 @@ import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.http.SilenceHandler;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.process.Startup;
 import io.gavel.process.Threads;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.ShardConsumers;
@@ -104,17 +105,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
      */
     public static DropCopyServer launch(final DropCopyContext context) throws IOException
     {
-        final DropCopyServer dropCopy = new DropCopyServer(context);
-        try
-        {
-            dropCopy.start();
-            return dropCopy;
-        }
-        catch (final IOException | RuntimeException e)
-        {
-            dropCopy.close();
-            throw e;
-        }
+        return Startup.orClose(new DropCopyServer(context), DropCopyServer::start);
     }
 
     private void start() throws IOException

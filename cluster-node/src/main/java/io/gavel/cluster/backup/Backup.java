@@ -25,6 +25,7 @@ import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Behaviour;
 import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;
+import io.gavel.process.Startup;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
 import io.gavel.venue.KnownMembers;
@@ -107,17 +108,7 @@ public final class Backup implements AutoCloseable
      */
     public static Backup launch(final BackupContext context)
     {
-        final Backup backup = new Backup(context.conclude());
-        try
-        {
-            backup.start();
-            return backup;
-        }
-        catch (final RuntimeException | Error e)
-        {
-            backup.close();
-            throw e;
-        }
+        return Startup.orClose(new Backup(context.conclude()), Backup::start);
     }
 
     private void start()

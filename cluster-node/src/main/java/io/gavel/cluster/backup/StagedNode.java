@@ -7,6 +7,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.RecordingSignal;
 import io.gavel.cluster.CrashRecovery;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.process.Startup;
 import io.gavel.venue.DriverDirectory;
 import java.io.File;
 import java.io.OutputStream;
@@ -44,15 +45,7 @@ public final class StagedNode implements AutoCloseable
     public StagedNode(final Path dir, final int segmentLength)
     {
         directory = DataDirectory.lock(dir.toFile());
-        try
-        {
-            launch(segmentLength);
-        }
-        catch (final RuntimeException | Error e)
-        {
-            close();
-            throw e;
-        }
+        Startup.orClose(this, (node) -> node.launch(segmentLength));
     }
 
     private void launch(final int segmentLength)
