@@ -11,11 +11,25 @@ import java.math.BigDecimal;
  *                          {@link FundingDesk#endReconciliation}; else 0.
  * @param withdrawnToday    by the asker. For a custodian: what it has taken and reversed.
  * @param creditedToday     by the asker as a custodian.
+ * @param assetVersion      1, plus the corporate actions that there were under the asset's symbol; 0 before behaviour
+ *                          12. See {@link FundingDesk#atAssetVersion}.
+ * @param awaitsStaff       whether its withdrawals wait for staff.
+ * @param awaitsCustodian   whether they wait for a custodian.
+ * @param isAskerDue        whether the asker is or was its custodian, and has not reconciled since the restore. The
+ *                          asker then gets the epoch, also where withdrawals no longer wait.
  */
 public record FundedAsset(
-    Asset asset, FundingTerms terms, int unreconciledEpoch, BigDecimal withdrawnToday, BigDecimal creditedToday)
+    Asset asset, FundingTerms terms, int unreconciledEpoch, BigDecimal withdrawnToday, BigDecimal creditedToday,
+    int assetVersion, boolean awaitsStaff, boolean awaitsCustodian, boolean isAskerDue)
 {
-    /** Whether its withdrawals wait for the custodian's list after a restore. */
+    /** As a venue before behaviour 12 has it. */
+    public FundedAsset(final Asset asset, final FundingTerms terms, final int unreconciledEpoch,
+        final BigDecimal withdrawnToday, final BigDecimal creditedToday)
+    {
+        this(asset, terms, unreconciledEpoch, withdrawnToday, creditedToday, 0, false, unreconciledEpoch != 0, false);
+    }
+
+    /** Whether its withdrawals wait after a restore, or the asker has yet to reconcile. */
     public boolean isUnreconciled()
     {
         return unreconciledEpoch != 0;

@@ -33,14 +33,25 @@ import static io.gavel.client.transport.Message.message;
 public final class FundingDesk
 {
     private static final Duration WAIT_MAX = Duration.ofDays(365);
+    private static final int STAFF = -1;
 
     private final GavelClient client;
     private final ClientCore core;
     private final String why;
     private final String trader;
+    private final int custodianId;
+    private final int assetVersion;
 
     FundingDesk(final GavelClient client, final ClientCore core, final String why, final String trader)
     {
+        this(client, core, why, trader, 0, 0);
+    }
+
+    private FundingDesk(final GavelClient client, final ClientCore core, final String why, final String trader,
+        final int custodianId, final int assetVersion)
+    {
+        this.custodianId = custodianId;
+        this.assetVersion = assetVersion;
         this.trader = trader;
         this.client = client;
         this.core = core;
@@ -50,7 +61,7 @@ public final class FundingDesk
     /** The same calls with a reason, which the venue keeps in its events: one line of 1 to 64 bytes. */
     public FundingDesk because(final String newWhy)
     {
-        return new FundingDesk(client, core, Why.check(newWhy), trader);
+        return new FundingDesk(client, core, Why.check(newWhy), trader, custodianId, assetVersion);
     }
 
     /**
@@ -61,7 +72,39 @@ public final class FundingDesk
      */
     public FundingDesk ofTrader(final String name)
     {
-        return new FundingDesk(client, core, why, name == null ? "" : AdminChecks.name("trader", name));
+        return new FundingDesk(
+            client, core, why, name == null ? "" : AdminChecks.name("trader", name), custodianId, assetVersion);
+    }
+
+    /**
+     * An operator's calls, where {@link #reportDeposit}, {@link #restate} and {@link #endReconciliation} are for the
+     * list of one custodian, which may be a former one. Needs behaviour 12.
+     */
+    public FundingDesk forCustodian(final int participantId)
+    {
+        AdminChecks.check(participantId > 0, "participantId " + participantId + ": expected that of a custodian");
+
+        return new FundingDesk(client, core, why, trader, participantId, assetVersion);
+    }
+
+    /** The same for staff's own list, of what it has paid by hand or declined. */
+    public FundingDesk forStaff()
+    {
+        return new FundingDesk(client, core, why, trader, STAFF, assetVersion);
+    }
+
+    /**
+     * The same calls, where {@link #reportDeposit} and {@link #restate} book a payment only at its place among the
+     * corporate actions. One that the venue does not know is rejected as {@code NOT_RECONCILED} while an action before
+     * it is missing, and as {@code CORPORATE_ACTION_MISSED} after a later one.
+     *
+     * @param version {@link FundedAsset#assetVersion()} when the payment was made; 0 for not given.
+     */
+    public FundingDesk atAssetVersion(final int version)
+    {
+        AdminChecks.check(version >= 0, "assetVersion " + version + ": expected 1 or more, or 0 for none");
+
+        return new FundingDesk(client, core, why, trader, custodianId, version);
     }
 
     /** An operator gives an asset a custodian and terms, or changes them. */
@@ -166,7 +209,8 @@ public final class FundingDesk
      * back to an earlier status. On a venue with shards, a reversal needs a client of all shards. It is rejected with
      * {@code SHARD_NOT_READY} while money that it may need is out of reach: send it again later.
      *
-     * @param reference names it among the asset's deposits: 1 to 96 printable ASCII characters without spaces.
+     * @param reference names it among the custodian's deposits of the asset: 1 to 96 printable ASCII characters
+     *                  without spaces.
      * @param status    PENDING, CREDITED or REVERSED.
      */
     public CommandFuture<AdminReport> reportDeposit(final String reference, final long accountId, final String asset,
@@ -178,12 +222,13 @@ public final class FundingDesk
 
         return client.submit(message(new ReportDepositEncoder()).accountId(accountId)
             .amountMinor(AdminChecks.amountMinor(amount, of)).assetId(of.assetId()).status(status)
-            .reference(reference(reference, 1)).trader(trader).why(why), null);
+            .reference(reference(reference, 1)).trader(trader).custodianId(custodianId).assetVersion(assetVersion)
+            .why(why), null);
     }
 
     /**
      * The custodian takes a withdrawal, which the trader then can't cancel. It may pay only after this was accepted.
-     * A repeat is accepted until the withdrawal has ended.
+     * A repeat is accepted until the withdrawal has ended, unless the trader has a debt.
      */
     public CommandFuture<AdminReport> take(final long paymentId)
     {
@@ -213,7 +258,7 @@ public final class FundingDesk
      * first, as an account that lacks the money gets a debt.
      *
      * @param withdrawal as the venue gave it before the restore.
-     * @param status     TAKEN, COMPLETED or FAILED, as the custodian's own list has it.
+     * @param status     TAKEN, COMPLETED or FAILED, as the custodian's own list has it. Staff's may have DECLINED.
      * @param reference  which COMPLETED needs; else it may be empty.
      */
     public CommandFuture<AdminReport> restate(
@@ -227,18 +272,19 @@ public final class FundingDesk
             .feeMinor(limitMinor(withdrawal.fee(), asset, "fee")).assetId(asset.assetId())
             .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
             .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0))
-            .trader(trader).why(why), null);
+            .trader(trader).custodianId(custodianId).assetVersion(assetVersion).why(why), null);
     }
 
     /**
-     * The custodian has restated all withdrawals of an asset, so they may go on.
+     * The custodian has restated all withdrawals of an asset. They go on once {@link #forStaff() staff} has said so
+     * too. An operator who names nobody ends the wait for everybody.
      *
      * @param epoch {@link FundedAsset#unreconciledEpoch()}, as it was before the first was restated.
      */
     public CommandFuture<AdminReport> endReconciliation(final String asset, final int epoch)
     {
-        return client.submit(
-            message(new EndReconciliationEncoder()).assetId(core.asset(asset).assetId()).epoch(epoch).why(why), null);
+        return client.submit(message(new EndReconciliationEncoder()).assetId(core.asset(asset).assetId()).epoch(epoch)
+            .custodianId(custodianId).why(why), null);
     }
 
     /** One payment. It fails with {@code UNKNOWN_PAYMENT} where the asker has none of this id. */

@@ -135,13 +135,31 @@ public final class LedgerDesk
     }
 
     /**
-     * Pays as much of a debt as the account has available. The report's resultId is what is left of it, in minor units.
-     * A venue with shards has {@link ShardDesk#settleDebt}.
+     * Pays a trader's debts in an asset with what he has available. The report's resultId is what is left of them, in
+     * minor units. A venue with shards has {@link ShardDesk#settleDebt}.
      */
     public CompletableFuture<AdminReport> settleDebt(final long accountId, final String asset)
     {
         return operator.submit(message(new SettleDebtEncoder())
             .accountId(accountId).assetId(operator.asset(asset).assetId()).why(operator.why()));
+    }
+
+    /**
+     * Pays an account's whole debt from somebody else's account, such as the venue's own. A repeat is rejected as
+     * {@code ALREADY_SO}. Needs behaviour 12.
+     */
+    public CompletableFuture<AdminReport> payDebt(final long accountId, final String asset, final long payerAccountId)
+    {
+        AdminChecks.account(payerAccountId);
+        return operator.submit(message(new SettleDebtEncoder()).accountId(accountId)
+            .assetId(operator.asset(asset).assetId()).payerAccountId(payerAccountId).why(operator.why()));
+    }
+
+    /** The same without a payer. It counts as a deposit by hand, so the venue owes its custodian that much. */
+    public CompletableFuture<AdminReport> writeOffDebt(final long accountId, final String asset)
+    {
+        return operator.submit(message(new SettleDebtEncoder()).accountId(accountId)
+            .assetId(operator.asset(asset).assetId()).writeOff((short)1).why(operator.why()));
     }
 
     /** Says to which account, of the venue's own, fees go. */

@@ -206,7 +206,7 @@ public final class Exchange
             shards.onMessage(frame, session);
             // A copy may have delisted an instrument, or closed its group.
             trading.massCancels().start();
-            trading.orderEntry.placeExits();
+            finishInput();
         }
         else if (isWhole)
         {
@@ -237,7 +237,7 @@ public final class Exchange
                 // Asked for once, and overtaken by an earlier one.
             }
         }
-        trading.orderEntry.placeExits();
+        finishInput();
         events.flush();
     }
 
@@ -377,7 +377,14 @@ public final class Exchange
         }
         connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
         output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
+        finishInput();
+    }
+
+    // A bracket's exit comes first, as it needs what its entry has brought in.
+    private void finishInput()
+    {
         trading.orderEntry.placeExits();
+        admin.collectDebts();
     }
 
     private void execute(final DirectBuffer buffer, final Participant sender, final Connection connection)

@@ -16,6 +16,10 @@ public enum Feature
     SHARDS(9),
     /** Payments, and the roles of custodians and sign-up services. */
     FUNDING(10),
+    /** A payment belongs to its custodian and its asset, and withdrawals wait for staff too after a restore. */
+    OWNED_PAYMENTS(12),
+    /** A debt binds all accounts of its trader, is paid by freed money, and follows corporate actions. */
+    TRADER_DEBTS(12),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11);
 

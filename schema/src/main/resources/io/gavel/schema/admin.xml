@@ -399,6 +399,8 @@
         <field name="accountId" id="2" type="int64"/>
         <field name="assetId" id="3" type="int32"/>
         <field name="why" id="4" type="Why"/>
+        <field name="payerAccountId" id="5" type="int64" sinceVersion="13" description="another trader&apos;s or the venue&apos;s, which pays the account&apos;s whole debt; 0 for none"/>
+        <field name="writeOff" id="6" type="uint8" sinceVersion="13" description="1 to end the account&apos;s whole debt without a payer"/>
     </sbe:message>
 
     <sbe:message name="SetHome" id="52" sinceVersion="10" description="Only as a copy: the shard of an asset">
@@ -504,10 +506,12 @@
         <field name="address" id="7" type="Address"/>
         <field name="tag" id="8" type="AddressTag"/>
         <field name="clientId" id="9" type="ClientId"/>
-        <field name="status" id="10" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED"/>
+        <field name="status" id="10" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED; from behaviour 12 also DECLINED, by an operator"/>
         <field name="reference" id="11" type="Reference"/>
         <field name="trader" id="12" type="Name" description="whose account it must be, as a restore gives the ids of lost accounts out again; empty for anybody&apos;s"/>
         <field name="why" id="13" type="Why"/>
+        <field name="custodianId" id="14" type="int32" sinceVersion="13" description="for whom an operator stands in; -1 for staff itself; 0 for the asset&apos;s custodian"/>
+        <field name="assetVersion" id="15" type="int32" sinceVersion="13" description="as the funding terms gave it when the payment was made; 0 for not given"/>
     </sbe:message>
 
     <sbe:message name="ReportDeposit" id="64" sinceVersion="11" description="Safe to repeat for good, and in any order, as a deposit never goes back to an earlier status; resultId the paymentId">
@@ -516,9 +520,11 @@
         <field name="amountMinor" id="3" type="int64" description="&gt; 0"/>
         <field name="assetId" id="4" type="int32"/>
         <field name="status" id="5" type="PaymentStatus" description="PENDING, CREDITED or REVERSED"/>
-        <field name="reference" id="6" type="Reference" description="names the deposit among those of its asset"/>
+        <field name="reference" id="6" type="Reference" description="names the deposit among those of its asset and, from behaviour 12, of its custodian"/>
         <field name="trader" id="7" type="Name" description="whose account it must be, as a restore gives the ids of lost accounts out again; empty for anybody&apos;s"/>
         <field name="why" id="8" type="Why"/>
+        <field name="custodianId" id="9" type="int32" sinceVersion="13" description="for whom an operator stands in; -1 for staff itself; 0 for the asset&apos;s custodian"/>
+        <field name="assetVersion" id="10" type="int32" sinceVersion="13" description="as the funding terms gave it when the payment was made; 0 for not given"/>
     </sbe:message>
 
     <sbe:message name="EndReconciliation" id="65" sinceVersion="11" description="The custodian has restated all withdrawals of an asset, so they may go on">
@@ -526,6 +532,7 @@
         <field name="assetId" id="2" type="int32"/>
         <field name="epoch" id="3" type="int32" description="as the funding terms gave it before the first was restated"/>
         <field name="why" id="4" type="Why"/>
+        <field name="custodianId" id="5" type="int32" sinceVersion="13" description="whose part an operator ends; -1 for that of staff; 0 for everybody&apos;s"/>
     </sbe:message>
 
     <sbe:message name="OnboardTrader" id="66" sinceVersion="11" description="Adds a trader without a password, an account and an API key; safe to repeat; resultId the participantId in the upper 32 bits, and the accountId in the lower">

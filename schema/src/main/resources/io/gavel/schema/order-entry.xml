@@ -805,6 +805,10 @@
             <field name="unreconciledEpoch" id="12" type="int32" description="where withdrawals wait after a restore, the epoch for EndReconciliation; else 0"/>
             <field name="withdrawnTodayMinor" id="13" type="int64" description="by the asker, or taken and reversed by it as the custodian"/>
             <field name="creditedTodayMinor" id="14" type="int64" description="by the asker as the custodian"/>
+            <field name="assetVersion" id="15" type="int32" sinceVersion="13" description="1, plus the corporate actions that there were under the asset&apos;s symbol"/>
+            <field name="awaitsStaff" id="16" type="uint8" sinceVersion="13" description="1 while withdrawals wait for staff after a restore"/>
+            <field name="awaitsCustodian" id="17" type="uint8" sinceVersion="13" description="1 while they wait for a custodian"/>
+            <field name="askerIsDue" id="18" type="uint8" sinceVersion="13" description="1 where the asker is or was the custodian, and has not reconciled since the restore"/>
         </group>
     </sbe:message>
 

@@ -515,6 +515,13 @@
         <field name="tag" id="5" type="AddressTag"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotPayer" id="57" sinceVersion="13" description="Behind its asset&apos;s SnapshotFundingTerms, oldest first: how far one who pays has come after a restore">
+        <field name="assetId" id="1" type="int32"/>
+        <field name="custodianId" id="2" type="int32" description="a present or former custodian; -1 for staff"/>
+        <field name="reconciledEpoch" id="3" type="int32" description="the last in which it has reconciled"/>
+        <field name="awaited" id="4" type="uint8" description="1 for a custodian that was replaced while withdrawals waited for it"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotPayment" id="51" sinceVersion="11" description="Behind SnapshotFundingDays, in the order in which they were made">
         <field name="paymentId" id="1" type="int64" description="never given again, also after a restore"/>
         <field name="changeId" id="2" type="int64" description="of its newest change; ascending over all payments and restores"/>

@@ -237,7 +237,7 @@
         <validValue name="INSTRUMENT_CHANGED" description="The symbol has another instrument id, tick or lot than the command counts in. Or a replace or a correction does not say what it counts in, where that is in doubt.">131</validValue>
         <validValue name="UNKNOWN_ACCOUNT" description="No account has this id.">23</validValue>
         <validValue name="ACCOUNT_NOT_OWNED" description="The account belongs to another participant.">24</validValue>
-        <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows. A newer one was for one of its assets, or freed the symbol that the asset has now.">136</validValue>
+        <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows. A newer one was for one of its assets, or freed the symbol that the asset has now. Or a payment counts, or may count, in the shares before an action.">136</validValue>
         <validValue name="UNKNOWN_ORDER" description="The participant has no such open order.">25</validValue>
         <validValue name="INVALID_SIDE" description="The side is not a value of the schema. The report has the null value for it.">26</validValue>
         <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, or is ONE_CANCELS_OTHER with a bracket.">27</validValue>
@@ -246,7 +246,7 @@
         <validValue name="INVALID_QUANTITY" description="The quantity is not 1 to 1,000,000,000; it stands beside an amount; or a correction raises it.">30</validValue>
         <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total of a replace is not above what is filled.">31</validValue>
         <validValue name="NOTIONAL_OVERFLOW" description="Price times quantity, with the highest fee, does not fit in 63 bits, alone or with what else is open.">32</validValue>
-        <validValue name="INSUFFICIENT_BALANCE" description="Less of the asset is available than would be held, moved or given back.">33</validValue>
+        <validValue name="INSUFFICIENT_BALANCE" description="Less of the asset is available than would be held, moved or given back. Or it would leave a trader who has a debt.">33</validValue>
         <validValue name="ORDERS_FULL" description="The venue's capacity has no room for another order of this participant.">35</validValue>
         <validValue name="PRICE_LEVELS_FULL" description="There is no room for another price level.">36</validValue>
         <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant has as many open orders as it may, and this one could rest.">37</validValue>
@@ -255,7 +255,7 @@
         <validValue name="MARKET_KILLED" description="The market's kill switch is engaged.">70</validValue>
         <validValue name="PARTICIPANT_KILLED" description="The kill switch of the participant, or of the gateway that sends for it, is engaged.">71</validValue>
         <validValue name="ACCOUNT_KILLED" description="The account's kill switch is engaged.">72</validValue>
-        <validValue name="ACCOUNT_NOT_VERIFIED" description="The account's status is not VERIFIED.">73</validValue>
+        <validValue name="ACCOUNT_NOT_VERIFIED" description="The account's status is not VERIFIED. For the take of a withdrawal, it also means that the trader has a debt.">73</validValue>
         <validValue name="RATE_EXCEEDED" description="The limit ORDER_RATE is reached. In a ResumeAck: the session has resumed more than 64 times at once, and then more than once a second.">74</validValue>
         <validValue name="INVALID_STOP_PRICE" description="The stop price is not 1 to 2^40 - 1; is on an order that is no stop or waits no more; is not beyond the limit of ONE_CANCELS_OTHER; or does not fit its bracket. Or a trailing distance is out of range, given twice, or on an order that is no stop.">75</validValue>
         <validValue name="INVALID_DISPLAY_QTY" description="The display quantity is below 0, above the quantity, or makes more than 1,000 peaks. Or the order may not rest, is ONE_CANCELS_OTHER, or is replaced and is no iceberg.">76</validValue>
@@ -340,8 +340,8 @@
         <validValue name="CUSTODIAN_DAY_LIMIT" description="What the custodian has credited in this day of UTC, or what it has taken and reversed, would exceed its daily amount.">152</validValue>
         <validValue name="UNKNOWN_PAYMENT" description="There is no such deposit or withdrawal, or the sender may not see it.">153</validValue>
         <validValue name="WRONG_PAYMENT_STATUS" description="The payment can't get this status from the one that it has, or another custodian has taken it.">154</validValue>
-        <validValue name="NOT_RECONCILED" description="The venue was restored, and the asset's custodian has not reconciled its withdrawals yet.">155</validValue>
-        <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit was credited before a split of its asset.">156</validValue>
+        <validValue name="NOT_RECONCILED" description="The venue was restored, and the asset's custodian or staff has not reconciled its payments yet. Or a payment follows a corporate action that the restore has lost.">155</validValue>
+        <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit was credited before a split of its asset, and the venue has not activated behaviour 12.">156</validValue>
         <validValue name="INVALID_FEE_TIERS" description="There are more than 16 tiers or 128 rows; a volume is not above 0; or the rows do not ascend by volume and class.">157</validValue>
     </enum>
 </types>

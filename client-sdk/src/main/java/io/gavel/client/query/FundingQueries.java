@@ -46,7 +46,9 @@ public final class FundingQueries
                         limit(asset, row.dayLimitMinor()), limit(asset, row.approvalAboveMinor()),
                         Duration.ofNanos(row.destinationWaitNs()), limit(asset, row.custodianDayLimitMinor()));
                     rows.add(new FundedAsset(asset, terms, row.unreconciledEpoch(),
-                        asset.toDecimal(row.withdrawnTodayMinor()), asset.toDecimal(row.creditedTodayMinor())));
+                        asset.toDecimal(row.withdrawnTodayMinor()), asset.toDecimal(row.creditedTodayMinor()),
+                        Math.max(0, row.assetVersion()), row.awaitsStaff() == 1,
+                        row.unreconciledEpoch() != 0 && row.awaitsCustodian() != 0, row.askerIsDue() == 1));
                 }
                 return reply.nextAssetId();
             },

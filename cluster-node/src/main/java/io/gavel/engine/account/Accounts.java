@@ -9,8 +9,9 @@ import java.util.Arrays;
 /** Accounts, numbered from 1 without holes, with their balances. */
 public final class Accounts
 {
-    private final Ledger balances = new Ledger(this);
     private final Funds funds = new Funds();
+    private final Debtors debtors = new Debtors(this, funds);
+    private final Ledger balances = new Ledger(this);
     private int[] participantIds = new int[1024];
     private AccountStatus[] statuses = new AccountStatus[1024];
     private int[] openOrders = new int[1024];
@@ -122,6 +123,11 @@ public final class Accounts
     public Funds funds()
     {
         return funds;
+    }
+
+    public Debtors debtors()
+    {
+        return debtors;
     }
 
     public Ledger balances()

@@ -5,10 +5,16 @@ import io.gavel.engine.Limits;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
 import io.gavel.schema.SnapshotLoggedActionEncoder;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Object2IntHashMap;
 import org.agrona.collections.Object2LongHashMap;
+import org.agrona.collections.Object2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +32,10 @@ public final class ActionLog
     // Both follow from the rows: the newest action that an order in an asset must know of, and that freed a symbol.
     private final Long2LongHashMap newestByAsset = new Long2LongHashMap(0);
     private final Object2LongHashMap<String> newestByOldSymbol = new Object2LongHashMap<>(0);
+    // These follow from the rows too. The symbol of an action is the one that its asset had when it began.
+    private final Object2IntHashMap<String> countsBySymbol = new Object2IntHashMap<>(0);
+    private final Object2ObjectHashMap<String, IntArrayList> assetsByOldSymbol = new Object2ObjectHashMap<>();
+    private final Int2ObjectHashMap<IntArrayList> splitRowsByAsset = new Int2ObjectHashMap<>();
     private int count;
 
     /** The rows at one moment, for any thread. */
@@ -88,8 +98,14 @@ public final class ActionLog
     private void index(final SnapshotLoggedActionDecoder row)
     {
         newestByAsset.put(row.assetId(), row.actionId());
+        countsBySymbol.put(row.symbol(), countsBySymbol.getValue(row.symbol()) + 1);
+        if (CorporateActionType.SPLIT == row.actionType())
+        {
+            splitRowsByAsset.computeIfAbsent(row.assetId(), (id) -> new IntArrayList()).addInt(count - 1);
+        }
         if (CorporateActionType.SYMBOL_CHANGE == row.actionType())
         {
+            assetsByOldSymbol.computeIfAbsent(row.symbol(), (symbol) -> new IntArrayList()).addInt(row.assetId());
             newestByOldSymbol.put(row.symbol(), row.actionId());
             // In a snapshot, an asset that has taken the symbol since is there already.
             final int heirId = assets.symbols().newestId(row.symbol());
@@ -114,6 +130,38 @@ public final class ActionLog
     public long newestFor(final int assetId)
     {
         return newestByAsset.get(assetId);
+    }
+
+    /** 1, plus the actions under an asset's symbol. With the symbol, it says which shares an amount counts. */
+    public int versionOf(final int assetId)
+    {
+        return 1 + countsBySymbol.getValue(assets.symbols().symbol(assetId));
+    }
+
+    /** An asset, followed by those that had its symbol before. Whoever names it by its symbol may mean any of them. */
+    public List<Integer> namesakesOf(final int assetId)
+    {
+        final List<Integer> ids = new ArrayList<>(List.of(assetId));
+        ids.addAll(assetsByOldSymbol.getOrDefault(assets.symbols().symbol(assetId), new IntArrayList()));
+
+        return ids;
+    }
+
+    /** What an amount has become by its asset's splits after an event. Each rounds down, as it does for a balance. */
+    public long afterSplits(final int assetId, final long amountMinor, final long afterEventSeq)
+    {
+        long minor = amountMinor;
+        for (final int index : splitRowsByAsset.getOrDefault(assetId, new IntArrayList()))
+        {
+            final SnapshotLoggedActionDecoder split = row(index);
+            if (split.beginSeq() > afterEventSeq)
+            {
+                minor = new CorporateAction.Terms(split.actionType(), assetId, split.newShares(), split.oldShares(),
+                    BigDecimal.ZERO, 0, 0).quantity(minor, RoundingMode.DOWN);
+            }
+        }
+
+        return minor;
     }
 
     public int count()

@@ -23,6 +23,7 @@ public final class Custody
         public int reconciledEpoch;
         /** A deposit whose newest change is before this one counts in the units before a split. */
         public long splitChangeId;
+        public final Payers payers = new Payers(this);
     }
 
     /** The function gives a participant's salt for hashes. */

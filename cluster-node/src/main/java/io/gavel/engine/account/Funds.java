@@ -7,6 +7,8 @@ import io.gavel.venue.ShardMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 
+import java.util.function.IntConsumer;
+
 /**
  * What each balance has ever sent to each other shard, and received from it. A delivery names the total, so one that is
  * repeated or late credits nothing. An account has, over all shards, the sum of balance + sent - received.
@@ -23,10 +25,17 @@ public final class Funds extends RowTable
     // By asset. Sums of the lower 64 bits are exact, as the differences are small.
     private final Long2LongCounterMap netSent = new Long2LongCounterMap(0);
     private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
+    private IntConsumer debtListener = (row) -> {};
 
     Funds()
     {
         super(ROW_SHIFT, ROWS_MAX);
+    }
+
+    /** The listener gets each row whose debt has changed. */
+    void onDebtChange(final IntConsumer listener)
+    {
+        debtListener = listener;
     }
 
     void copyTo(final Funds copy, final ArrayCopier copier)
@@ -112,6 +121,10 @@ public final class Funds extends RowTable
     {
         debts.addAndGet(assetId(row), deltaMinor);
         set(row, DEBT, debtMinor(row) + deltaMinor);
+        if (0 != deltaMinor)
+        {
+            debtListener.accept(row);
+        }
     }
 
     private void put(final int row, final int cell, final FundsTotal total)

@@ -31,6 +31,7 @@ public final class Ledger extends RowTable
     private static final int UNCOUNTED = 0;
 
     private final Accounts accounts;
+    private final Debtors debtors;
     // Invariant: 0 <= held <= balance of each row, and the balances of an asset add up to totals[asset].
     private final long[] totals = new long[Limits.ASSETS_MAX + 1];
     private int[] firstOfAccount = {};
@@ -45,6 +46,7 @@ public final class Ledger extends RowTable
     {
         super(ROW_SHIFT, ROWS_MAX);
         this.accounts = accounts;
+        debtors = accounts.debtors();
     }
 
     void copyTo(final Ledger copy, final ArrayCopier copier)
@@ -85,6 +87,15 @@ public final class Ledger extends RowTable
         final long heldAfter = cells[at + HELD] + delta;
         require(heldAfter >= 0 && heldAfter <= cells[at + BALANCE], row, 0, delta);
         cells[at + HELD] = heldAfter;
+        onAvailable(row, -delta);
+    }
+
+    private void onAvailable(final int row, final long delta)
+    {
+        if (debtors.isAny() && delta > 0)
+        {
+            debtors.onFreed(row, accountId(row), asset(row));
+        }
     }
 
     /** Takes out an amount and, with it, what was held for it. */
@@ -129,6 +140,7 @@ public final class Ledger extends RowTable
         {
             positions[position] += delta;
         }
+        onAvailable(row, delta - heldDelta);
     }
 
     /** Begins to count what a participant has in all of its accounts, as only limits ask for it. */

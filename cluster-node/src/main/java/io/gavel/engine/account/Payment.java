@@ -10,7 +10,7 @@ import org.agrona.MutableDirectBuffer;
  * A deposit or a withdrawal as it stands. A change makes a new one, so a snapshot can read it on another thread.
  *
  * @param changeId    the id of the event that told its newest change.
- * @param custodianId who has reported the deposit, or taken the withdrawal.
+ * @param custodianId whose deposit it is, or who has taken the withdrawal.
  * @param reference   the custodian's; empty for none.
  */
 public record Payment(
@@ -71,6 +71,11 @@ public record Payment(
     public boolean holdsFunds()
     {
         return isUntaken() || PaymentStatus.TAKEN == status;
+    }
+
+    public boolean isTakenOrPaid()
+    {
+        return PaymentStatus.TAKEN == status || PaymentStatus.COMPLETED == status;
     }
 
     public boolean isOpen()

@@ -69,34 +69,45 @@ public final class Payments
         return NO_ROW == row ? null : at((int)row);
     }
 
-    /** Null where the asset has no deposit with this reference. */
+    /** The oldest of {@link #deposits}; null where there is none. */
     public Payment deposit(final int assetId, final String reference)
+    {
+        return deposits(assetId, reference).stream().findFirst().orElse(null);
+    }
+
+    /** An asset's deposits with a reference, oldest first. Each of its custodians may have one. */
+    public List<Payment> deposits(final int assetId, final String reference)
     {
         return find(hash(reference, assetId),
             (each) -> each.isDeposit() && each.instruction().assetId() == assetId &&
             each.reference().equals(reference));
     }
 
-    /** Null where the participant has no withdrawal with this client id. */
+    /**
+     * Null where the participant has no withdrawal with this client id. There are two if he repeated a request that a
+     * restore had lost, before that one was restated. The restated one then counts, unless it has ended unpaid.
+     */
     public Payment withdrawal(final int participantId, final String clientId)
     {
         return find(hash(clientId, salts.applyAsLong(participantId)),
             (each) -> !each.isDeposit() && each.instruction().participantId() == participantId &&
-            each.instruction().clientId().equals(clientId));
+            each.instruction().clientId().equals(clientId))
+            .stream().reduce((older, newer) -> newer.isTakenOrPaid() ? newer : older).orElse(null);
     }
 
-    private Payment find(final long hash, final Predicate<Payment> isWanted)
+    private List<Payment> find(final long hash, final Predicate<Payment> isWanted)
     {
+        final List<Payment> found = new ArrayList<>(1);
         for (long key = hash; rowsByName.containsKey(key); key++)
         {
             final Payment payment = at((int)rowsByName.get(key));
             if (isWanted.test(payment))
             {
-                return payment;
+                found.add(payment);
             }
         }
 
-        return null;
+        return found;
     }
 
     private static long hash(final String name, final long salt)

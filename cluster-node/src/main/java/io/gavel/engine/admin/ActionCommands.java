@@ -9,6 +9,7 @@ import io.gavel.engine.account.CorporateAction.Terms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.funding.OwedShares;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ChangeSymbolDecoder;
@@ -54,12 +55,14 @@ final class ActionCommands
     private final LedgerCommands requests;
     private final CapacityCommands capacity;
     private final ActionSlices slices;
+    private final OwedShares owedShares;
     private final Adjustments adjustments;
     private final Renames renames;
 
     ActionCommands(final CommandContext context, final LedgerCommands requests, final CapacityCommands capacity,
-        final ActionSlices slices)
+        final ActionSlices slices, final OwedShares owedShares)
     {
+        this.owedShares = owedShares;
         this.context = context;
         this.requests = requests;
         this.capacity = capacity;
@@ -103,8 +106,19 @@ final class ActionCommands
     // Their amounts count in the old shares, also in the custodian's books.
     private boolean hasUnsettledPayments(final int assetId)
     {
+        final boolean waitsForDebts =
+            !venue.behaviour().has(Feature.TRADER_DEBTS) && venue.accounts().funds().debtMinorIn(assetId) > 0;
+
         return null != venue.custody().asset(assetId) &&
-            (venue.custody().payments().hasOpenIn(assetId) || venue.accounts().funds().debtMinorIn(assetId) > 0);
+            (venue.custody().payments().hasOpenIn(assetId) || waitsForDebts);
+    }
+
+    // The action would miss the payments that a restore has lost. Only shard 0 has payments.
+    private boolean awaitsCustodian(final int assetId)
+    {
+        return venue.behaviour().has(Feature.OWNED_PAYMENTS) && !context.isCopy() && 0 == venue.shards().ownId &&
+            null != venue.custody().asset(assetId) &&
+            venue.custody().asset(assetId).payers.awaitsCustodian(venue.lineage().epoch());
     }
 
     private static boolean isRatio(final int newShares, final int oldShares)
@@ -174,6 +188,7 @@ final class ActionCommands
             requestKey < 0 ? INVALID_AMOUNT :
             isQuote ? ASSET_IS_QUOTE :
             action.isUnderWay || venue.shards().isMoving(assetId) ? ACTION_UNDER_WAY :
+            awaitsCustodian(assetId) ? RejectReason.NOT_RECONCILED :
             isLogged() && !hasRoomInLog() ? TOO_MANY : NONE;
     }
 
@@ -216,6 +231,7 @@ final class ActionCommands
             !venue.accounts().exists(payerId) && (pays || 0 != payerId) ? UNKNOWN_ACCOUNT :
             !pays ? NONE :
             AccountStatus.CLOSED == venue.accounts().status((int)payerId) ? ACCOUNT_CLOSED :
+            context.isHeldBackByDebt((int)payerId) ? RejectReason.INSUFFICIENT_BALANCE :
             0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkMeans(terms);
     }
 
@@ -252,7 +268,7 @@ final class ActionCommands
 
     private void decide(final Terms terms, final RejectReason reason)
     {
-        if (!context.answer(action.actionId + 1, reason))
+        if (!context.answer(action.actionId + 1, NONE == reason ? owedShares.check(terms, newRowsMax(terms)) : reason))
         {
             return;
         }
@@ -261,6 +277,7 @@ final class ActionCommands
         {
             venue.custody().asset(terms.assetId()).splitChangeId = venue.lineage().events().id(venue.eventSeq());
         }
+        owedShares.onBegin(terms);
         if (terms.paysCash())
         {
             slices.setAside(cashMaxMinor(terms).longValueExact(), newRowsMax(terms));

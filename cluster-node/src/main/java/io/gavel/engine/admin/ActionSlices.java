@@ -8,6 +8,7 @@ import io.gavel.engine.account.CorporateAction.Terms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.funding.OwedShares;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.MassCancel;
@@ -38,12 +39,15 @@ final class ActionSlices
     private final EventEncoder events;
     private final Trading trading;
     private final Phases phases;
+    private final OwedShares owedShares;
     private final Ledger ledger;
     private final CorporateAction action;
     private final EntitlementEncoder entitlement = new EntitlementEncoder();
 
-    ActionSlices(final CommandContext context, final EngineOutput output, final Trading trading, final Phases phases)
+    ActionSlices(final CommandContext context, final EngineOutput output, final Trading trading, final Phases phases,
+        final OwedShares owedShares)
     {
+        this.owedShares = owedShares;
         this.output = output;
         this.trading = trading;
         this.phases = phases;
@@ -176,6 +180,7 @@ final class ActionSlices
         {
             venue.assets().actionLog().end(venue.eventSeq());
         }
+        owedShares.onEnd(action.terms.assetId());
         for (final Instrument instrument : venue.instruments().listedOfBase(action.terms.assetId()))
         {
             phases.resume(instrument, 0);

@@ -6,8 +6,11 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.funding.Bookings;
+import io.gavel.engine.funding.Debts;
 import io.gavel.engine.funding.DepositCommands;
 import io.gavel.engine.funding.FundingCommands;
+import io.gavel.engine.funding.OwedShares;
+import io.gavel.engine.funding.Restatements;
 import io.gavel.engine.funding.WithdrawalCommands;
 import io.gavel.engine.market.Calendars;
 import io.gavel.engine.market.Phases;
@@ -51,6 +54,8 @@ public final class AdminAdapter
     private final FundingCommands funding;
     private final DepositCommands deposits;
     private final WithdrawalCommands withdrawals;
+    private final Restatements restatements;
+    private final Debts debts;
     private final ClusterCommands cluster;
     private final CapacityCommands capacity;
     private final ShardCommands shards;
@@ -68,8 +73,6 @@ public final class AdminAdapter
         this.phases = new PhaseCommands(context, phases, calendars);
         ledger = new LedgerCommands(context);
         fees = new FeeCommands(context);
-        actionSlices = new ActionSlices(context, output, trading, phases);
-        actions = new ActionCommands(context, ledger, capacity, actionSlices);
         keys = new KeyCommands(context);
         participants = new ParticipantCommands(context, output, connections, keys, massCancels);
         accounts = new AccountCommands(context, massCancels);
@@ -80,6 +83,11 @@ public final class AdminAdapter
         funding = new FundingCommands(context, bookings);
         deposits = new DepositCommands(context, bookings);
         withdrawals = new WithdrawalCommands(context, bookings);
+        restatements = new Restatements(context, bookings, withdrawals);
+        debts = bookings.debts;
+        final OwedShares owedShares = new OwedShares(context, bookings);
+        actionSlices = new ActionSlices(context, output, trading, phases, owedShares);
+        actions = new ActionCommands(context, ledger, capacity, actionSlices, owedShares);
         shards = new ShardCommands(context, listings, this::dispatch);
     }
 
@@ -111,6 +119,12 @@ public final class AdminAdapter
     public void onActionTimer()
     {
         actionSlices.step();
+    }
+
+    /** Pays debts with what the last command or timer has freed. */
+    public void collectDebts()
+    {
+        debts.collectFreed();
     }
 
     ShardCommands shardCommands()
@@ -172,7 +186,7 @@ public final class AdminAdapter
             case CANCEL_WITHDRAWAL -> call(withdrawals::onCancel, new CancelWithdrawalDecoder());
             case DECIDE_WITHDRAWAL -> call(withdrawals::onDecide, new DecideWithdrawalDecoder());
             case REPORT_WITHDRAWAL -> call(withdrawals::onReport, new ReportWithdrawalDecoder());
-            case RESTATE_WITHDRAWAL -> call(withdrawals::onRestate, new RestateWithdrawalDecoder());
+            case RESTATE_WITHDRAWAL -> call(restatements::onRestate, new RestateWithdrawalDecoder());
             case ACTIVATE_BEHAVIOUR -> call(cluster::onActivateBehaviour, new ActivateBehaviourDecoder());
             case SET_STRICT -> call(cluster::onSetStrict, new SetStrictDecoder());
             case SET_CAPACITY -> call(capacity::onSetCapacity, new SetCapacityDecoder());
@@ -181,7 +195,7 @@ public final class AdminAdapter
             case ADD_SHARD -> call(shards::onAddShard, new AddShardDecoder());
             case REMOVE_SHARD -> call(shards::onRemoveShard);
             case MOVE_ASSET -> call(shards::onMoveAsset, new MoveAssetDecoder());
-            case SETTLE_DEBT -> call(shards::onSettleDebt, new SettleDebtDecoder());
+            case SETTLE_DEBT -> call(debts::onSettle, new SettleDebtDecoder());
             case SET_HOME -> call(shards::onSetHome, new SetHomeDecoder());
             case SET_SWITCH -> call(switches::onCopy, new SetSwitchDecoder());
             case END_MOVE -> call(shards::onEndMove);

@@ -22,7 +22,7 @@ import static io.gavel.schema.RejectReason.*;
 
 /**
  * What moves balances: deposits and withdrawals, transfers, and trades that are taken back. With an account that is
- * closed nothing moves, and nobody's balance goes below zero.
+ * closed nothing moves but what clears it, and nobody's balance goes below zero.
  */
 final class LedgerCommands
 {
@@ -67,6 +67,7 @@ final class LedgerCommands
         final int row = NONE == account ? ledger.find((int)accountId, assetId) : Ledger.NIL;
         final RejectReason reason =
             NONE != account ? account :
+            delta < 0 && context.isHeldBackByDebt((int)accountId) ? RejectReason.INSUFFICIENT_BALANCE :
             delta < -ledger.available(row) ? context.lacks((int)accountId, assetId) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
             delta > 0 && !venue.accounts().canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
@@ -93,11 +94,12 @@ final class LedgerCommands
             return;
         }
         final RejectReason sender = check(from, assetId);
-        final RejectReason account = NONE == sender ? check(to, assetId) : sender;
+        final RejectReason account = NONE == sender ? checkCredited(to, assetId, amount) : sender;
         final int row = NONE == account ? ledger.find((int)from, assetId) : Ledger.NIL;
         final RejectReason reason =
             NONE != account ? account :
             amount <= 0 || from == to || requestKey < 0 ? INVALID_AMOUNT :
+            context.isHeldBackByDebt((int)from) && !haveOneOwner(from, to) ? RejectReason.INSUFFICIENT_BALANCE :
             amount > ledger.available(row) ? context.lacks((int)from, assetId) :
             !hasRoomFor((int)to, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? 0 : ledger.balance(row) - amount;
@@ -110,6 +112,11 @@ final class LedgerCommands
             context.events.begin(new TransferredEncoder()).fromAccountId(from).toAccountId(to).amountMinor(amount)
                 .fromBalanceMinor(balance).toBalanceMinor(ledger.balance(toRow)).assetId(assetId);
         }
+    }
+
+    private boolean haveOneOwner(final long accountId, final long otherId)
+    {
+        return venue.accounts().participantId((int)accountId) == venue.accounts().participantId((int)otherId);
     }
 
     private boolean hasRoomFor(final int accountId, final int assetId)
@@ -139,9 +146,20 @@ final class LedgerCommands
     // A shard may have credited an account before it heard that the account is closed. That can still be paid out.
     private RejectReason checkAdjusted(final long accountId, final int assetId, final long delta)
     {
-        final RejectReason reason = check(accountId, assetId);
+        final RejectReason reason = checkCredited(accountId, assetId, delta);
 
         return ACCOUNT_CLOSED == reason && delta < 0 && venue.shards().isSharded() ? NONE : reason;
+    }
+
+    // A payment that is booked late may leave a closed account with a debt, or with money to pay out.
+    private RejectReason checkCredited(final long accountId, final int assetId, final long deltaMinor)
+    {
+        final RejectReason reason = check(accountId, assetId);
+        final boolean isCleared = ACCOUNT_CLOSED == reason && 0 != deltaMinor &&
+            deltaMinor >= -ledger.available(ledger.find((int)accountId, assetId)) &&
+            context.onlyPaysDebt((int)accountId, assetId, deltaMinor);
+
+        return isCleared ? NONE : reason;
     }
 
     // A trader can't move funds around what the venue has stopped.

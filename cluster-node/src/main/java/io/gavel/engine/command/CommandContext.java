@@ -131,6 +131,19 @@ public final class CommandContext
         return venue.accounts().exists(accountId) && participantId == venue.accounts().participantId((int)accountId);
     }
 
+    /** Whether a debt of its trader's keeps all that an account has in the venue, and with that trader. */
+    public boolean isHeldBackByDebt(final int accountId)
+    {
+        return venue.behaviour().has(Feature.TRADER_DEBTS) && venue.accounts().debtors().hasOwnerOf(accountId);
+    }
+
+    /** Whether a credit would only pay an account's debt. A closed account takes that much. */
+    public boolean onlyPaysDebt(final int accountId, final int assetId, final long amountMinor)
+    {
+        return venue.behaviour().has(Feature.TRADER_DEBTS) &&
+            amountMinor <= venue.accounts().funds().debtMinor(accountId, assetId);
+    }
+
     /** Whether the sender may add so many bytes to a table. */
     public boolean hasRoomFor(final Table table, final int bytes)
     {

@@ -8,11 +8,13 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.FundingDays;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payers;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.ApiKeys;
+import io.gavel.engine.participant.Participant;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.FundsMoves;
 import io.gavel.schema.AccountStatus;
@@ -23,8 +25,12 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.SetAccountStatusEncoder;
+import io.gavel.schema.TransferredEncoder;
+import io.gavel.venue.Feature;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.function.IntConsumer;
 
 import static io.gavel.schema.RejectReason.NONE;
@@ -32,6 +38,8 @@ import static io.gavel.schema.RejectReason.NONE;
 /** The checks and the changes that deposits and withdrawals have in common. */
 public final class Bookings
 {
+    public final Debts debts;
+
     private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
@@ -48,6 +56,7 @@ public final class Bookings
         custody = venue.custody();
         ledger = venue.accounts().balances();
         moves = new FundsMoves(venue, context.events);
+        debts = new Debts(context, this);
     }
 
     /** Whether a field of a command has printable characters without spaces, and at least one. */
@@ -90,7 +99,73 @@ public final class Bookings
     RejectReason checkCustodian(final int assetId)
     {
         return isOfCustodian() && venue.assets().exists(assetId) &&
-            custody.custodianOf(assetId) != context.participantId() ? RejectReason.NOT_PERMITTED : checkAsset(assetId);
+            (null == custody.asset(assetId) || !custody.asset(assetId).payers.mayBook(context.participantId())) ?
+            RejectReason.NOT_PERMITTED : checkAsset(assetId);
+    }
+
+    /** The same for a command on a payment. Its own custodian keeps it, also once the asset has another. */
+    RejectReason checkCustodian(final Payment payment)
+    {
+        final int assetId = payment.instruction().assetId();
+
+        return arePaymentsOwned() && payment.custodianId() == context.participantId() ?
+            checkAsset(assetId) : checkCustodian(assetId);
+    }
+
+    boolean arePaymentsOwned()
+    {
+        return venue.behaviour().has(Feature.OWNED_PAYMENTS);
+    }
+
+    /** The value of a field that an older version of its command lacks; 0 where it is not given. */
+    static int given(final int value)
+    {
+        return Integer.MIN_VALUE == value ? 0 : value;
+    }
+
+    /** Why the sender can't stand in for the custodian that a command names; else NONE. */
+    RejectReason checkNamed(final int namedId)
+    {
+        return 0 == given(namedId) ? NONE :
+            isOfCustodian() ? RejectReason.NOT_PERMITTED :
+            Payers.STAFF == namedId || isCustodian(namedId) ? NONE : RejectReason.INVALID_ROLE;
+    }
+
+    /** Whose payment a command books. An operator stands in for the asset's custodian, unless he names somebody. */
+    int payerId(final int assetId, final int namedId)
+    {
+        final int id = 0 == given(namedId) ? custody.custodianOf(assetId) : namedId;
+
+        return !arePaymentsOwned() || isOfCustodian() || id < 0 ? context.participantId() : id;
+    }
+
+    /** Whether a command that names an asset by its symbol of today, or of earlier days, means what a payment moves. */
+    boolean means(final Payment payment, final long accountId, final int assetId, final long amountMinor)
+    {
+        final Payment.Instruction known = payment.instruction();
+
+        return known.accountId() == accountId && namesakesOf(assetId).contains(known.assetId()) &&
+            0 == amount(assetId, amountMinor).compareTo(amount(known.assetId(), known.amountMinor()));
+    }
+
+    List<Integer> namesakesOf(final int assetId)
+    {
+        return !venue.assets().exists(assetId) ? List.of() :
+            arePaymentsOwned() ? venue.assets().actionLog().namesakesOf(assetId) : List.of(assetId);
+    }
+
+    private BigDecimal amount(final int assetId, final long minor)
+    {
+        return BigDecimal.valueOf(minor, venue.assets().decimals(assetId));
+    }
+
+    /** Why a payment that was made at a version of its asset can't be booked at the present one; else NONE. */
+    RejectReason checkVersion(final int assetId, final int version)
+    {
+        final int present = venue.assets().actionLog().versionOf(assetId);
+
+        return 0 == given(version) || version == present ? NONE :
+            version > present ? RejectReason.NOT_RECONCILED : RejectReason.CORPORATE_ACTION_MISSED;
     }
 
     /** Why an account is not the one that a custodian means; else NONE. The trader's name may be empty. */
@@ -116,7 +191,14 @@ public final class Bookings
 
     boolean isOfCustodian()
     {
-        return Role.CUSTODIAN == venue.participants().get(context.participantId()).role();
+        return isCustodian(context.participantId());
+    }
+
+    boolean isCustodian(final int participantId)
+    {
+        final Participant participant = venue.participants().get(participantId);
+
+        return null != participant && Role.CUSTODIAN == participant.role();
     }
 
     /** Whether a restore has left the asset's withdrawals waiting. */
@@ -204,10 +286,28 @@ public final class Bookings
             .balanceMinor(ledger.balance(row)).assetId(assetId);
     }
 
+    /** Moves an available amount to another account. Emits Transferred, unless nothing moves. */
+    void transfer(final int fromId, final int toId, final int assetId, final long amountMinor)
+    {
+        if (0 == amountMinor || fromId == toId)
+        {
+            return;
+        }
+        final int from = ledger.find(fromId, assetId);
+        final int to = ledger.obtain(toId, assetId);
+        ledger.debit(from, amountMinor, 0);
+        ledger.credit(to, amountMinor);
+        context.events.begin(new TransferredEncoder()).fromAccountId(fromId).toAccountId(toId).amountMinor(amountMinor)
+            .fromBalanceMinor(ledger.balance(from)).toBalanceMinor(ledger.balance(to)).assetId(assetId);
+    }
+
     /** Pays an account's debt from what has just become available. Emits DebtChanged. */
     void settle(final int accountId, final int assetId)
     {
-        moves.settle(accountId, assetId);
+        if (!venue.corporateAction().freezes(assetId))
+        {
+            moves.settle(accountId, assetId);
+        }
     }
 
     private long lackingMinor(final int accountId, final int assetId, final long amountMinor)
@@ -231,7 +331,7 @@ public final class Bookings
 
     /**
      * Makes an amount available. What the account lacks becomes its debt, and suspends it on all shards. Emits
-     * DebtChanged. The caller takes the amount, and then calls {@link #suspend} if this gave true.
+     * DebtChanged. The caller takes the amount, and then calls {@link #onDebt} if this gave true.
      */
     boolean lend(final int accountId, final int assetId, final long amountMinor)
     {
@@ -246,9 +346,15 @@ public final class Bookings
 
     /**
      * Emits AccountStatusChanged, and what comes of cancelling the account's orders. What they held of the asset then
-     * pays the debt, which emits DebtChanged.
+     * pays the debt, and so does what the trader has in other accounts. That emits Transferred and DebtChanged.
      */
-    void suspend(final int accountId, final int assetId)
+    void onDebt(final int accountId, final int assetId)
+    {
+        suspend(accountId, assetId);
+        debts.collect(accountId, assetId);
+    }
+
+    private void suspend(final int accountId, final int assetId)
     {
         final AccountStatus status = venue.accounts().status(accountId);
         if (AccountStatus.SUSPENDED == status || AccountStatus.CLOSED == status)

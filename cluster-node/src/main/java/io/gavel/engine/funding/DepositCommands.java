@@ -1,6 +1,7 @@
 package io.gavel.engine.funding;
 
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.schema.AccountStatus;
@@ -8,6 +9,9 @@ import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReportDepositDecoder;
+
+import java.util.List;
+import java.util.function.Predicate;
 
 import static io.gavel.schema.PaymentStatus.CREDITED;
 import static io.gavel.schema.PaymentStatus.PENDING;
@@ -32,15 +36,14 @@ public final class DepositCommands
     public void onReport(final ReportDepositDecoder command)
     {
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
-        final RejectReason form = checkForm(command, status);
-        final Payment known =
-            NONE == form ? venue.custody().payments().deposit(command.assetId(), command.reference()) : null;
+        final Payment known = find(command);
+        final RejectReason form = checkForm(command, known, status);
         final boolean isNews = null == known || status.value() > known.status().value();
         final RejectReason reason =
             NONE != form ? form :
-            null != known && !known.instruction().moves(command.accountId(), command.assetId(), command.amountMinor()) ?
-                RejectReason.REFERENCE_REUSED :
-            isNews ? checkNews(command, known, status) : NONE;
+            null != known && !isSame(command, known) ? RejectReason.REFERENCE_REUSED :
+            !isNews ? NONE :
+            isCredited(known) ? checkReversal(known) : checkNews(command, known, status);
         final long paymentId = null == known ? bookings.nextPaymentId() : known.paymentId();
         if (!context.answer(paymentId, reason) || !isNews)
         {
@@ -48,18 +51,46 @@ public final class DepositCommands
         }
         final int accountId = (int)command.accountId();
         final Payment deposit = null != known ?
-            bookings.change(known, status, context.participantId(), known.reference()) :
+            bookings.change(known, status,
+            bookings.arePaymentsOwned() ? known.custodianId() : context.participantId(), known.reference()) :
             bookings.add(paymentId, new Payment.Instruction(PaymentKind.DEPOSIT,
             venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(), 0, "", "",
-            ""), status, context.participantId(), command.reference());
+            ""), status, bookings.payerId(command.assetId(), command.custodianId()), command.reference());
         if (CREDITED == status)
         {
             credit(deposit.instruction());
         }
         else if (isCredited(known))
         {
-            takeBack(deposit.instruction());
+            takeBack(deposit.instruction(), amountTodayMinor(known));
         }
+    }
+
+    // The deposit that a report repeats. Else one whose reference it uses wrongly, or null.
+    private Payment find(final ReportDepositDecoder command)
+    {
+        final int payerId = bookings.payerId(command.assetId(), command.custodianId());
+        final boolean isForAnybody = !bookings.isOfCustodian() && Bookings.given(command.custodianId()) <= 0;
+        // What staff has booked for no custodian may be in any custodian's list.
+        final Predicate<Payment> isOwn = (each) -> !bookings.arePaymentsOwned() || payerId == each.custodianId() ||
+            !bookings.isCustodian(each.custodianId());
+        final List<Payment> named = bookings.namesakesOf(command.assetId()).stream()
+            .flatMap((id) -> venue.custody().payments().deposits(id, command.reference()).stream()).toList();
+
+        return named.stream().filter(isOwn).filter((each) -> isSame(command, each)).findFirst()
+            .or(() -> named.stream().filter((each) -> isForAnybody && isSame(command, each)).findFirst())
+            .or(() -> named.stream().filter(isOwn)
+            .filter((each) -> command.assetId() == each.instruction().assetId()).findFirst()).orElse(null);
+    }
+
+    private boolean isSame(final ReportDepositDecoder command, final Payment deposit)
+    {
+        // The present version of the asset rules out those that had its symbol before.
+        final boolean namesPresentAsset =
+            command.assetVersion() == venue.assets().actionLog().versionOf(command.assetId());
+
+        return bookings.means(deposit, command.accountId(), command.assetId(), command.amountMinor()) &&
+            (!namesPresentAsset || command.assetId() == deposit.instruction().assetId());
     }
 
     private static boolean isCredited(final Payment deposit)
@@ -67,12 +98,15 @@ public final class DepositCommands
         return null != deposit && CREDITED == deposit.status();
     }
 
-    private RejectReason checkForm(final ReportDepositDecoder command, final PaymentStatus status)
+    private RejectReason checkForm(final ReportDepositDecoder command, final Payment known, final PaymentStatus status)
     {
-        final RejectReason asset = bookings.checkCustodian(command.assetId());
+        final RejectReason asset =
+            null == known ? bookings.checkCustodian(command.assetId()) : bookings.checkCustodian(known);
+        final RejectReason named = bookings.checkNamed(command.custodianId());
         final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
 
         return NONE != asset ? asset :
+            NONE != named ? named :
             NONE != account ? account :
             !Bookings.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
             PENDING != status && CREDITED != status && REVERSED != status ? RejectReason.INVALID_STATUS :
@@ -80,26 +114,48 @@ public final class DepositCommands
             ReportDepositDecoder.referenceLength()) ? NONE : RejectReason.INVALID_REFERENCE;
     }
 
+    private long amountTodayMinor(final Payment credited)
+    {
+        return venue.assets().actionLog().afterSplits(credited.instruction().assetId(),
+            credited.instruction().amountMinor(), venue.lineage().events().seq(credited.changeId()));
+    }
+
+    private RejectReason checkReversal(final Payment credited)
+    {
+        final int assetId = credited.instruction().assetId();
+        final long amountMinor = amountTodayMinor(credited);
+
+        return !bookings.arePaymentsOwned() && credited.changeId() < venue.custody().asset(assetId).splitChangeId ?
+            RejectReason.DEPOSIT_BEFORE_SPLIT :
+            amountMinor > Ledger.TOTAL_MAX ? RejectReason.BALANCE_OVERFLOW :
+            bookings.exceedsCustodiansDay(assetId, amountMinor, false) ? RejectReason.CUSTODIAN_DAY_LIMIT :
+            bookings.checkLend(credited.instruction().accountId(), assetId, amountMinor);
+    }
+
     private RejectReason checkNews(final ReportDepositDecoder command, final Payment known, final PaymentStatus status)
     {
         final int accountId = (int)command.accountId();
-        final int assetId = command.assetId();
-        final long amountMinor = command.amountMinor();
-        if (isCredited(known))
-        {
-            return known.changeId() < venue.custody().asset(assetId).splitChangeId ? RejectReason.DEPOSIT_BEFORE_SPLIT :
-                bookings.exceedsCustodiansDay(assetId, amountMinor, false) ? RejectReason.CUSTODIAN_DAY_LIMIT :
-                bookings.checkLend(accountId, assetId, amountMinor);
-        }
+        final int assetId = null == known ? command.assetId() : known.instruction().assetId();
+        final long amountMinor = null == known ? command.amountMinor() : known.instruction().amountMinor();
+        final RejectReason version =
+            null == known && REVERSED != status ? bookings.checkVersion(assetId, command.assetVersion()) : NONE;
         final boolean isCredit = CREDITED == status;
         final boolean hasRoom = null == known ? bookings.hasRoomForPayment(accountId, assetId) :
             !isCredit || bookings.hasRoomForBalance(accountId, assetId);
 
-        return REVERSED != status && AccountStatus.CLOSED == venue.accounts().status(accountId) ?
-            RejectReason.ACCOUNT_CLOSED :
+        return NONE != version ? version :
+            REVERSED != status && isClosedFor(accountId, assetId, amountMinor) ? RejectReason.ACCOUNT_CLOSED :
             isCredit && bookings.exceedsCustodiansDay(assetId, amountMinor, true) ? RejectReason.CUSTODIAN_DAY_LIMIT :
             isCredit && !venue.accounts().canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
             hasRoom ? NONE : RejectReason.TOO_MANY;
+    }
+
+    // After a restore, staff may have closed an account again before its lost payments are booked.
+    private boolean isClosedFor(final int accountId, final int assetId, final long amountMinor)
+    {
+        return AccountStatus.CLOSED == venue.accounts().status(accountId) &&
+            !context.onlyPaysDebt(accountId, assetId, amountMinor) &&
+            !(bookings.arePaymentsOwned() && bookings.isUnreconciled(assetId));
     }
 
     private void credit(final Payment.Instruction deposit)
@@ -109,14 +165,19 @@ public final class DepositCommands
         bookings.settle(deposit.accountId(), deposit.assetId());
     }
 
-    private void takeBack(final Payment.Instruction deposit)
+    private void takeBack(final Payment.Instruction deposit, final long amountMinor)
     {
-        bookings.countForCustodian(deposit.assetId(), deposit.amountMinor(), false);
-        final boolean hasDebt = bookings.lend(deposit.accountId(), deposit.assetId(), deposit.amountMinor());
-        bookings.adjust(deposit.accountId(), deposit.assetId(), -deposit.amountMinor());
+        if (0 == amountMinor)
+        {
+            // A reverse split has left nothing of it.
+            return;
+        }
+        bookings.countForCustodian(deposit.assetId(), amountMinor, false);
+        final boolean hasDebt = bookings.lend(deposit.accountId(), deposit.assetId(), amountMinor);
+        bookings.adjust(deposit.accountId(), deposit.assetId(), -amountMinor);
         if (hasDebt)
         {
-            bookings.suspend(deposit.accountId(), deposit.assetId());
+            bookings.onDebt(deposit.accountId(), deposit.assetId());
         }
     }
 }

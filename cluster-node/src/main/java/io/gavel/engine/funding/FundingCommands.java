@@ -24,6 +24,8 @@ import static io.gavel.schema.RejectReason.NONE;
 /** The commands on what payments depend on: an asset's terms, traders' destinations, and the end of a restore. */
 public final class FundingCommands
 {
+    private static final int EVERYBODY = 0;
+
     private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
@@ -44,19 +46,31 @@ public final class FundingCommands
             FundingTerms.of(command.buffer(), command.offset() + SetFundingTermsDecoder.minimumMinorEncodingOffset());
         final Participant custodian = venue.participants().get(terms.custodianId());
         final boolean hasCustodian = FundingTerms.NONE != terms.custodianId();
+        final Custody.FundedAsset before = custody.asset(terms.assetId());
+        final boolean changesPayer = bookings.arePaymentsOwned() && 0 == venue.shards().ownId &&
+            terms.custodianId() != custody.custodianOf(terms.assetId());
+        final boolean retiresPayer = changesPayer && null != before;
         final RejectReason reason =
             !venue.assets().exists(terms.assetId()) ? RejectReason.UNKNOWN_ASSET :
             hasCustodian && null == custodian ? RejectReason.UNKNOWN_PARTICIPANT :
             hasCustodian && !context.isCopy() && Role.CUSTODIAN != custodian.role() ? RejectReason.INVALID_ROLE :
             !terms.isValid() ? RejectReason.INVALID_FUNDING_TERMS :
             terms.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? RejectReason.NO_FEE_ACCOUNT :
-            null != custody.asset(terms.assetId()) ||
-                context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ?
+            retiresPayer && hasCustodian && !before.payers.hasRoomForChange() ? RejectReason.NOT_RECONCILED :
+            null != before || context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ?
                 NONE : RejectReason.TOO_MANY;
         if (context.answer(0, reason))
         {
+            if (retiresPayer)
+            {
+                before.payers.retire(venue.lineage().epoch());
+            }
             // Shard 0 gets a copy only of terms that a restore has lost, and it has lost their withdrawals too.
             custody.set(terms, context.isCopy() ? 0 : venue.lineage().epoch());
+            if (changesPayer)
+            {
+                custody.asset(terms.assetId()).payers.appoint();
+            }
             final FundingTermsSetEncoder event = context.events.begin(new FundingTermsSetEncoder());
             terms.encode(event.buffer(), event.offset() + FundingTermsSetEncoder.minimumMinorEncodingOffset());
         }
@@ -109,16 +123,42 @@ public final class FundingCommands
             .address(destination.address()).tag(destination.tag()).registered((short)(isRegistered ? 1 : 0));
     }
 
-    /** Emits AdminReport and ReconciliationEnded. The epoch keeps it from ending the wait of a later restore. */
+    /**
+     * Emits AdminReport, and ReconciliationEnded once staff and the custodians have all reconciled. The epoch keeps it
+     * from ending the wait of a later restore.
+     */
     public void onEndReconciliation(final EndReconciliationDecoder command)
     {
         final int assetId = command.assetId();
-        final RejectReason asset = bookings.checkCustodian(assetId);
+        final int epoch = venue.lineage().epoch();
+        final Custody.FundedAsset asset = custody.asset(assetId);
+        final int payerId = bookings.isOfCustodian() ? context.participantId() : Bookings.given(command.custodianId());
+        final boolean isPayer = null != asset && asset.payers.contains(payerId);
+        final RejectReason permitted = isPayer ? bookings.checkAsset(assetId) : bookings.checkCustodian(assetId);
         final RejectReason reason =
-            NONE != asset || command.epoch() == venue.lineage().epoch() ? asset : RejectReason.NOT_RECONCILED;
-        if (context.answer(0, reason) && bookings.isUnreconciled(assetId))
+            NONE != permitted ? permitted :
+            bookings.isOfCustodian() && 0 != Bookings.given(command.custodianId()) ? RejectReason.NOT_PERMITTED :
+            !isPayer && EVERYBODY != payerId ? RejectReason.UNKNOWN_PARTICIPANT :
+            command.epoch() == epoch ? NONE : RejectReason.NOT_RECONCILED;
+        if (!context.answer(0, reason))
         {
-            custody.asset(assetId).reconciledEpoch = command.epoch();
+            return;
+        }
+        final boolean wasWaiting = bookings.isUnreconciled(assetId);
+        if (!bookings.arePaymentsOwned())
+        {
+            asset.reconciledEpoch = epoch;
+        }
+        else if (isPayer)
+        {
+            asset.payers.onReconciled(payerId, epoch);
+        }
+        else
+        {
+            asset.payers.endWait(epoch);
+        }
+        if (wasWaiting && !bookings.isUnreconciled(assetId))
+        {
             context.events.begin(new ReconciliationEndedEncoder()).assetId(assetId);
         }
     }

@@ -8,7 +8,6 @@ import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.command.CommandContext;
-import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.schema.CancelWithdrawalDecoder;
 import io.gavel.schema.DecideWithdrawalDecoder;
@@ -17,9 +16,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReportWithdrawalDecoder;
 import io.gavel.schema.RequestWithdrawalDecoder;
-import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.Scope;
-import io.gavel.schema.TransferredEncoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 import static io.gavel.schema.PaymentStatus.AWAITING_APPROVAL;
@@ -66,7 +63,7 @@ public final class WithdrawalCommands
         if (null != known)
         {
             final Payment.Instruction first = known.instruction();
-            final boolean isSame = first.moves(command.accountId(), command.assetId(), command.amountMinor()) &&
+            final boolean isSame = bookings.means(known, command.accountId(), command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
             context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
             return;
@@ -83,9 +80,15 @@ public final class WithdrawalCommands
                 bookings.today(context.participantId(), wanted.assetId()).outMinor(), wanted.amountMinor());
             final Payment added =
                 bookings.add(paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "");
-            ledger.hold(row(wanted), wanted.withFeeMinor());
-            countForTrader(added, wanted.amountMinor(), 1);
+            hold(added);
         }
+    }
+
+    /** Sets the amount and the fee aside, and counts the withdrawal for its trader's day. */
+    void hold(final Payment withdrawal)
+    {
+        ledger.hold(row(withdrawal.instruction()), withdrawal.instruction().withFeeMinor());
+        countForTrader(withdrawal, withdrawal.instruction().amountMinor(), 1);
     }
 
     private FundingTerms terms(final int assetId)
@@ -119,6 +122,7 @@ public final class WithdrawalCommands
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :
+            context.isHeldBackByDebt(wanted.accountId()) ? RejectReason.INSUFFICIENT_BALANCE :
             wanted.withFeeMinor() > freeMinor ? context.lacks(wanted.accountId(), wanted.assetId()) :
             bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
@@ -148,10 +152,15 @@ public final class WithdrawalCommands
         return ledger.find(withdrawal.accountId(), withdrawal.assetId());
     }
 
+    private boolean isToday(final long timeNs)
+    {
+        return FundingDays.dateOf(timeNs) == FundingDays.dateOf(venue.timeNs());
+    }
+
     // A withdrawal counts for the day on which it was made.
     private void countForTrader(final Payment withdrawal, final long amountMinor, final int requests)
     {
-        if (FundingDays.dateOf(withdrawal.createdNs()) == FundingDays.dateOf(venue.timeNs()))
+        if (isToday(withdrawal.createdNs()))
         {
             bookings.count(withdrawal.instruction().participantId(), withdrawal.instruction().assetId(),
                 new FundingDays.Day(0, amountMinor, requests));
@@ -192,7 +201,8 @@ public final class WithdrawalCommands
         return null == found || found.isDeposit() ? null : found;
     }
 
-    // After a restore, one that seems untaken may have been paid.
+    // After a restore, one that seems untaken may have been paid. Staff can still say no, as a restatement books
+    // it all the same.
     private void decide(final Payment withdrawal, final PaymentStatus status)
     {
         final int assetId = null == withdrawal ? 0 : withdrawal.instruction().assetId();
@@ -200,6 +210,7 @@ public final class WithdrawalCommands
             null == withdrawal ? UNKNOWN_PAYMENT :
             status == withdrawal.status() ? NONE :
             !withdrawal.isUntaken() ? WRONG_PAYMENT_STATUS :
+            PaymentStatus.DECLINED == status && bookings.arePaymentsOwned() ? NONE :
             NONE != bookings.checkAsset(assetId) ? bookings.checkAsset(assetId) :
             bookings.isUnreconciled(assetId) ? NOT_RECONCILED : NONE;
         if (context.answer(null == withdrawal ? 0 : withdrawal.paymentId(), reason) && status != withdrawal.status())
@@ -213,8 +224,7 @@ public final class WithdrawalCommands
     {
         final Payment found = withdrawal(command.paymentId());
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
-        final RejectReason custodian =
-            null == found ? UNKNOWN_PAYMENT : bookings.checkCustodian(found.instruction().assetId());
+        final RejectReason custodian = null == found ? UNKNOWN_PAYMENT : bookings.checkCustodian(found);
         final RejectReason form = checkReported(status, command, ReportWithdrawalDecoder.referenceEncodingOffset());
         final RejectReason reason =
             RejectReason.NOT_PERMITTED == custodian ? UNKNOWN_PAYMENT :
@@ -222,16 +232,24 @@ public final class WithdrawalCommands
             NONE != form ? form :
             TAKEN == status ? checkTake(found) :
             status == found.status() ? checkRepeat(found, command.reference()) :
+            isTakenByAnother(found) ? WRONG_PAYMENT_STATUS :
             TAKEN == found.status() ? checkFee(found.instruction(), status) :
             FAILED != status || REQUESTED != found.status() ? WRONG_PAYMENT_STATUS :
             bookings.isUnreconciled(found.instruction().assetId()) ? NOT_RECONCILED : NONE;
         if (context.answer(command.paymentId(), reason) && status != found.status())
         {
-            advance(found, status, command.reference());
+            advance(found, status, context.participantId(), command.reference());
         }
     }
 
-    private static RejectReason checkReported(
+    // Only the taker knows whether it has paid. An operator can ask it.
+    private boolean isTakenByAnother(final Payment withdrawal)
+    {
+        return bookings.arePaymentsOwned() && bookings.isOfCustodian() && TAKEN == withdrawal.status() &&
+            withdrawal.custodianId() != context.participantId();
+    }
+
+    static RejectReason checkReported(
         final PaymentStatus status, final MessageDecoderFlyweight command, final int referenceOffset)
     {
         final int length = ReportWithdrawalDecoder.referenceLength();
@@ -246,45 +264,58 @@ public final class WithdrawalCommands
     private RejectReason checkTake(final Payment withdrawal)
     {
         final Payment.Instruction instruction = withdrawal.instruction();
+        // Released custodians know this reason as "don't pay, and try again later".
+        final RejectReason debt =
+            context.isHeldBackByDebt(instruction.accountId()) ? RejectReason.ACCOUNT_NOT_VERIFIED : NONE;
         if (TAKEN == withdrawal.status() && withdrawal.custodianId() == context.participantId())
         {
-            return bookings.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : NONE;
+            return bookings.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : debt;
         }
         final RejectReason stop = checkStops(instruction);
 
         return REQUESTED != withdrawal.status() ? WRONG_PAYMENT_STATUS :
             NONE != stop ? stop :
+            NONE != debt ? debt :
+            bookings.arePaymentsOwned() && FundingTerms.NONE == custody.custodianOf(instruction.assetId()) ?
+                RejectReason.FUNDING_NOT_OFFERED :
             bookings.exceedsCustodiansDay(instruction.assetId(), instruction.amountMinor(), false) ?
                 RejectReason.CUSTODIAN_DAY_LIMIT : NONE;
     }
 
     // A second reference would mean a second payment.
-    private static RejectReason checkRepeat(final Payment withdrawal, final String reference)
+    static RejectReason checkRepeat(final Payment withdrawal, final String reference)
     {
         return COMPLETED != withdrawal.status() || withdrawal.reference().equals(reference) ?
             NONE : RejectReason.REFERENCE_REUSED;
     }
 
-    private RejectReason checkFee(final Payment.Instruction withdrawal, final PaymentStatus status)
+    RejectReason checkFee(final Payment.Instruction withdrawal, final PaymentStatus status)
     {
         return COMPLETED != status || 0 == withdrawal.feeMinor() ||
             bookings.hasRoomForBalance(venue.fees().accountId(), withdrawal.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
 
-    private void advance(final Payment withdrawal, final PaymentStatus status, final String reference)
+    /** Gives a withdrawal that holds funds its next status. It is the payer's, unless somebody has taken it. */
+    void advance(final Payment withdrawal, final PaymentStatus status, final int payerId, final String reference)
     {
+        final Payment.Instruction instruction = withdrawal.instruction();
         final boolean wasTaken = TAKEN == withdrawal.status();
-        if (!wasTaken && FAILED != status)
+        if (!wasTaken && (TAKEN == status || COMPLETED == status))
         {
-            bookings.countForCustodian(
-                withdrawal.instruction().assetId(), withdrawal.instruction().amountMinor(), false);
+            bookings.countForCustodian(instruction.assetId(), instruction.amountMinor(), false);
         }
-        carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : context.participantId(),
+        else if (wasTaken && FAILED == status && bookings.arePaymentsOwned() && isToday(withdrawal.changedNs()) &&
+            bookings.isCustodian(withdrawal.custodianId()))
+        {
+            bookings.count(
+                withdrawal.custodianId(), instruction.assetId(), new FundingDays.Day(0, -instruction.amountMinor(), 0));
+        }
+        carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : payerId,
             reference.isEmpty() ? withdrawal.reference() : reference));
     }
 
-    // Ends the hold of a withdrawal that has just got its last status.
-    private void carryOut(final Payment withdrawal)
+    /** Ends the hold of a withdrawal that has just got its last status. */
+    void carryOut(final Payment withdrawal)
     {
         if (withdrawal.holdsFunds())
         {
@@ -295,136 +326,11 @@ public final class WithdrawalCommands
         if (COMPLETED == withdrawal.status())
         {
             bookings.adjust(instruction.accountId(), instruction.assetId(), -instruction.amountMinor());
-            payFee(instruction);
+            bookings.transfer(
+                instruction.accountId(), venue.fees().accountId(), instruction.assetId(), instruction.feeMinor());
             return;
         }
         countForTrader(withdrawal, -instruction.amountMinor(), 0);
         bookings.settle(instruction.accountId(), instruction.assetId());
-    }
-
-    private void payFee(final Payment.Instruction withdrawal)
-    {
-        final int feeAccountId = venue.fees().accountId();
-        if (0 == withdrawal.feeMinor() || feeAccountId == withdrawal.accountId())
-        {
-            return;
-        }
-        final int to = ledger.obtain(feeAccountId, withdrawal.assetId());
-        ledger.debit(row(withdrawal), withdrawal.feeMinor(), 0);
-        ledger.credit(to, withdrawal.feeMinor());
-        context.events.begin(new TransferredEncoder()).fromAccountId(withdrawal.accountId()).toAccountId(feeAccountId)
-            .amountMinor(withdrawal.feeMinor()).fromBalanceMinor(ledger.balance(row(withdrawal)))
-            .toBalanceMinor(ledger.balance(to)).assetId(withdrawal.assetId());
-    }
-
-    /**
-     * Emits what a report does. The money has left or is leaving, so no switch or limit stops this. A withdrawal whose
-     * request the restore has lost is made again under its id, and what the account lacks becomes its debt.
-     */
-    public void onRestate(final RestateWithdrawalDecoder command)
-    {
-        final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
-        final RejectReason form = checkForm(command, status);
-        final Payment known = custody.payments().get(command.paymentId());
-        if (NONE != form || null == known)
-        {
-            restateLost(command, status, form);
-            return;
-        }
-        if (known.isDeposit() ||
-            !known.instruction().moves(command.accountId(), command.assetId(), command.amountMinor()))
-        {
-            context.answer(0, UNKNOWN_PAYMENT);
-        }
-        else if (!known.holdsFunds())
-        {
-            restateEnded(known, status, command.reference());
-        }
-        else if (context.answer(known.paymentId(), checkFee(known.instruction(), status)) && status != known.status())
-        {
-            advance(known, status, command.reference());
-        }
-    }
-
-    // A second restore, from a better copy, may bring back the end of a withdrawal that was paid after the first.
-    private void restateEnded(final Payment known, final PaymentStatus status, final String reference)
-    {
-        final boolean isTakenAfterAll = COMPLETED != known.status() &&
-            (COMPLETED == status || TAKEN == status && FAILED != known.status());
-        final RejectReason reason =
-            isTakenAfterAll ? checkCharge(known.instruction(), status) :
-            COMPLETED != known.status() || TAKEN == status ? NONE :
-            COMPLETED == status ? checkRepeat(known, reference) : WRONG_PAYMENT_STATUS;
-        if (context.answer(known.paymentId(), reason) && isTakenAfterAll)
-        {
-            charge(bookings.change(known, status, context.participantId(), reference));
-        }
-    }
-
-    private RejectReason checkForm(final RestateWithdrawalDecoder command, final PaymentStatus status)
-    {
-        final RejectReason asset = bookings.checkCustodian(command.assetId());
-        final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
-
-        return NONE != asset ? asset :
-            !bookings.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
-            NONE != account ? account :
-            !Bookings.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
-                command.feeMinor() > FundingTerms.FEE_MAX_MINOR ? RejectReason.INVALID_AMOUNT :
-            !Bookings.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
-                !Bookings.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
-                RestateWithdrawalDecoder.clientIdLength()) ? RejectReason.INVALID_REFERENCE :
-            checkReported(status, command, RestateWithdrawalDecoder.referenceEncodingOffset());
-    }
-
-    private void restateLost(
-        final RestateWithdrawalDecoder command, final PaymentStatus status, final RejectReason form)
-    {
-        final int accountId = (int)command.accountId();
-        final Payment.Instruction lost = NONE != form ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
-            venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(),
-            command.feeMinor(), command.clientId(), command.address(), command.tag());
-        if (!context.answer(command.paymentId(), NONE != form ? form : checkLost(command.paymentId(), lost, status)))
-        {
-            return;
-        }
-        final Payment restated =
-            bookings.add(command.paymentId(), lost, status, context.participantId(), command.reference());
-        if (FAILED != status)
-        {
-            charge(restated);
-        }
-    }
-
-    // Takes the money of a restated withdrawal that held nothing.
-    private void charge(final Payment restated)
-    {
-        final Payment.Instruction taken = restated.instruction();
-        final boolean hasDebt = bookings.lend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
-        bookings.countForCustodian(taken.assetId(), taken.amountMinor(), false);
-        ledger.hold(row(taken), taken.withFeeMinor());
-        countForTrader(restated, taken.amountMinor(), 1);
-        carryOut(restated);
-        if (hasDebt)
-        {
-            bookings.suspend(taken.accountId(), taken.assetId());
-        }
-    }
-
-    private RejectReason checkLost(final long paymentId, final Payment.Instruction lost, final PaymentStatus status)
-    {
-        return paymentId <= 0 || !venue.lineage().events().isLost(paymentId) ? UNKNOWN_PAYMENT :
-            null != custody.payments().withdrawal(lost.participantId(), lost.clientId()) ?
-                RejectReason.REQUEST_KEY_REUSED :
-            !bookings.hasRoomForPayment(lost.accountId(), lost.assetId()) ? RejectReason.TOO_MANY :
-            FAILED == status ? NONE : checkCharge(lost, status);
-    }
-
-    private RejectReason checkCharge(final Payment.Instruction taken, final PaymentStatus status)
-    {
-        final RejectReason fee = taken.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ?
-            RejectReason.NO_FEE_ACCOUNT : checkFee(taken, status);
-
-        return NONE != fee ? fee : bookings.checkLend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
     }
 }

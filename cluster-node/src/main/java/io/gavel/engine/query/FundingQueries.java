@@ -18,6 +18,7 @@ import io.gavel.schema.PaymentReplyEncoder;
 import io.gavel.schema.PaymentView;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -80,12 +81,34 @@ final class FundingQueries
         switch (query.view())
         {
             case BY_ID -> look(query, payments.get(cursor), 0);
-            case BY_REFERENCE -> look(query, payments.deposit(query.assetId(), query.reference()), 0);
+            case BY_REFERENCE -> look(query, deposit(query.assetId(), query.reference()), 0);
             case OF_TRADER -> payments.forEachOf(query.participantId(), cursor <= 0 ? Long.MAX_VALUE : cursor - 1,
                 (row, each) -> look(query, each, row + 1));
             case CHANGED -> payments.forEachChanged(cursor, (each) -> look(query, each, each.changeId()));
             default -> payments.forEachOpen(cursor, (row, each) -> look(query, each, row + 1));
         }
+    }
+
+    // The asker's own, else the newest. A custodian must not take another's for a deposit that it has reported.
+    private Payment deposit(final int assetId, final String reference)
+    {
+        return custody.payments().deposits(assetId, reference).stream()
+            .filter((each) -> isShown(each, Role.CUSTODIAN == venue.participants().get(each.custodianId()).role()))
+            .reduce((older, newer) -> newer).orElse(null);
+    }
+
+    private boolean isShown(final Payment payment, final boolean isOnlyForItsCustodian)
+    {
+        if (Role.CUSTODIAN != asker.role())
+        {
+            return seesAll || payment.instruction().participantId() == asker.participantId();
+        }
+        final boolean isOwned =
+            venue.behaviour().has(Feature.OWNED_PAYMENTS) && FundingTerms.NONE != payment.custodianId();
+        final boolean isOfItsAsset = custody.custodianOf(payment.instruction().assetId()) == asker.participantId();
+
+        return isOwned ? payment.custodianId() == asker.participantId() || isOfItsAsset && !isOnlyForItsCustodian :
+            isOfItsAsset;
     }
 
     // Gives false, and leaves the payment to the next page, where this one is full.
@@ -100,9 +123,8 @@ final class FundingQueries
         final Payment.Instruction instruction = payment.instruction();
         final boolean isWanted = (0 == query.assetId() || query.assetId() == instruction.assetId()) &&
             (PaymentKind.NULL_VAL == query.kind() || query.kind() == instruction.kind());
-        final int ownerId =
-            Role.CUSTODIAN == asker.role() ? custody.custodianOf(instruction.assetId()) : instruction.participantId();
-        if (isWanted && (seesAll || ownerId == asker.participantId()))
+        // A custodian takes the open payments for its own unfinished work.
+        if (isWanted && isShown(payment, PaymentView.OPEN == query.view()))
         {
             found.add(payment);
         }
@@ -138,7 +160,11 @@ final class FundingQueries
             final FundingDays.Day today = custody.days().today(asker.participantId(), id, venue.timeNs());
             final int epoch = venue.lineage().epoch();
             final int at = reply.limit();
-            rows.next().unreconciledEpoch(asset.reconciledEpoch == epoch ? 0 : epoch)
+            final boolean isDue = asset.payers.isDue(asker.participantId(), epoch);
+            rows.next().unreconciledEpoch(asset.reconciledEpoch == epoch && !isDue ? 0 : epoch)
+                .assetVersion(venue.assets().actionLog().versionOf(id)).askerIsDue((short)(isDue ? 1 : 0))
+                .awaitsStaff((short)(asset.payers.awaitsStaff(epoch) ? 1 : 0))
+                .awaitsCustodian((short)(asset.payers.awaitsCustodian(epoch) ? 1 : 0))
                 .withdrawnTodayMinor(today.outMinor()).creditedTodayMinor(today.inMinor());
             asset.terms.encode(reply.buffer(), at);
             if (!seesAll && asset.terms.custodianId() != asker.participantId())

@@ -169,7 +169,7 @@ public final class FundsMoves
             checkCredit(accountId, assetId, 0, amountMinor);
     }
 
-    /** On shard 0: credits an amount, and makes it the account's debt. Emits DebtChanged. */
+    /** Credits an amount, and makes it the account's debt. Emits DebtChanged. */
     public void lend(final int accountId, final int assetId, final long amountMinor)
     {
         changeDebt(funds.obtain(accountId, assetId, 0), amountMinor);
@@ -178,10 +178,19 @@ public final class FundsMoves
     /** Pays as much of the debt as is available. Emits DebtChanged. */
     public void settle(final int accountId, final int assetId)
     {
+        repay(accountId, assetId, ledger.available(ledger.find(accountId, assetId)));
+    }
+
+    /** Pays the debt with at most an amount, which is available. Emits DebtChanged. */
+    public void repay(final int accountId, final int assetId, final long amountMinor)
+    {
+        long leftMinor = amountMinor;
         for (int shardId = 0; shardId < Math.max(1, shards.count()); shardId++)
         {
             final int row = funds.find(accountId, assetId, shardId);
-            changeDebt(row, -Math.min(funds.debtMinor(row), ledger.available(ledger.find(accountId, assetId))));
+            final long paidMinor = Math.min(funds.debtMinor(row), leftMinor);
+            changeDebt(row, -paidMinor);
+            leftMinor -= paidMinor;
         }
     }
 

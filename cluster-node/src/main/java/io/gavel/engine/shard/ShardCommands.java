@@ -4,7 +4,6 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
-import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
@@ -15,7 +14,6 @@ import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
-import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.schema.ShardsChangedEncoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.CopiedCommands;
@@ -49,7 +47,6 @@ public final class ShardCommands
     private final Shards shards;
     private final Listings listings;
     private final Function<InboundMessage, RejectReason> dispatch;
-    private final FundsMoves moves;
     private final DirectStops stops;
     private final InboundMessage copy = new InboundMessage();
     private RejectReason refusal;
@@ -73,7 +70,6 @@ public final class ShardCommands
         this.dispatch = dispatch;
         venue = context.venue;
         shards = venue.shards();
-        moves = new FundsMoves(venue, context.events);
         stops = new DirectStops(venue);
     }
 
@@ -390,29 +386,6 @@ public final class ShardCommands
         {
             shards.restored(false);
             tellMap();
-        }
-    }
-
-    /** Emits AdminReport and DebtChanged. */
-    public void onSettleDebt(final SettleDebtDecoder command)
-    {
-        final int accountId = (int)command.accountId();
-        final int assetId = command.assetId();
-        final Ledger ledger = venue.accounts().balances();
-        final RejectReason known =
-            !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
-            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
-            venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
-            shards.isReady() ? NONE : SHARD_NOT_READY;
-        final long debtMinor = NONE == known ? venue.accounts().funds().debtMinor(accountId, assetId) : 0;
-        final long leftMinor =
-            NONE == known ? Math.max(0, debtMinor - ledger.available(ledger.find(accountId, assetId))) : 0;
-        final RejectReason reason = NONE != known ? known : 0 == debtMinor ? ALREADY_SO :
-            leftMinor == debtMinor || leftMinor > 0 && context.mayAskForFunds() ?
-                context.lacks(accountId, assetId) : NONE;
-        if (context.answer(leftMinor, reason))
-        {
-            moves.settle(accountId, assetId);
         }
     }
 

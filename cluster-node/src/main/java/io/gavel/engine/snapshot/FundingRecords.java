@@ -6,12 +6,15 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
 import io.gavel.engine.account.FundingDays;
 import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Payers;
 import io.gavel.schema.SnapshotDestinationDecoder;
 import io.gavel.schema.SnapshotDestinationEncoder;
 import io.gavel.schema.SnapshotFundingDaysDecoder;
 import io.gavel.schema.SnapshotFundingDaysEncoder;
 import io.gavel.schema.SnapshotFundingTermsDecoder;
 import io.gavel.schema.SnapshotFundingTermsEncoder;
+import io.gavel.schema.SnapshotPayerDecoder;
+import io.gavel.schema.SnapshotPayerEncoder;
 
 /** Writes and loads funding terms, destinations and the sums of the day. {@link TableWriter} writes the payments. */
 final class FundingRecords
@@ -34,6 +37,9 @@ final class FundingRecords
                 .reconciledEpoch(asset.reconciledEpoch).splitChangeId(asset.splitChangeId);
             asset.terms.encode(record.buffer(), record.offset());
             writer.send(record);
+            asset.payers.rows().forEach((payer) -> writer.send(writer.begin(new SnapshotPayerEncoder()).assetId(assetId)
+                .custodianId(payer.id()).reconciledEpoch(payer.reconciledEpoch())
+                .awaited((short)(payer.isAwaited() ? 1 : 0))));
         }
         for (int id = 0; id < venue.participants().count(); id++)
         {
@@ -54,6 +60,12 @@ final class FundingRecords
     {
         custody.set(FundingTerms.of(from.buffer(), from.offset()), from.reconciledEpoch()).splitChangeId =
             from.splitChangeId();
+    }
+
+    void load(final SnapshotPayerDecoder from)
+    {
+        custody.asset(from.assetId()).payers.put(
+            new Payers.Payer(from.custodianId(), from.reconciledEpoch(), 1 == from.awaited()));
     }
 
     void load(final SnapshotDestinationDecoder from)

@@ -201,6 +201,7 @@ public final class SnapshotLoader
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
                 venue.assets().actionLog().restore(read(new SnapshotLoggedActionDecoder()));
             case SnapshotFundingTermsDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingTermsDecoder()));
+            case SnapshotPayerDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotPayerDecoder()));
             case SnapshotDestinationDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotDestinationDecoder()));
             case SnapshotFundingDaysDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingDaysDecoder()));
             case SnapshotPaymentDecoder.TEMPLATE_ID ->

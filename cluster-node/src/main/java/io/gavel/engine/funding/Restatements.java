@@ -1,0 +1,250 @@
+package io.gavel.engine.funding;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.schema.PaymentKind;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.RestateWithdrawalDecoder;
+import io.gavel.venue.Epochs;
+
+import static io.gavel.schema.PaymentStatus.COMPLETED;
+import static io.gavel.schema.PaymentStatus.DECLINED;
+import static io.gavel.schema.PaymentStatus.FAILED;
+import static io.gavel.schema.PaymentStatus.TAKEN;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.UNKNOWN_PAYMENT;
+import static io.gavel.schema.RejectReason.WRONG_PAYMENT_STATUS;
+
+/**
+ * Books a withdrawal as the list of its custodian, or of staff, has it. The money has left or is leaving, so no switch
+ * stops this. A withdrawal whose request a restore has lost is made again under its id, and what the account lacks
+ * becomes its debt.
+ */
+public final class Restatements
+{
+    private final CommandContext context;
+    private final Venue venue;
+    private final Custody custody;
+    private final Bookings bookings;
+    private final WithdrawalCommands withdrawals;
+
+    /** What a list says has become of a withdrawal, and whose list it is. */
+    private record Outcome(PaymentStatus status, int payerId, String reference)
+    {
+        boolean takesMoney()
+        {
+            return TAKEN == status || COMPLETED == status;
+        }
+    }
+
+    public Restatements(final CommandContext context, final Bookings bookings, final WithdrawalCommands withdrawals)
+    {
+        this.context = context;
+        this.bookings = bookings;
+        this.withdrawals = withdrawals;
+        venue = context.venue;
+        custody = venue.custody();
+    }
+
+    /** Emits AdminReport. Where the status is news, also PaymentChanged and the events of what moves. */
+    public void onRestate(final RestateWithdrawalDecoder command)
+    {
+        final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
+        final Payment known = custody.payments().get(command.paymentId());
+        final boolean isSame = null != known && !known.isDeposit() &&
+            bookings.means(known, command.accountId(), command.assetId(), command.amountMinor());
+        final RejectReason form = checkForm(command, isSame ? known : null, status);
+        if (NONE != form || null != known && !isSame)
+        {
+            context.answer(0, NONE != form ? form : UNKNOWN_PAYMENT);
+            return;
+        }
+        final int assetId = isSame ? known.instruction().assetId() : command.assetId();
+        final Outcome outcome = new Outcome(status,
+            DECLINED == status ? FundingTerms.NONE : bookings.payerId(assetId, command.custodianId()),
+            command.reference());
+        if (null == known)
+        {
+            restateLost(command, outcome);
+        }
+        else if (!known.holdsFunds())
+        {
+            restateEnded(known, outcome);
+        }
+        else if (context.answer(known.paymentId(), checkOpen(known, outcome, command.custodianId())) &&
+            status != known.status())
+        {
+            withdrawals.advance(known, status, outcome.payerId, outcome.reference);
+        }
+    }
+
+    private RejectReason checkForm(
+        final RestateWithdrawalDecoder command, final Payment known, final PaymentStatus status)
+    {
+        final RejectReason asset =
+            null == known ? bookings.checkCustodian(command.assetId()) : bookings.checkCustodian(known);
+        final RejectReason named = bookings.checkNamed(command.custodianId());
+        final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
+        final boolean isStaffsNo = DECLINED == status && bookings.arePaymentsOwned() && !bookings.isOfCustodian();
+
+        return NONE != asset ? asset :
+            NONE != named ? named :
+            !bookings.arePaymentsOwned() && !bookings.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
+            NONE != account ? account :
+            !Bookings.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
+                command.feeMinor() > FundingTerms.FEE_MAX_MINOR ? RejectReason.INVALID_AMOUNT :
+            !Bookings.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
+                !Bookings.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
+                RestateWithdrawalDecoder.clientIdLength()) ? RejectReason.INVALID_REFERENCE :
+            WithdrawalCommands.checkReported(
+                isStaffsNo ? FAILED : status, command, RestateWithdrawalDecoder.referenceEncodingOffset());
+    }
+
+    private boolean isOfThisEpoch(final long eventId)
+    {
+        return eventId > Epochs.id(venue.lineage().epoch(), 0);
+    }
+
+    // The venue has lost nothing of a request of this epoch. So only an operator can say that it was paid untaken.
+    private RejectReason checkClaim(final Payment known, final Outcome outcome)
+    {
+        final boolean hasTaken = known.custodianId() == context.participantId();
+        final boolean isFact = COMPLETED == outcome.status && (hasTaken || !bookings.isOfCustodian());
+
+        return !bookings.arePaymentsOwned() || DECLINED == outcome.status ? NONE :
+            isOfThisEpoch(known.paymentId()) && !isFact ? WRONG_PAYMENT_STATUS :
+            checkDay(known.instruction(), outcome);
+    }
+
+    // Once a custodian has reconciled, its daily amount bounds what a thief of its password can make up.
+    private RejectReason checkDay(final Payment.Instruction taken, final Outcome outcome)
+    {
+        final boolean isReconciling = bookings.isUnreconciled(taken.assetId()) ||
+            custody.asset(taken.assetId()).payers.isDue(context.participantId(), venue.lineage().epoch());
+
+        return outcome.takesMoney() && !isReconciling &&
+            bookings.exceedsCustodiansDay(taken.assetId(), taken.amountMinor(), false) ?
+            RejectReason.CUSTODIAN_DAY_LIMIT : NONE;
+    }
+
+    private RejectReason checkOpen(final Payment known, final Outcome outcome, final int namedId)
+    {
+        final RejectReason claim = known.isUntaken() ? checkClaim(known, outcome) :
+            mayRestateTaken(known, outcome, namedId) ? NONE : WRONG_PAYMENT_STATUS;
+
+        return NONE != claim ? claim : withdrawals.checkFee(known.instruction(), outcome.status);
+    }
+
+    // The taker may be paying. So a list that another wrote, or that is older than the take, must not free the money.
+    private boolean mayRestateTaken(final Payment taken, final Outcome outcome, final int namedId)
+    {
+        final boolean isOfOperator = !bookings.isOfCustodian();
+        final boolean isTakersList = taken.custodianId() == outcome.payerId ||
+            isOfOperator && (0 == Bookings.given(namedId) || !bookings.isCustodian(taken.custodianId()));
+
+        return !bookings.arePaymentsOwned() || switch (outcome.status)
+        {
+            case TAKEN -> isTakersList;
+            case COMPLETED -> isTakersList || isOfOperator || !isOfThisEpoch(taken.paymentId());
+            case FAILED -> isTakersList && (taken.custodianId() == context.participantId() ||
+                !isOfThisEpoch(taken.changeId()) || bookings.isUnreconciled(taken.instruction().assetId()));
+            default -> false;
+        };
+    }
+
+    // A second restore, from a better copy, may bring back the end of a withdrawal that was paid after the first.
+    private void restateEnded(final Payment known, final Outcome outcome)
+    {
+        final PaymentStatus status = outcome.status;
+        final boolean isTakenAfterAll = COMPLETED != known.status() &&
+            (COMPLETED == status || TAKEN == status && FAILED != known.status());
+        final RejectReason reason =
+            isTakenAfterAll ? checkTakenAfterAll(known, outcome) :
+            COMPLETED != known.status() || TAKEN == status ? NONE :
+            COMPLETED == status ? WithdrawalCommands.checkRepeat(known, outcome.reference) : WRONG_PAYMENT_STATUS;
+        if (context.answer(known.paymentId(), reason) && isTakenAfterAll)
+        {
+            charge(bookings.change(known, status, outcome.payerId, outcome.reference));
+        }
+    }
+
+    private RejectReason checkTakenAfterAll(final Payment ended, final Outcome outcome)
+    {
+        final RejectReason claim = checkClaim(ended, outcome);
+        final boolean isBeforeSplit = ended.changeId() < custody.asset(ended.instruction().assetId()).splitChangeId;
+
+        return NONE != claim ? claim :
+            bookings.arePaymentsOwned() && isBeforeSplit ? RejectReason.CORPORATE_ACTION_MISSED :
+            checkCharge(ended.instruction(), outcome.status);
+    }
+
+    private void restateLost(final RestateWithdrawalDecoder command, final Outcome outcome)
+    {
+        final int accountId = (int)command.accountId();
+        final Payment.Instruction lost = new Payment.Instruction(PaymentKind.WITHDRAWAL,
+            venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(),
+            command.feeMinor(), command.clientId(), command.address(), command.tag());
+        final long paymentId = command.paymentId();
+        final Payment repeat = custody.payments().withdrawal(lost.participantId(), lost.clientId());
+        final RejectReason reason =
+            paymentId <= 0 || !venue.lineage().events().isLost(paymentId) ? UNKNOWN_PAYMENT :
+            null != repeat && !bookings.arePaymentsOwned() ? RejectReason.REQUEST_KEY_REUSED :
+            !bookings.hasRoomForPayment(accountId, lost.assetId()) ? RejectReason.TOO_MANY :
+            outcome.takesMoney() ? checkLost(lost, outcome, command.assetVersion()) : NONE;
+        if (!context.answer(paymentId, reason))
+        {
+            return;
+        }
+        if (null != repeat && repeat.isUntaken() && FAILED != outcome.status &&
+            repeat.instruction().moves(accountId, lost.assetId(), lost.amountMinor()))
+        {
+            // The trader has asked again for what was paid or declined already.
+            withdrawals.advance(repeat, DECLINED, FundingTerms.NONE, "");
+        }
+        final Payment restated = bookings.add(paymentId, lost, outcome.status, outcome.payerId, outcome.reference);
+        if (outcome.takesMoney())
+        {
+            charge(restated);
+        }
+    }
+
+    private RejectReason checkLost(final Payment.Instruction lost, final Outcome outcome, final int assetVersion)
+    {
+        // A split since the restore may be a new one, or the repeat of one that came before this withdrawal.
+        final boolean isInUnknownShares = bookings.arePaymentsOwned() && 0 == Bookings.given(assetVersion) &&
+            isOfThisEpoch(custody.asset(lost.assetId()).splitChangeId);
+        final RejectReason version = bookings.checkVersion(lost.assetId(), assetVersion);
+        final RejectReason day = checkDay(lost, outcome);
+
+        return isInUnknownShares ? RejectReason.CORPORATE_ACTION_MISSED :
+            NONE != version ? version :
+            NONE != day ? day : checkCharge(lost, outcome.status);
+    }
+
+    private RejectReason checkCharge(final Payment.Instruction taken, final PaymentStatus status)
+    {
+        final RejectReason fee = taken.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ?
+            RejectReason.NO_FEE_ACCOUNT : withdrawals.checkFee(taken, status);
+
+        return NONE != fee ? fee : bookings.checkLend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
+    }
+
+    // Takes the money of a restated withdrawal that held nothing.
+    private void charge(final Payment restated)
+    {
+        final Payment.Instruction taken = restated.instruction();
+        final boolean hasDebt = bookings.lend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
+        bookings.countForCustodian(taken.assetId(), taken.amountMinor(), false);
+        withdrawals.hold(restated);
+        withdrawals.carryOut(restated);
+        if (hasDebt)
+        {
+            bookings.onDebt(taken.accountId(), taken.assetId());
+        }
+    }
+}
