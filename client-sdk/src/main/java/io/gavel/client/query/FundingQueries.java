@@ -48,7 +48,8 @@ public final class FundingQueries
                     rows.add(new FundedAsset(asset, terms, row.unreconciledEpoch(),
                         asset.toDecimal(row.withdrawnTodayMinor()), asset.toDecimal(row.creditedTodayMinor()),
                         Math.max(0, row.assetVersion()), row.awaitsStaff() == 1,
-                        row.unreconciledEpoch() != 0 && row.awaitsCustodian() != 0, row.askerIsDue() == 1));
+                        row.assetVersion() > 0 ? row.awaitsCustodian() == 1 : row.unreconciledEpoch() != 0,
+                        row.askerIsDue() == 1));
                 }
                 return reply.nextAssetId();
             },

@@ -63,7 +63,8 @@ public final class WithdrawalCommands
         if (null != known)
         {
             final Payment.Instruction first = known.instruction();
-            final boolean isSame = bookings.means(known, command.accountId(), command.assetId(), command.amountMinor()) &&
+            final boolean isSame =
+                bookings.means(known, command.accountId(), command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
             context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
             return;

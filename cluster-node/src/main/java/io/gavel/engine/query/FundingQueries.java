@@ -154,17 +154,19 @@ final class FundingQueries
             (id) -> null != custody.asset(id));
         final FundingTermsReplyEncoder.TermsEncoder rows =
             reply.nextAssetId(Queries.PAGE_ROWS == ids.length ? ids[ids.length - 1] : 0).termsCount(ids.length);
+        final boolean hasPayers = venue.behaviour().has(Feature.OWNED_PAYMENTS);
         for (final int id : ids)
         {
             final Custody.FundedAsset asset = custody.asset(id);
             final FundingDays.Day today = custody.days().today(asker.participantId(), id, venue.timeNs());
             final int epoch = venue.lineage().epoch();
             final int at = reply.limit();
-            final boolean isDue = asset.payers.isDue(asker.participantId(), epoch);
+            final boolean isDue = hasPayers && asset.payers.isDue(asker.participantId(), epoch);
             rows.next().unreconciledEpoch(asset.reconciledEpoch == epoch && !isDue ? 0 : epoch)
-                .assetVersion(venue.assets().actionLog().versionOf(id)).askerIsDue((short)(isDue ? 1 : 0))
-                .awaitsStaff((short)(asset.payers.awaitsStaff(epoch) ? 1 : 0))
-                .awaitsCustodian((short)(asset.payers.awaitsCustodian(epoch) ? 1 : 0))
+                .assetVersion(hasPayers ? venue.assets().actionLog().versionOf(id) : 0)
+                .awaitsStaff((short)(hasPayers && asset.payers.awaitsStaff(epoch) ? 1 : 0))
+                .awaitsCustodian((short)(hasPayers && asset.payers.awaitsCustodian(epoch) ? 1 : 0))
+                .askerIsDue((short)(isDue ? 1 : 0))
                 .withdrawnTodayMinor(today.outMinor()).creditedTodayMinor(today.inMinor());
             asset.terms.encode(reply.buffer(), at);
             if (!seesAll && asset.terms.custodianId() != asker.participantId())
