@@ -149,6 +149,30 @@ class FundingReportsTest extends FundedMarket
     }
 
     @Test
+    void shouldShowADebtOnEachDayThatItStands() throws IOException
+    {
+        bank.deposit("wire-1", ALICES_OTHER, USD, 765_400, CREDITED);
+        venue.transfer(ALICES_OTHER, BOB, USD, 765_400);
+        bank.deposit("wire-1", ALICES_OTHER, USD, 765_400, REVERSED);
+        on("2008-01-04");
+        final ReportedVenue.Backup backup = venue.backUp();
+        assertEquals("OPENING 0.00 7654.00\nCLOSING 0.00 7654.00\n", debts());
+
+        bank.deposit("wire-2", ALICES_OTHER, USD, 765_400, CREDITED);
+        assertEquals("OPENING 0.00 7654.00\nDEPOSIT 7654.00 7654.00\nDEBT_PAID 0.00\nCLOSING 0.00\n", debts());
+        on("2008-01-05");
+        assertEquals("", debts());
+
+        venue.restore(backup);
+        assertTrue(debts().endsWith("CLOSING 0.00 7654.00\n"));
+    }
+
+    private String debts() throws IOException
+    {
+        return lines(ledger.rows(Kind.STATEMENT, "account", "" + ALICES_OTHER), "kind", "balance", "debt");
+    }
+
+    @Test
     void shouldKeepTheLotsThatWereBoughtBeforeADepositWasReversed() throws IOException
     {
         aliceBuys(10, 10_000);

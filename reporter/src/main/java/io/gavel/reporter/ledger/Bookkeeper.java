@@ -188,10 +188,10 @@ final class Bookkeeper
         }
     }
 
-    // Behind a payment it is the withdrawal's fee.
+    // Behind a payment it is the withdrawal's fee, unless it comes from another account to pay a debt.
     private void onTransferred(final TransferredDecoder event)
     {
-        if (null == half)
+        if (null == half || payment(new UnsafeBuffer(half)).accountId() != event.fromAccountId())
         {
             move(Kind.TRANSFER, event.fromAccountId(), event.toAccountId(), event.assetId(), event.amountMinor());
         }

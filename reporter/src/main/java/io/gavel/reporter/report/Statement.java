@@ -6,14 +6,20 @@ import io.gavel.venue.Asset;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Listing;
 
+import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Each account's opening balances, every movement with the balance after it, and its closing balances. */
+/** Each account's opening balances, every movement, and its closing balances. Each line has the debt after it too. */
 public final class Statement implements Report
 {
+    private static final List<Entry.Kind> OF_DEBTS = List.of(Entry.Kind.DEBT, Entry.Kind.DEBT_PAID);
+
+    // By account id and asset id, as of the line that is written. None is 0.
+    private final Map<Long, Map<Integer, Long>> debts = new HashMap<>();
     private Selection selection;
     private Rows rows;
 
@@ -27,7 +33,8 @@ public final class Statement implements Report
     public List<String> columns()
     {
         return List.of(">account", "participant", "time", "kind", "asset", ">amount", ">balance", "symbol", ">price",
-            ">trade_id", ">order_id", "cl_ord_id", "detail", ">event_id", ">assetId", ">payment_id", "reference");
+            ">trade_id", ">order_id", "cl_ord_id", "detail", ">event_id", ">assetId", ">payment_id", "reference",
+            ">debt");
     }
 
     @Override
@@ -36,13 +43,38 @@ public final class Statement implements Report
         selection = selected;
         rows = sink;
         final IntPredicate assets = selection.assets();
+        debts.clear();
+        OF_DEBTS.forEach(kind -> selection.view().entries(kind, this::addEarlierDebt));
         selection.accounts(accountId -> write(accountId, assets));
+    }
+
+    private void addEarlierDebt(final Entry entry)
+    {
+        if (entry.stamp().dayId() < selection.range().firstDayId())
+        {
+            entry.postings().stream().filter(posting -> selection.includes(posting.accountId())).forEach(this::addDebt);
+        }
+    }
+
+    private void addDebt(final Entry.Posting posting)
+    {
+        final Map<Integer, Long> own = debts.computeIfAbsent(posting.accountId(), id -> new HashMap<>());
+        own.merge(posting.assetId(), posting.minor(), Long::sum);
+        own.remove(posting.assetId(), 0L);
+    }
+
+    /** Null where the account owes nothing. */
+    private BigDecimal debt(final long accountId, final Asset asset)
+    {
+        final Long minor = debts.getOrDefault(accountId, Map.of()).get(asset.assetId());
+        return null == minor ? null : asset.toDecimal(minor);
     }
 
     private void write(final long accountId, final IntPredicate assets)
     {
         final LedgerView ledger = selection.view();
         final Map<Integer, Long> balances = ledger.balances(accountId, selection.range().firstDayId());
+        debts.getOrDefault(accountId, Map.of()).keySet().forEach(assetId -> balances.putIfAbsent(assetId, 0L));
         writeBalances(accountId, Line.OPENING, balances, assets);
         ledger.entries(selection.range(), Set.of(accountId), selection.catalog(), entry ->
         {
@@ -51,6 +83,10 @@ public final class Statement implements Report
                 if (posting.accountId() == accountId)
                 {
                     final long balanceMinor = balances.merge(posting.assetId(), posting.minor(), Long::sum);
+                    if (OF_DEBTS.contains(entry.kind()))
+                    {
+                        addDebt(posting);
+                    }
                     if (assets.test(posting.assetId()))
                     {
                         write(entry, posting, balanceMinor);
@@ -76,7 +112,8 @@ public final class Statement implements Report
             if (assets.test(assetId))
             {
                 rows.add(accountId, selection.owner(accountId), null, line, asset.symbol(), null,
-                    asset.toDecimal(minor), null, null, null, null, null, null, null, assetId, null, null);
+                    asset.toDecimal(minor), null, null, null, null, null, null, null, assetId, null, null,
+                    debt(accountId, asset));
             }
         });
     }
@@ -97,7 +134,7 @@ public final class Statement implements Report
             null == order ? null : order.clOrdId(),
             isReversal ? "takes back " + EnumNames.of(kind(entry, posting)) : detail(entry, posting),
             entry.stamp().eventId(), posting.assetId(), isOwnPayment ? entry.paymentId() : null,
-            isOwnPayment ? posting.party().clOrdId() : null);
+            isOwnPayment ? posting.party().clOrdId() : null, debt(posting.accountId(), asset));
     }
 
     private static Enum<?> kind(final Entry entry, final Entry.Posting posting)
