@@ -212,7 +212,7 @@ public final class Reports
         query.checkNames(kind.label(), kind.names());
         try (LedgerView ledger = openAll())
         {
-            final Selection selection = new Selection(ledger, query, !kind.isDaily());
+            final Selection selection = new Selection(ledger, query, !kind.isDaily(), Kind.TAX == kind);
             if (selection.isOver() && kind.isDaily())
             {
                 ledger.parts().forEach(LedgerReader::readOnlyThePast);

@@ -69,8 +69,8 @@ class DatesTest extends SmallMarket
         at(sellTime, zone);
         aliceSells(1, 2_000);
 
-        assertEquals(bought + " " + sold + "\n",
-            lines(Kind.TAX, "year", sold.substring(0, 4), "date_acquired", "date_sold"));
+        assertEquals(buyTime.substring(0, 10) + " " + sellTime.substring(0, 10) + "\n",
+            lines(Kind.TAX, "year", sellTime.substring(0, 4), "date_acquired", "date_sold"));
         assertEquals(bought + "\n" + sold + "\n", lines(Kind.FEES, "to", "today", "day"));
         assertEquals((bought + "\n").repeat(2) + (sold + "\n").repeat(2), lines(Kind.SETTLEMENT, "to", "today", "day"));
         assertEquals("1\n", lines(Kind.TRADES, "day", bought, "trade_id"));
@@ -113,6 +113,59 @@ class DatesTest extends SmallMarket
 
         assertEquals(gain + "\n",
             ReportedLedger.lines(ledger.rows(Kind.TAX, "account", "1", "washSales", "all"), "gain"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17:00, 2008-12-31T18:00, 2008, 2009", "05:00, 2009-01-01T02:00, 2009, 2008"})
+    void shouldTaxASaleInItsCalendarYear(final String roll, final String time, final String year, final String other)
+        throws IOException
+    {
+        venue.setRoll(roll, NEW_YORK);
+        aliceBuys(1, 1_000);
+        at(time, NEW_YORK);
+        aliceSells(1, 2_000);
+
+        assertEquals("10.00\n", lines(Kind.TAX, "year", year, "gain"));
+        assertEquals("", lines(Kind.TAX, "year", other, "gain"));
+        assertEquals("10.00\n", lines(Kind.TAX, "day", "today", "gain"));
+        assertEquals("10.00\n", lines(Kind.TAX, "asset", "ACME", "gain"));
+
+        at("2009-02-01T12:00", NEW_YORK);
+        venue.setRoll(roll, SYDNEY);
+        assertEquals(time.substring(0, 10) + "\n", lines(Kind.TAX, "year", year, "date_sold"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2008-03-10T12:00, 2009-03-10T18:00, short", "2008-03-10T18:00, 2009-03-11T12:00, long"})
+    void shouldCountTheHoldingPeriodByTheCalendar(final String bought, final String sold, final String term)
+        throws IOException
+    {
+        venue.setRoll("17:00", NEW_YORK);
+        at(bought, NEW_YORK);
+        aliceBuys(1, 1_000);
+        at(sold, NEW_YORK);
+        aliceSells(1, 1_000);
+
+        assertEquals(term + "\n", lines(Kind.TAX, "to", "today", "term"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2008-03-01T12:00, 2008-03-31T18:00, provisional through 2008-03-31, 0.00",
+        "2008-03-01T18:00, 2008-04-01T12:00, '', -1.00"})
+    void shouldCountTheWindowOfAWashSaleByTheCalendar(
+        final String sold, final String bought, final String note, final String gain) throws IOException
+    {
+        venue.setRoll("17:00", NEW_YORK);
+        aliceBuys(1, 1_000);
+        at(sold, NEW_YORK);
+        aliceSells(1, 900);
+        at(bought, NEW_YORK);
+        venue.adjust(BOB, ACME, 1);
+        assertEquals(note + "\n", lines(Kind.TAX, "washSales", "all", "note"));
+
+        aliceBuys(1, 900);
+        assertEquals(gain + "\n", lines(Kind.TAX, "washSales", "all", "gain"));
     }
 
     @Test

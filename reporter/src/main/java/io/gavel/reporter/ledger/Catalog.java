@@ -20,12 +20,16 @@ import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,6 +51,9 @@ public final class Catalog
     private final Set<Integer> lostParticipantIds = new HashSet<>();
     private final Set<Long> feeAccountIds = new HashSet<>();
     private final DayEnds dayEnds = new DayEnds();
+    // From which date on each holds, so that a new zone moves no earlier sale into another year.
+    private final NavigableMap<LocalDate, Optional<ZoneId>> zones =
+        new TreeMap<>(Map.of(LocalDate.MIN, Optional.empty()));
     private long feeAccountId;
     private Shard shard = new Shard(0, 0, 0);
 
@@ -73,6 +80,10 @@ public final class Catalog
             new Shard(shard.id, held.shardId() + 1, 0 == held.shardId() ? held.venueId() : shard.firstVenueId))
         .on(new AssetRenamedDecoder(), this::onRenamed)
         .on(new InstrumentRenamedDecoder(), this::onRenamed);
+
+    private record Row(byte[] body, int lostDayId, String date)
+    {
+    }
 
     /** Who owns accounts, and since what log time. */
     public record Participant(int id, String name, long addedNs)
@@ -115,9 +126,18 @@ public final class Catalog
     {
         add(0, "operator", 0L);
         add(LOST_PARTICIPANT_ID, "(lost)", 0L);
-        sql.list(row -> Map.entry(row.getBytes(1), 0 != row.getInt(2) && row.getInt(2) < endDayId),
-            "SELECT body, lost_day_id FROM report_catalog WHERE day_id < ? ORDER BY id", endDayId)
-            .forEach(row -> apply(new UnsafeBuffer(row.getKey()), 0, row.getValue()));
+        final List<Row> rows = sql.list(row -> new Row(row.getBytes(1), row.getInt(2), row.getString(3)),
+            "SELECT body, lost_day_id, date FROM report_catalog JOIN report_days ON report_days.id = day_id " +
+            "WHERE day_id < ? ORDER BY report_catalog.id", endDayId);
+        for (final Row row : rows)
+        {
+            final Optional<ZoneId> before = dayEnds.zone();
+            apply(new UnsafeBuffer(row.body), 0, 0 != row.lostDayId && row.lostDayId < endDayId);
+            if (!before.equals(dayEnds.zone()))
+            {
+                zones.put(LocalDate.parse(row.date), dayEnds.zone());
+            }
+        }
     }
 
     /** Whether an event, or a snapshot's record, belongs into the catalog's rows. */
@@ -257,6 +277,12 @@ public final class Catalog
     public long dayEndNs(final long timeNs)
     {
         return dayEnds.roll().endNs(timeNs);
+    }
+
+    LocalDate calendarDate(final Day day, final long timeNs)
+    {
+        return zones.floorEntry(day.date()).getValue()
+            .map(zone -> LocalDate.ofInstant(Instant.EPOCH.plusNanos(timeNs), zone)).orElse(day.date());
     }
 
     DayEnds dayEnds()

@@ -20,6 +20,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Knows where the venue's dates change: at its roll. A venue whose instruments all have calendars has no reason to set
@@ -54,6 +55,12 @@ final class DayEnds
         final List<Roll> midnights = sizesByGroupId.keySet().stream()
             .map(groupId -> midnightsByGroupId.getOrDefault(groupId, Roll.MIDNIGHT_UTC)).distinct().toList();
         return Roll.MIDNIGHT_UTC.equals(roll) && 1 == midnights.size() ? midnights.get(0) : roll;
+    }
+
+    /** That of the venue's own roll. Without one, days end at midnight anyway. */
+    Optional<ZoneId> zone()
+    {
+        return Roll.MIDNIGHT_UTC.equals(roll) ? Optional.empty() : Optional.of(roll.zone());
     }
 
     /** Whether the venue's roll at this time comes before its calendars' midnight, as it does west of Greenwich. */

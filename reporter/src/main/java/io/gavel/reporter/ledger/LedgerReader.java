@@ -10,6 +10,7 @@ import org.agrona.CloseHelper;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -146,6 +147,19 @@ public final class LedgerReader implements LedgerView
         }
         newest = null == newest ? new Catalog(sql, endDayId) : newest;
         return newest;
+    }
+
+    /** The calendar date of a log time within a day, in the zone that the venue had on that day. */
+    public LocalDate calendarDate(final Day day, final long timeNs)
+    {
+        return catalog(Integer.MAX_VALUE).calendarDate(day, timeNs);
+    }
+
+    /** The calendar date of the last event. */
+    public LocalDate calendarToday()
+    {
+        final Day last = days().get(days().size() - 1);
+        return calendarDate(last, Math.max(last.beginNs(), Math.abs(reached().timeNs())));
     }
 
     /** Which shard the ledger is of, as far as its events have told. */

@@ -23,20 +23,31 @@ final class Period
     private final Query query;
     private final LedgerView ledger;
     private final List<Day> days;
+    private final boolean isByCalendar;
     private final LocalDate today;
 
     /** Today is the date of the ledger's newest event. */
-    Period(final Query query, final LedgerView ledger)
+    Period(final Query query, final LedgerView ledger, final boolean isByCalendar)
     {
         this.query = query;
         this.ledger = ledger;
         days = ledger.days();
-        today = days.get(days.size() - 1).date();
+        this.isByCalendar = isByCalendar;
+        today = !isByCalendar ? days.get(days.size() - 1).date() :
+            Collections.max(ledger.parts().stream().map(LedgerReader::calendarToday).toList());
     }
 
-    /** The days, what to call them, and the last date that is meant and has begun. */
-    record Found(LedgerReader.Range range, String name, LocalDate last)
+    /**
+     * The days, what to call them, and the last date that is meant and has begun.
+     *
+     * @param first the first date that is meant; null where the query names a time, or a part of a date.
+     */
+    record Found(LedgerReader.Range range, String name, LocalDate first, LocalDate last)
     {
+        Found(final LedgerReader.Range range, final String name, final LocalDate last)
+        {
+            this(range, name, null, last);
+        }
     }
 
     Found find(final boolean isYearByDefault)
@@ -69,7 +80,7 @@ final class Period
         final Optional<LocalDate> to = query.read("to", DATE, this::date);
         final LocalDate last = day.or(() -> to).or(() -> year.map(first -> first.plusYears(1).minusDays(1)))
             .orElse(today);
-        final LocalDate byDefault = to.isPresent() ? Collections.min(List.of(last, days.get(0).date())) :
+        final LocalDate byDefault = to.isPresent() ? Collections.min(List.of(last, firstDate(days.get(0)))) :
             isYearByDefault ? today.withDayOfYear(1) : today;
         return between(day.or(() -> from).or(() -> year).orElse(byDefault), last);
     }
@@ -86,9 +97,16 @@ final class Period
         return "today".equals(text) ? today : "yesterday".equals(text) ? today.minusDays(1) : LocalDate.parse(text);
     }
 
+    /** By the calendar, a day may begin on the evening before its date. */
+    private LocalDate firstDate(final Day day)
+    {
+        return !isByCalendar ? day.date() :
+            Collections.min(ledger.parts().stream().map(part -> part.calendarDate(day, day.beginNs())).toList());
+    }
+
     private Found between(final LocalDate first, final LocalDate last)
     {
-        if (first.isAfter(today))
+        if (first.isAfter(today) && first.isAfter(days.get(days.size() - 1).date()))
         {
             throw ReportException.missing("the ledger ends on " + today + ", and has nothing of " + first + " yet");
         }
@@ -97,8 +115,8 @@ final class Period
             throw ReportException.wrong("from " + first + " is after to " + last);
         }
         final int firstId = 1 + (int)days.stream().filter(day -> day.date().isBefore(first)).count();
-        final int endId = 1 + (int)days.stream().filter(day -> !day.date().isAfter(last)).count();
+        final int endId = 1 + (int)days.stream().filter(day -> !firstDate(day).isAfter(last)).count();
         return new Found(new LedgerReader.Range(firstId, endId),
-            first.equals(last) ? first.toString() : first + " to " + last, last.isAfter(today) ? today : last);
+            first.equals(last) ? first.toString() : first + " to " + last, first, last.isAfter(today) ? today : last);
     }
 }

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +33,7 @@ public final class Selection
     private final Query query;
     private final List<Day> days;
     private final Period.Found period;
+    private final boolean isByCalendar;
     private final Catalog catalog;
     // A query may name what was added or renamed later.
     private final Catalog newest;
@@ -43,6 +45,14 @@ public final class Selection
     /** Checks the names {@code day}, {@code from}, {@code to}, {@code year}, {@code at} and those of owners. */
     public Selection(final LedgerView ledger, final Query query, final boolean isYearByDefault)
     {
+        this(ledger, query, isYearByDefault, false);
+    }
+
+    /** The same, where the query's dates may be calendar dates in the venue's zone, and not trading days. */
+    public Selection(
+        final LedgerView ledger, final Query query, final boolean isYearByDefault, final boolean isByCalendar)
+    {
+        this.isByCalendar = isByCalendar;
         this.ledger = ledger;
         this.query = query;
         days = ledger.days();
@@ -50,7 +60,7 @@ public final class Selection
         {
             throw ReportException.missing("the ledger has no event yet: see that the reporter runs");
         }
-        period = new Period(query, ledger).find(isYearByDefault);
+        period = new Period(query, ledger, isByCalendar).find(isYearByDefault);
         newest = ledger.catalog(Integer.MAX_VALUE);
         catalog = range().endDayId() > days.size() ? newest : ledger.catalog(range().endDayId());
         checkBegun();
@@ -70,6 +80,7 @@ public final class Selection
     {
         ledger = whole.ledger.parts().get(shardId);
         query = whole.query;
+        isByCalendar = whole.isByCalendar;
         days = ledger.days();
         period = new Period.Found(whole.ledger.rangeOf(shardId, whole.range()), whole.name(), whole.period.last());
         final Catalog own = ledger.catalog(Integer.MAX_VALUE);
@@ -164,16 +175,51 @@ public final class Selection
         return day(days.size());
     }
 
+    /** That of an entry's trading day, or its calendar date where the selection goes by the calendar. */
+    public LocalDate date(final Entry entry)
+    {
+        final Entry.Stamp stamp = entry.stamp();
+        final Day day = day(stamp.dayId());
+        return isByCalendar ? ledger.parts().get(stamp.shardId()).calendarDate(day, stamp.timeNs()) : day.date();
+    }
+
+    /** Whether an entry was made on one of the dates, or in the part of one, that the query names. */
+    public boolean isInPeriod(final Entry entry)
+    {
+        if (null == period.first())
+        {
+            return entry.stamp().dayId() >= range().firstDayId() && entry.stamp().dayId() < range().endDayId();
+        }
+        return hasDate(date(entry));
+    }
+
+    /** Whether a date is one of those that the query names, and has begun. */
+    boolean hasDate(final LocalDate date)
+    {
+        final LocalDate first = Objects.requireNonNullElse(period.first(), period.last());
+        return !date.isBefore(first) && !date.isAfter(period.last());
+    }
+
     /** The date that every ledger has come to. */
     public LocalDate reachedDate()
     {
-        return ledger.parts().stream().map(LedgerReader::days).map(own -> own.get(own.size() - 1).date())
+        return ledger.parts().stream().map(part -> isByCalendar ? part.calendarToday() : lastDay(part).date())
             .min(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    private static Day lastDay(final LedgerReader part)
+    {
+        return part.days().get(part.days().size() - 1);
     }
 
     /** Whether nothing more will be added to the days. */
     public boolean isOver()
     {
+        if (isByCalendar && null != period.first())
+        {
+            return ledger.parts().stream().allMatch(part -> part.calendarToday().isAfter(period.last()) ||
+                part.calendarToday().equals(period.last()) && lastDay(part).isOver());
+        }
         return ledger instanceof JoinedLedger joined ? joined.isOver(period.last()) :
             range().endDayId() <= days.size() || newestDay().isOver();
     }

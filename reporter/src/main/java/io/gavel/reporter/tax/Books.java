@@ -169,7 +169,7 @@ final class Books
 
     LocalDate date(final Entry entry)
     {
-        return selection.day(entry.stamp().dayId()).date();
+        return selection.date(entry);
     }
 
     Entry asItStands(final Entry entry)

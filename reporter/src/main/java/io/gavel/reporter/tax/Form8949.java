@@ -26,6 +26,7 @@ public final class Form8949 implements Report
 
     private Selection selection;
     private Books books;
+    private LocalDate reachedDate;
     private IntPredicate assets;
     private IntPredicate hasWashSales;
     private IntPredicate isDigital;
@@ -46,6 +47,7 @@ public final class Form8949 implements Report
         assets = selection.assets();
         hasWashSales = assetsOf("washSales");
         isDigital = assetsOf("digital");
+        reachedDate = selection.reachedDate();
         books = new Books(selection);
         books.groups(group -> write(group, rows));
         rows.note("Gains less losses: " + money(gainMinor).toPlainString() + " " + books.currency().symbol() +
@@ -109,9 +111,7 @@ public final class Form8949 implements Report
 
     private boolean isMeant(final Sale sale)
     {
-        final int dayId = sale.entry.stamp().dayId();
-        return dayId >= selection.range().firstDayId() && dayId < selection.range().endDayId() &&
-            assets.test(sale.assetId) && selection.includes(sale.accountId);
+        return selection.isInPeriod(sale.entry) && assets.test(sale.assetId) && selection.includes(sale.accountId);
     }
 
     private static boolean mayChange(final Sale sale, final LocalDate today)
@@ -148,7 +148,7 @@ public final class Form8949 implements Report
 
     private String note(final Sale sale)
     {
-        if (mayChange(sale, selection.reachedDate()))
+        if (mayChange(sale, reachedDate))
         {
             return "provisional through " + sale.sold.plusDays(WashSales.WINDOW_DAYS);
         }
