@@ -32,9 +32,14 @@ public final class ReportedBank
 
     public ReportedBank(final ReportedVenue venue)
     {
+        this(venue, "bank");
+    }
+
+    public ReportedBank(final ReportedVenue venue, final String name)
+    {
         this.venue = venue;
         assertEquals(RejectReason.NONE,
-            venue.send(0, venue.encoder.addParticipant(venue.seq(0), "bank", Role.CUSTODIAN, 4_096)));
+            venue.send(0, venue.encoder.addParticipant(venue.seq(0), name, Role.CUSTODIAN, 4_096)));
         custodianId = venue.venue().participants().count() - 1;
         venue.connect(custodianId);
     }

@@ -121,8 +121,10 @@ class CustodyTest extends FundedMarket
 
         assertEquals("", compare(SAME, "day", "yesterday"));
         assertEquals("", compare("reference,asset,amount\nwire-1,USD,-1500.25\n", "day", "today"));
-        assertEquals("", compare(SAME + "wire-1,USD,-1500.25\n", "day", "today"));
-        assertTrue(notes.toString().contains("1 of the file's payments were booked here before"), notes::toString);
+        assertEquals("""
+            OTHER_DAY USD WITHDRAWAL out-1 4 100.00 100.00 COMPLETED COMPLETED 3 the venue booked it before these days
+            OTHER_DAY USD DEPOSIT wire-1 4 1500.25 1500.25 REVERSED CREDITED 2 the venue booked it before these days
+            """, compare(SAME + "wire-1,USD,-1500.25\n", "day", "today"));
         assertEquals("", compare(SAME + "wire-1,USD,-1500.25\n"));
         assertEquals("OTHER_STATUS USD DEPOSIT wire-1 4 1500.25 1500.25 REVERSED CREDITED 2\n", compare(SAME));
         assertEquals("MISSING_IN_FILE USD DEPOSIT wire-1 4 1500.25 REVERSED\n",
@@ -205,7 +207,7 @@ class CustodyTest extends FundedMarket
         x,USD,0                | one that is not 0
         ,USD,1400.25           | needs its reference or its payment_id
         1.2E+17,USD,1          | a spreadsheet may have rounded it
-        x,USD,1,interest       | expected deposit, withdrawal, manual or balance
+        x,USD,1,lottery        | expected deposit, withdrawal, manual or balance
         x,USD,1,deposit,failed | pending, credited or reversed for a deposit
         x,USD,-1,deposit,credited | one above 0
         """)

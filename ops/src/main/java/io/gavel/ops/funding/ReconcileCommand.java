@@ -48,6 +48,10 @@ final class ReconcileCommand extends OperatorCommand
         description = "CSV of the deposits that the custodian has reported, and the withdrawals that it has taken.")
     private Path file;
 
+    @Option(names = "--ignore-columns", paramLabel = "NAME,...",
+        description = "Columns of the file that change no row's meaning.")
+    private String ignoredColumns = "";
+
     @Option(names = "--end", description = "The list is whole: let the asset's withdrawals go on afterwards.")
     private boolean ends;
 
@@ -72,7 +76,7 @@ final class ReconcileCommand extends OperatorCommand
             .orElseThrow(() -> new CommandFailure(
                 "no withdrawals of " + symbol + " wait after a restore: see ./gavel funding terms"));
         final FundingDesk desk = client.funding().because(operator.why());
-        final List<CustodianList.Row> rows = read(funded);
+        final List<CustodianList.Row> rows = read(client, funded);
         for (final CustodianList.Row row : rows)
         {
             book(desk.ofTrader(row.trader()), row);
@@ -94,11 +98,12 @@ final class ReconcileCommand extends OperatorCommand
             (ends ? " go on" : " still wait: if the list is whole, repeat this with --end"));
     }
 
-    private List<CustodianList.Row> read(final FundedAsset funded)
+    private List<CustodianList.Row> read(final GavelClient client, final FundedAsset funded) throws InterruptedException
     {
         try
         {
-            return CustodianList.read(file, funded.asset());
+            return new CustodianList(file, funded.asset())
+                .read(ignoredColumns, VenueOptions.await(client.assets()), output::progress);
         }
         catch (final IOException e)
         {

@@ -111,6 +111,14 @@ public final class ReportCommand extends VenueCommand
         @Option(names = "--asset", paramLabel = "SYMBOL", description = "Only this asset.")
         private String asset;
 
+        @Option(names = "--custodian", paramLabel = "NAME,...",
+            description = "For custody: only the payments that these have reported or taken (default: all).")
+        private String custodian;
+
+        @Option(names = "--ignore-columns", paramLabel = "NAME,...",
+            description = "For custody: columns of the file that change no row's meaning.")
+        private String ignoreColumns;
+
         @Option(names = "--currency", paramLabel = "SYMBOL",
             description = "For tax and journal: what gains are counted in (default: USD, or the first quote asset).")
         private String currency;

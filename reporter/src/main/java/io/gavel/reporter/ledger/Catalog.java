@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +45,8 @@ public final class Catalog
     private final Map<Integer, Asset> assets = new TreeMap<>();
     // The id that each symbol was given to last.
     private final Map<String, Integer> assetIds = new HashMap<>();
+    // By symbol and asset id: the event by which the symbol went to another asset.
+    private final Map<String, Map<Integer, Long>> symbolEnds = new HashMap<>();
     private final Map<Integer, Listing> instruments = new TreeMap<>();
     private final Map<String, Set<Integer>> formerInstrumentIds = new HashMap<>();
     private final Map<Integer, Participant> participants = new HashMap<>();
@@ -59,6 +62,7 @@ public final class Catalog
 
     // These apply even where a restore has lost them, as lost entries still need their names.
     private final TypedEvents additions = new TypedEvents()
+        .on(new AssetAddedDecoder(), added -> endSymbol(added.symbol(), added.eventSeq()))
         .on(new AssetAddedDecoder(), added -> add(added.assetId(), added.symbol(), added.decimals()))
         .on(new SnapshotAssetDecoder(), held -> add(held.assetId(), held.symbol(), held.decimals()))
         .on(new InstrumentAddedDecoder(), added -> add(new Listing(added.instrumentId(), added.symbol(),
@@ -112,6 +116,7 @@ public final class Catalog
         {
             each.assets.forEach(assets::putIfAbsent);
             each.assetIds.forEach(assetIds::putIfAbsent);
+            each.symbolEnds.forEach(symbolEnds::putIfAbsent);
             each.instruments.forEach(instruments::putIfAbsent);
             each.formerInstrumentIds.forEach(formerInstrumentIds::putIfAbsent);
             each.participants.forEach(participants::putIfAbsent);
@@ -165,6 +170,12 @@ public final class Catalog
         name(assetId, symbol, decimals);
     }
 
+    private void endSymbol(final String symbol, final long eventSeq)
+    {
+        asset(symbol)
+            .ifPresent(old -> symbolEnds.computeIfAbsent(symbol, key -> new HashMap<>()).put(old.assetId(), eventSeq));
+    }
+
     private void name(final int assetId, final String symbol, final int decimals)
     {
         assets.put(assetId, new Asset(assetId, symbol, decimals));
@@ -183,6 +194,7 @@ public final class Catalog
 
     private void onRenamed(final AssetRenamedDecoder renamed)
     {
+        endSymbol(renamed.symbol(), renamed.eventSeq());
         name(renamed.assetId(), renamed.symbol(), asset(renamed.assetId()).decimals());
         instruments.replaceAll((id, listing) -> relisted(listing, listing.symbol()));
     }
@@ -242,6 +254,19 @@ public final class Catalog
     public Optional<Asset> asset(final String symbol)
     {
         return Optional.ofNullable(assetIds.get(symbol)).map(assets::get);
+    }
+
+    /** Whether a symbol has stood for an asset at any time since an event. It does so until another asset gets it. */
+    public boolean hasMeant(final String symbol, final int assetId, final long sinceEventSeq)
+    {
+        return Objects.equals(assetIds.get(symbol), assetId) ||
+            symbolEnds.getOrDefault(symbol, Map.of()).getOrDefault(assetId, 0L) > sinceEventSeq;
+    }
+
+    /** Whether an account has ever been the one that gets the fees. */
+    public boolean isFeeAccount(final long accountId)
+    {
+        return feeAccountIds.contains(accountId);
     }
 
     /** Those that have a symbol, or else had it. */

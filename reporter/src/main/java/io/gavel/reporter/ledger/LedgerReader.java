@@ -279,7 +279,13 @@ public final class LedgerReader implements LedgerView
     /** Each payment as it stood before a day, with the id of the day of that change. Only shard 0 has payments. */
     public void payments(final int endDayId, final ObjIntConsumer<PaymentState> consumer)
     {
-        new Payments(sql).before(endDayId, this::betweenPages, consumer);
+        payments(new Range(1, endDayId), payment -> consumer.accept(payment.state(), payment.dayId()));
+    }
+
+    /** The same at the end of some days, with how each stood before them. */
+    public void payments(final Range days, final Consumer<PaymentHistory> consumer)
+    {
+        new Payments(sql).read(days, this::betweenPages, consumer);
     }
 
     /** The entries that hold and were made behind an event, newest first. */

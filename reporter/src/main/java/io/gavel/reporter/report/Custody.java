@@ -1,25 +1,31 @@
 package io.gavel.reporter.report;
 
-import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.bank.BankStatement;
+import io.gavel.reporter.bank.PaymentLine;
+import io.gavel.reporter.bank.StatementSums;
+import io.gavel.reporter.ledger.Catalog;
+import io.gavel.reporter.ledger.PaymentHistory;
 import io.gavel.reporter.ledger.PaymentState;
-import io.gavel.reporter.report.CustodyFile.Line;
-import io.gavel.schema.PaymentKind;
-import io.gavel.schema.PaymentStatus;
+import io.gavel.reporter.report.CustodyDifferences.What;
+import io.gavel.reporter.report.CustodyMatches.Match;
+import io.gavel.text.TextException;
 import io.gavel.venue.Asset;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -31,43 +37,27 @@ public final class Custody implements Report
     /** As people write it. */
     public static final String LABEL = "custody";
 
-    private static final List<String> NAMES = List.of("day", "from", "to", "year", "asset");
+    static final int ROWS_MAX = 500_000;
+
+    private static final List<String> NAMES =
+        List.of("day", "from", "to", "year", "asset", "custodian", "ignoreColumns");
 
     private final Path path;
-    // The venue's payments that the file names or should name, each with its lines.
-    private final Map<Long, Match> matches = new LinkedHashMap<>();
-    private final Map<Key, List<Match>> byReference = new HashMap<>();
+    private final Set<Integer> assetIds = new TreeSet<>();
     private final Set<String> otherAssets = new TreeSet<>();
+    private final Set<String> otherCustodians = new TreeSet<>();
     // By asset id: what the compared payments have brought in, less what they have paid out.
-    private final Map<Integer, BigDecimal> ourSums = new HashMap<>();
+    private final Map<Integer, Long> ourSums = new HashMap<>();
     private final Map<Integer, BigDecimal> theirSums = new HashMap<>();
+    // The same for the other custodians' payments of all days.
+    private final Map<Integer, Long> elsewhere = new HashMap<>();
     private Selection selection;
+    private Catalog newest;
+    // Null for all.
+    private Asset onlyAsset;
     private Rows rows;
-    private long differences;
-
-    private enum Difference
-    {
-        MISSING_AT_VENUE, MISSING_IN_FILE, DOUBLED, OTHER_AMOUNT, OTHER_STATUS, OTHER_ACCOUNT, OTHER_REFERENCE,
-        OTHER_MANUAL_SUM, OTHER_BALANCE
-    }
-
-    /** Names one deposit. Withdrawals that were paid together may share one. */
-    private record Key(int assetId, PaymentKind kind, String reference)
-    {
-        Key(final Line line)
-        {
-            this(line.asset().assetId(), line.kind(), line.reference());
-        }
-    }
-
-    /** It is expected where it has moved money in the days. */
-    private record Match(PaymentState ours, BigDecimal amount, boolean isExpected, List<Line> lines)
-    {
-        boolean isEarlier()
-        {
-            return ours.hasMovedMoney() && !isExpected;
-        }
-    }
+    private CustodyMatches matches;
+    private CustodyDifferences differences;
 
     /** Reads nothing yet. */
     public Custody(final Path path)
@@ -80,16 +70,21 @@ public final class Custody implements Report
     {
         query.checkNames(LABEL, NAMES);
         final Map<String, String> values = new HashMap<>(query.values());
-        if (Stream.of("day", "from", "year").noneMatch(values::containsKey))
+        if (!hasFirstDay(query))
         {
             values.putIfAbsent("to", "today");
         }
         return new Query(values, query.traderId());
     }
 
+    static boolean hasFirstDay(final Query query)
+    {
+        return Stream.of("day", "from", "year").anyMatch(query.values()::containsKey);
+    }
+
     public long differences()
     {
-        return differences;
+        return null == differences ? 0 : differences.count();
     }
 
     @Override
@@ -104,234 +99,210 @@ public final class Custody implements Report
     {
         selection = selected;
         rows = sink;
-        final CustodyFile file = new CustodyFile(path, selection);
+        newest = selection.view().catalog(Integer.MAX_VALUE);
+        onlyAsset = selection.asset("asset").orElse(null);
+        matches = new CustodyMatches(newest);
+        differences = new CustodyDifferences(selection, rows);
+        final BankStatement file = readFile();
         readVenue(file);
-        final List<List<Line>> unknown = assign(file.payments);
-        matches.values().forEach(this::compare);
-        unknown.forEach(lines -> add(Difference.MISSING_AT_VENUE, null, newest(lines, null), null));
+        matches.assign(file.payments());
+        final long compared = comparePayments();
+        file.otherRows().forEach(this::compareAsset);
         final CustodyTotals totals = new CustodyTotals(selection);
-        file.assetIds.forEach(assetId -> compareTotals(selection.catalog().asset(assetId), file, totals));
-        final long earlier = matches.values().stream().filter(Match::isEarlier).count();
-        if (earlier > 0)
-        {
-            rows.note(earlier + " of the file's payments were booked here before these days. See that no earlier " +
-                "file has them too.");
-        }
-        if (!file.otherColumns.isEmpty())
-        {
-            rows.note("Columns not compared: " + shown(String.join(", ", file.otherColumns)) + ".");
-        }
-        if (!otherAssets.isEmpty())
-        {
-            rows.note("Assets with payments that were not compared: " + String.join(", ", otherAssets) + ".");
-        }
-        rows.note("compared: " + (matches.size() + unknown.size()) + " payments, " + differences +
-            (1 == differences ? " difference" : " differences"));
+        assetIds.forEach(assetId -> compareTotals(asset(assetId), file, totals));
+
+        final List<String> columns = new ArrayList<>(hasFirstDay(selection.query()) ? List.of() : file.dateColumns());
+        columns.addAll(file.otherColumns());
+        note("Columns not compared", columns);
+        file.noteOfOtherRows().ifPresent(rows::note);
+        note("Assets with payments that were not compared", otherAssets);
+        note("Custodians with payments that were not compared", otherCustodians);
+        rows.note("compared: " + compared + " payments, " + differences() +
+            (1 == differences() ? " difference" : " differences"));
     }
 
-    private void readVenue(final CustodyFile file)
+    private void note(final String label, final Collection<String> names)
     {
-        final Set<Long> namedIds = new HashSet<>();
-        final Set<String> namedReferences = new HashSet<>();
-        file.payments.forEach(line -> namedIds.add(line.paymentId()));
-        file.payments.forEach(line -> namedReferences.add(line.reference()));
-        namedReferences.remove("");
-        final LedgerReader.Range days = selection.view().rangeOf(0, selection.range());
-        selection.view().parts().get(0).payments(days.endDayId(), (payment, dayId) ->
+        if (!names.isEmpty())
         {
-            final Asset asset = selection.catalog().asset(payment.assetId());
-            final boolean isExpected = payment.hasMovedMoney() && dayId >= days.firstDayId();
-            final boolean isNamed =
-                namedIds.contains(payment.paymentId()) || namedReferences.contains(payment.reference());
-            if (file.assetIds.contains(payment.assetId()) && (isExpected || isNamed))
+            rows.note(label + ": " + CustodyDifferences.shown(String.join(", ", names)) + ".");
+        }
+    }
+
+    private BankStatement readFile()
+    {
+        try
+        {
+            final BankStatement file = BankStatement.read(path, new BankStatement.Options(
+                null == onlyAsset ? null : onlyAsset.symbol(),
+                symbol -> null == onlyAsset ? null != asset(symbol) : matches.hasMeant(symbol, onlyAsset.assetId(), 0),
+                selection.query().text("ignoreColumns").orElse(""), ROWS_MAX));
+            for (final BankStatement.OtherRow row : file.otherRows())
             {
-                keep(new Match(payment, asset.toDecimal(payment.amountMinor()), isExpected, new ArrayList<>(1)));
+                if (null == onlyAsset || !row.isOfCurrency() && null == asset(row.symbol()))
+                {
+                    throw new TextException(path.toString(), row.number(), "asset is \"" + row.symbol() +
+                        "\", expected one of the venue's" + (row.isOfCurrency() ? ": --asset leaves it out" : ""));
+                }
             }
-            else if (isExpected)
+            if (null == onlyAsset && file.sums().isEmpty())
             {
-                otherAssets.add(asset.symbol());
+                throw ReportException.wrong(path + " has no row below its header: if nothing has moved, give --asset");
+            }
+            return file;
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What a symbol meant at the end of the days, or else later; null for nothing. */
+    private Asset asset(final String symbol)
+    {
+        return Stream.of(symbol, symbol.toUpperCase(Locale.ROOT))
+            .flatMap(spelt -> selection.catalog().asset(spelt).or(() -> newest.asset(spelt)).stream())
+            .findFirst().orElse(null);
+    }
+
+    private Asset asset(final int assetId)
+    {
+        return Objects.requireNonNullElse(selection.catalog().asset(assetId), newest.asset(assetId));
+    }
+
+    /** Empty for all. */
+    private List<Integer> custodianIds()
+    {
+        final Query query = selection.query();
+        return query.text("custodian").stream().flatMap(names -> Stream.of(names.split(",", -1)))
+            .map(name -> newest.participant(name.strip())
+            .orElseThrow(() -> query.wrong("custodian", "participants' names, with commas between")).id()).toList();
+    }
+
+    /** Keeps the payments that the file names, or should name. */
+    private void readVenue(final BankStatement file)
+    {
+        // A symbol that was reused stands for each asset that has had it.
+        newest.assets().stream().map(Asset::assetId).filter(id -> null != onlyAsset ? id == onlyAsset.assetId() :
+            file.sums().keySet().stream().anyMatch(symbol -> matches.hasMeant(symbol, id, 0))).forEach(assetIds::add);
+        final Set<Long> ids = new HashSet<>();
+        final Set<String> references = new HashSet<>();
+        file.payments().forEach(line -> ids.add(line.names().paymentId()));
+        file.payments().forEach(line -> references.add(line.names().reference()));
+        file.otherRows().forEach(row -> references.add(row.reference()));
+        references.remove("");
+        final List<Integer> custodianIds = custodianIds();
+        selection.view().parts().get(0).payments(selection.view().rangeOf(0, selection.range()), payment ->
+        {
+            final PaymentState state = payment.state();
+            final boolean isOfAssets = assetIds.contains(state.assetId());
+            final boolean isNamed = ids.contains(state.paymentId()) || references.contains(state.reference());
+            if (!custodianIds.isEmpty() && payment.custodianId() >= 0 && !custodianIds.contains(payment.custodianId()))
+            {
+                leaveToOtherCustodian(payment);
+                return;
+            }
+            if (isNamed || isOfAssets && payment.hasMovedInDays())
+            {
+                matches.add(payment, asset(state.assetId()));
+            }
+            if (!isOfAssets && payment.hasMovedInDays())
+            {
+                otherAssets.add(asset(state.assetId()).symbol());
             }
         });
     }
 
-    private void keep(final Match match)
+    private void leaveToOtherCustodian(final PaymentHistory payment)
     {
-        if (matches.size() >= CustodyFile.ROWS_MAX)
+        elsewhere.merge(payment.state().assetId(), payment.netMinor(), Long::sum);
+        if (assetIds.contains(payment.state().assetId()) && payment.hasMovedInDays())
         {
-            throw ReportException.wrong("these days have more than " + CustodyFile.ROWS_MAX + " payments: name fewer");
-        }
-        final PaymentState ours = match.ours;
-        matches.put(ours.paymentId(), match);
-        byReference.computeIfAbsent(new Key(ours.assetId(), ours.kind(), ours.reference()), key -> new ArrayList<>(1))
-            .add(match);
-    }
-
-    /** Gives each line to its payment. Gives back the lines of each payment that the venue lacks. */
-    private List<List<Line>> assign(final List<Line> lines)
-    {
-        final Map<List<?>, List<Line>> unknown = new LinkedHashMap<>();
-        // Lines with an id go first, as they have no choice among the payments of one reference.
-        lines.stream().sorted(Comparator.comparing(line -> 0 == line.paymentId())).map(this::meant).forEach(line ->
-        {
-            final Match match = find(line);
-            final List<Line> own = null != match ? match.lines : unknown.computeIfAbsent(
-                List.of(new Key(line), line.paymentId(), line.amount().stripTrailingZeros()), key -> new ArrayList<>());
-            own.add(line);
-        });
-        matches.values().removeIf(match -> match.lines.isEmpty() && !match.isExpected);
-        return List.copyOf(unknown.values());
-    }
-
-    // A bank's statement has a reversal as a debit with the deposit's reference.
-    private Line meant(final Line line)
-    {
-        return line.isBareDebit() && !byReference.containsKey(new Key(line)) &&
-            byReference.containsKey(new Key(line.asReversal())) ? line.asReversal() : line;
-    }
-
-    /** Null where the venue has none such. */
-    private Match find(final Line line)
-    {
-        if (0 != line.paymentId())
-        {
-            final Match match = matches.get(line.paymentId());
-            return null != match && match.ours.kind() == line.kind() && match.ours.assetId() == line.asset().assetId() ?
-                match : null;
-        }
-        return byReference.getOrDefault(new Key(line), List.of()).stream()
-            .min(Comparator.comparing((Match match) -> 0 != match.amount.compareTo(line.amount()))
-            .thenComparing(match -> !match.lines.isEmpty())
-            .thenComparing(match -> match.ours.accountId() != line.accountId())).orElse(null);
-    }
-
-    private void compare(final Match match)
-    {
-        final PaymentState ours = match.ours;
-        count(ourSums, ours.assetId(), ours.status(), match.amount);
-        if (match.lines.isEmpty())
-        {
-            add(Difference.MISSING_IN_FILE, match, null, null);
-            return;
-        }
-        final Line newest = newest(match.lines, match);
-        if (newest.status() != ours.status())
-        {
-            add(Difference.OTHER_STATUS, match, newest, null);
-        }
-        for (final Line line : match.lines)
-        {
-            if (0 != match.amount.compareTo(line.amount()))
-            {
-                add(Difference.OTHER_AMOUNT, match, line, null);
-            }
-            if (0 != line.accountId() && line.accountId() != ours.accountId())
-            {
-                add(Difference.OTHER_ACCOUNT, match, line, "the file has account " + line.accountId());
-            }
-            final boolean haveBothOne = !line.reference().isEmpty() && !ours.reference().isEmpty();
-            if (haveBothOne && !line.reference().equals(ours.reference()))
-            {
-                add(Difference.OTHER_REFERENCE, match, line, "the file has " + shown(line.reference()));
-            }
+            otherCustodians.add(selection.participant(payment.custodianId()));
         }
     }
 
-    /**
-     * The line of one payment that has come furthest. A file may have a line for each status, but two of the same
-     * status are a difference. Counts the payment, and each double, into the file's sum.
-     */
-    private Line newest(final List<Line> lines, final Match match)
+    // Under a reused symbol, a line may have found a payment of an asset that was not asked for.
+    private boolean isCompared(final Match match)
     {
-        final Set<PaymentStatus> seen = EnumSet.noneOf(PaymentStatus.class);
-        for (final Line line : lines)
-        {
-            if (!seen.add(line.status()))
-            {
-                add(Difference.DOUBLED, match, line, "also in line " +
-                    lines.stream().filter(first -> first.status() == line.status()).findFirst().orElseThrow().number());
-                count(theirSums, line.asset().assetId(), line.status(), line.amount());
-            }
-        }
-        // Money that has left is not hidden by another try that has failed.
-        final Line newest = Collections.max(lines,
-            Comparator.comparing((Line line) -> PaymentStatus.COMPLETED == line.status()).thenComparing(Line::status));
-        count(theirSums, newest.asset().assetId(), newest.status(), newest.amount());
-        return newest;
+        return assetIds.contains(match.asset().assetId()) || !match.lines().isEmpty();
     }
 
-    private static void count(
-        final Map<Integer, BigDecimal> sums, final int assetId, final PaymentStatus status, final BigDecimal amount)
+    /** Gives their number. */
+    private long comparePayments()
     {
-        if (PaymentStatus.CREDITED == status || PaymentStatus.COMPLETED == status)
+        final List<Match> compared = matches.all().stream().filter(this::isCompared).toList();
+        for (final Match match : compared)
         {
-            sums.merge(assetId, PaymentStatus.CREDITED == status ? amount : amount.negate(), BigDecimal::add);
+            ourSums.merge(match.asset().assetId(), match.history().netInDaysMinor(), Long::sum);
+            theirSums.merge(match.asset().assetId(), differences.compare(match), BigDecimal::add);
+        }
+        for (final List<PaymentLine> lines : matches.unknown())
+        {
+            final Asset asset = asset(lines.get(0).symbol());
+            theirSums.merge(asset.assetId(), differences.addUnknown(asset, lines), BigDecimal::add);
+        }
+        return compared.size() + matches.unknown().size();
+    }
+
+    /** A row of another asset is a difference where it names a compared payment, and none of its own asset. */
+    private void compareAsset(final BankStatement.OtherRow row)
+    {
+        final long paymentId = row.paymentId().matches("\\d{1,18}") ? Long.parseLong(row.paymentId()) : 0;
+        final List<Match> named = matches.named(paymentId, row.reference());
+        if (named.stream().noneMatch(match -> matches.isIn(match, row.symbol())))
+        {
+            named.stream().filter(this::isCompared).findFirst()
+                .ifPresent(match -> differences.addOtherAsset(match, row));
         }
     }
 
-    private void compareTotals(final Asset asset, final CustodyFile file, final CustodyTotals totals)
+    private void compareTotals(final Asset asset, final BankStatement file, final CustodyTotals totals)
     {
         final int id = asset.assetId();
-        compareTotal(Difference.OTHER_MANUAL_SUM, asset, totals.byHandInDaysMinor(id), file.manual.get(id));
-        compareTotal(Difference.OTHER_BALANCE, asset, totals.dueMinor(id), file.balances.get(id));
+        final List<StatementSums> sums = file.sums().entrySet().stream()
+            .filter(each -> asset(each.getKey()).assetId() == id).map(Map.Entry::getValue).toList();
+        compareByHand(asset, sums, totals);
+        final long elsewhereMinor = elsewhere.getOrDefault(id, 0L);
+        final long dueMinor = totals.dueMinor(id) - elsewhereMinor;
+        sums.forEach(each -> differences.compareSum(What.OTHER_BALANCE, asset, dueMinor, each.closing()));
         rows.note("%s: deposits less withdrawals are %s here, and %s in the file. Booked by hand in these days: %s."
-            .formatted(asset.symbol(), text(asset, ourSums.get(id)), text(asset, theirSums.get(id)),
+            .formatted(asset.symbol(), text(asset, ourSums.getOrDefault(id, 0L)), text(asset, theirSums.get(id)),
             text(asset, totals.byHandInDaysMinor(id))));
-        rows.note("%s: the custodian should hold %s, balances of %s less debts of %s. Booked by hand so far: %s.%s"
-            .formatted(asset.symbol(), text(asset, totals.dueMinor(id)), text(asset, totals.balancesMinor(id)),
-            text(asset, totals.debtsMinor(id)), text(asset, totals.byHandMinor(id)),
-            file.balances.containsKey(id) ? "" : " The file has no balance."));
+        rows.note("%s: the custodian should hold %s, balances of %s less debts of %s%s. Booked by hand so far: %s.%s"
+            .formatted(asset.symbol(), text(asset, dueMinor), text(asset, totals.balancesMinor(id)),
+            text(asset, totals.debtsMinor(id)),
+            0 == elsewhereMinor ? "" : " and " + text(asset, elsewhereMinor) + " at other custodians",
+            text(asset, totals.byHandMinor(id)),
+            null != sum(sums, StatementSums::closing) ? "" : " The file has no balance."));
     }
 
-    /** Theirs is null where the file does not say it. */
-    private void compareTotal(final Difference what, final Asset asset, final long oursMinor, final BigDecimal theirs)
+    // The bank takes its charges out of the traders' money, until an operator books them on the fee account.
+    private void compareByHand(final Asset asset, final List<StatementSums> sums, final CustodyTotals totals)
     {
-        final BigDecimal ours = asset.toDecimal(oursMinor);
-        if (null != theirs && 0 != ours.compareTo(theirs))
+        final long byHandMinor = totals.byHandInDaysMinor(asset.assetId());
+        final BigDecimal manual = sum(sums, StatementSums::manual);
+        final BigDecimal charges = sum(sums, StatementSums::charges);
+        if (null != manual)
         {
-            differences++;
-            rows.add(what, asset.symbol(), null, null, null, null, ours, scaled(asset, theirs), null, null, null,
-                "the file has " + text(asset, theirs.subtract(ours).abs()) +
-                (theirs.compareTo(ours) > 0 ? " more" : " less"));
+            differences.compareSum(
+                What.OTHER_MANUAL_SUM, asset, byHandMinor, null == charges ? manual : manual.add(charges));
+        }
+        else if (null != charges && 0 != charges.compareTo(asset.toDecimal(byHandMinor)))
+        {
+            differences.compareSum(What.OTHER_CHARGES, asset, totals.onFeeAccountMinor(asset.assetId()), charges);
         }
     }
 
-    /** One of the match and the line may be null. */
-    private void add(final Difference what, final Match match, final Line line, final String detail)
+    /** Null where none has it. */
+    private static BigDecimal sum(final List<StatementSums> sums, final Function<StatementSums, BigDecimal> part)
     {
-        differences++;
-        if (null == match)
-        {
-            rows.add(what, line.asset().symbol(), line.kind(), shown(line.reference()), given(line.paymentId()),
-                given(line.accountId()), null, scaled(line.asset(), line.amount()), null, line.status(), line.number(),
-                detail);
-            return;
-        }
-        final PaymentState ours = match.ours;
-        final Asset asset = selection.catalog().asset(ours.assetId());
-        rows.add(what, asset.symbol(), ours.kind(), shown(ours.reference()), ours.paymentId(), ours.accountId(),
-            match.amount, null == line ? null : scaled(asset, line.amount()), ours.status(),
-            null == line ? null : line.status(), null == line ? null : line.number(), detail);
-    }
-
-    private static Long given(final long id)
-    {
-        return 0 == id ? null : id;
-    }
-
-    private static String shown(final String text)
-    {
-        return text.isEmpty() ? null : text.replaceAll("\\p{Cc}", "?");
-    }
-
-    /** With the asset's decimals, or more where the number needs them. */
-    private static BigDecimal scaled(final Asset asset, final BigDecimal amount)
-    {
-        return amount.setScale(Math.max(asset.decimals(), amount.stripTrailingZeros().scale()));
+        return sums.stream().map(part).filter(Objects::nonNull).reduce(BigDecimal::add).orElse(null);
     }
 
     private static String text(final Asset asset, final BigDecimal amount)
     {
-        return scaled(asset, null == amount ? BigDecimal.ZERO : amount).toPlainString();
+        return CustodyDifferences.scaled(asset, null == amount ? BigDecimal.ZERO : amount).toPlainString();
     }
 
     private static String text(final Asset asset, final long minor)

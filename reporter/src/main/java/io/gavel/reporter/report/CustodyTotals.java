@@ -16,6 +16,7 @@ final class CustodyTotals
     private final Map<Integer, Long> debts = new HashMap<>();
     private final Map<Integer, Long> byHand = new HashMap<>();
     private final Map<Integer, Long> byHandInDays = new HashMap<>();
+    private final Map<Integer, Long> onFeeAccount = new HashMap<>();
 
     CustodyTotals(final Selection selection)
     {
@@ -38,6 +39,10 @@ final class CustodyTotals
         {
             add(entry, 1, byHand);
             add(entry, selection.range().firstDayId(), byHandInDays);
+            if (entry.postings().stream().anyMatch(posting -> selection.catalog().isFeeAccount(posting.accountId())))
+            {
+                add(entry, selection.range().firstDayId(), onFeeAccount);
+            }
         }
     }
 
@@ -75,5 +80,11 @@ final class CustodyTotals
     long byHandInDaysMinor(final int assetId)
     {
         return byHandInDays.getOrDefault(assetId, 0L);
+    }
+
+    /** The fee account's part of that. */
+    long onFeeAccountMinor(final int assetId)
+    {
+        return onFeeAccount.getOrDefault(assetId, 0L);
     }
 }
