@@ -5,6 +5,7 @@ import io.gavel.client.ApiKey;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTier;
 import io.gavel.client.FeeTiers;
+import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
@@ -168,14 +169,26 @@ final class ShardPayments
             // A debt may have suspended it.
             case 4, 5 -> load.admin().risk().setAccountStatus(accountId, AccountStatus.VERIFIED);
             case 6, 7, 8, 9, 10, 11, 12 -> pay();
-            default -> bank.act();
+            default -> CompletableFuture.allOf(endStaffsPart(), bank.act());
         };
+    }
+
+    // Staff keeps no list here, so it has nothing to restate after a restore.
+    private CompletableFuture<?> endStaffsPart()
+    {
+        final GavelClient operator = load.operator.api();
+
+        return operator.funding().assets().thenCompose((assets) -> CompletableFuture.allOf(
+            assets.stream().filter(FundedAsset::awaitsStaff).map((each) -> operator.funding().forStaff()
+            .endReconciliation(symbol(operator, each.asset().assetId()), each.unreconciledEpoch()))
+            .toArray(CompletableFuture[]::new)));
     }
 
     /** At rest: the bank's list is the venue's. Afterwards no withdrawal holds anything. */
     void check()
     {
         scene.await(bankClient.api().assets(), "the assets");
+        scene.await(endStaffsPart(), "the end of staff's part");
         bank.check(first);
         for (Payment open = untaken(); null != open; open = untaken())
         {

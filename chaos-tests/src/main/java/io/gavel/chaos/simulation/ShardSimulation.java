@@ -344,6 +344,7 @@ public final class ShardSimulation
         awaitDeliveries();
         new ShardModel(scene.shards).checkAccounts();
         settleDebts();
+        writeOffDebts();
         withdrawAll();
         awaitDeliveries();
         final ShardModel model = new ShardModel(scene.shards);
@@ -372,6 +373,23 @@ public final class ShardSimulation
                         () -> debt + " is not paid: " + report);
                 }
             }
+        }
+    }
+
+    // A debtor can withdraw nothing.
+    private void writeOffDebts()
+    {
+        scene.await(load.operator.api().assets(), "the assets");
+        for (int id = 0; id < SHARDS; id++)
+        {
+            for (final ShardDesk.Debt debt : scene.await(load.admin().shards().debts(id), "the debts"))
+            {
+                final AdminReport report = scene.await(load.operator.api().shard(id).operator().ledger().writeOffDebt(
+                    debt.accountId(), load.operator.api().knownAsset(debt.assetId()).symbol()), "a write-off");
+                // An account has a debt for each shard that it had sent to, and the first write-off ends them all.
+                require(!report.isRejected() || RejectReason.ALREADY_SO == report.rejectReason(), report::toString);
+            }
+            require(scene.await(load.admin().shards().debts(id), "the debts").isEmpty(), "a debt is not written off");
         }
     }
 

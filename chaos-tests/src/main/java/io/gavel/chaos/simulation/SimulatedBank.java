@@ -83,7 +83,7 @@ final class SimulatedBank
         {
             work = desk().assets().thenCompose((assets) ->
             {
-                final FundedAsset due = assets.stream().filter(FundedAsset::isUnreconciled).findFirst().orElse(null);
+                final FundedAsset due = assets.stream().filter(FundedAsset::isAskerDue).findFirst().orElse(null);
 
                 return null != due ? reconcile(due) :
                     0 == scene.dice(2) ? deposit(scene.any(assets).asset().assetId()) : pay();
@@ -142,13 +142,16 @@ final class SimulatedBank
 
         return desk().take(id).thenCompose((report) ->
         {
-            if (!isAccepted(report))
+            final boolean mayPay = isAccepted(report);
+            // A debt refuses even the repeat of a take. The bank then fails it, unless it has paid already.
+            if (!mayPay && (PaymentStatus.TAKEN != withdrawal.status() ||
+                RejectReason.ACCOUNT_NOT_VERIFIED != report.rejectReason()))
             {
                 return completedFuture(false);
             }
             // Only an answer that never came lets it take one again. Its bank would not pay the same id twice.
-            final Taken row = taken.computeIfAbsent(id,
-                (key) -> new Taken(withdrawal, 0 == scene.dice(6) ? PaymentStatus.FAILED : PaymentStatus.COMPLETED));
+            final Taken row = taken.computeIfAbsent(id, (key) ->
+                new Taken(withdrawal, mayPay && scene.dice(6) > 0 ? PaymentStatus.COMPLETED : PaymentStatus.FAILED));
 
             return (PaymentStatus.FAILED == row.status ? desk().fail(id, row.reference()) :
                 desk().complete(id, row.reference())).thenApply(this::isAccepted);

@@ -7,6 +7,7 @@ import io.gavel.chaos.funding.BankProcess;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.FundingTrader;
 import io.gavel.chaos.upgrade.Build;
+import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.Shares;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 
+import static io.gavel.ops.cli.VenueOptions.await;
 import static io.gavel.ops.cli.VenueOptions.done;
 import static io.gavel.schema.PaymentStatus.CREDITED;
 import static io.gavel.schema.PaymentStatus.PENDING;
@@ -177,8 +179,17 @@ final class FundingFaults
         bank.killAndStart();
         bank.awaitHeld();
         bank.goOn();
+        endStaffsPart();
         stage.check(withdraw("lost", 900_000).equals(lost), "the trader's repeat made a second withdrawal");
         trader.awaitCompleted(withdraw("afterwards", 30));
+    }
+
+    private void endStaffsPart() throws InterruptedException
+    {
+        stage.check(trader.refusalOfRequest("early", 1).equals("NOT_RECONCILED"),
+            "a withdrawal did not wait for the end of staff's list");
+        final FundingDesk staff = stage.load().operator().funding().forStaff();
+        done(staff.endReconciliation(Shares.CURRENCY, await(staff.assets()).get(0).unreconciledEpoch()));
     }
 
     private void checkWaiting(final String untaken) throws InterruptedException
