@@ -7,6 +7,7 @@ import io.gavel.engine.account.Payments;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -124,7 +125,7 @@ final class FundingFlow
 
     private void setting()
     {
-        switch (dice(8))
+        switch (dice(10))
         {
             case 0 -> send(OPERATOR, terms(asset()));
             case 1 -> send(OPERATOR, admin.revokeApiKey(0, "w" + (1 + dice(2 * RandomFlow.TRADERS))));
@@ -132,8 +133,39 @@ final class FundingFlow
             case 3, 4, 5 -> send(OPERATOR, begin(new SetFeesEncoder()).participantId(dice(3) > 0 ? -1 : 1 + dice(3))
                 .feeClass(dice(2)).makerRate(0 == dice(10) ? 1 : 0).takerRate(dice(6_000)).auctionRate(dice(4_000))
                 .makerRebateRate(0 == dice(20) ? flow.random.nextInt() : dice(6_000)).why(encoder.why));
+            case 6, 7 -> endDebt(any(ASSETS));
             default -> send(OPERATOR, tiers());
         }
+    }
+
+    private void endDebt(final int assetId)
+    {
+        final int[] debtors = venue().accounts().debtors().accountsIn(assetId);
+        final int accountId = 0 == debtors.length ? dice(9) : any(debtors);
+        final int way = ifOwned(dice(3));
+        if (0 == way)
+        {
+            encoder.requestKey = 0;
+            send(OPERATOR, encoder.adjustBalance(0, accountId, assetId, 100 * unit(assetId)));
+        }
+        send(OPERATOR, begin(new SettleDebtEncoder()).accountId(accountId).assetId(assetId)
+            .writeOff((short)(1 == way ? 1 : 0)).payerAccountId(2 == way ? dice(9) : 0).why(encoder.why));
+    }
+
+    // An older behaviour would refuse the whole message for a field that it lacks.
+    private int ifOwned(final int field)
+    {
+        return venue().behaviour().has(Feature.OWNED_PAYMENTS) ? field : 0;
+    }
+
+    private int named(final int senderId)
+    {
+        return ifOwned(OPERATOR == senderId || 0 == dice(40) ? any(List.of(0, 0, -1, id("bank"), id("vault"), 1)) : 0);
+    }
+
+    private int assetVersion()
+    {
+        return ifOwned(0 == dice(6) ? 1 + dice(2) : 0);
     }
 
     private SetFundingTermsEncoder terms(final int assetId)
@@ -237,10 +269,15 @@ final class FundingFlow
             encoder.requestKey = 0;
             send(OPERATOR, encoder.adjustBalance(0, deposit.accountId(), deposit.assetId(), dice(2) - availableMinor));
         }
-        send(custodian(deposit.assetId()), begin(new ReportDepositEncoder()).accountId(deposit.accountId())
+        final int senderId = custodian(deposit.assetId());
+        send(senderId, begin(new ReportDepositEncoder()).accountId(deposit.accountId())
             .assetId(deposit.assetId()).amountMinor(deposit.amountMinor() + moreMinor).status(status)
-            .reference(reference).why(encoder.why));
+            .reference(reference).custodianId(named(senderId)).assetVersion(assetVersion()).why(encoder.why));
         note(custody().payments().deposit(deposit.assetId(), reference));
+        if (venue().accounts().funds().debtMinor(deposit.accountId(), deposit.assetId()) > 0 && 0 == dice(2))
+        {
+            endDebt(deposit.assetId());
+        }
     }
 
     private void request()
@@ -328,16 +365,20 @@ final class FundingFlow
         }
         reconciliation.add(() -> send(custodian(assetId), begin(new EndReconciliationEncoder()).assetId(assetId)
             .epoch(0 == dice(10) ? dice(2) : epoch).why(encoder.why)));
+        reconciliation.add(() -> send(OPERATOR, begin(new EndReconciliationEncoder()).assetId(assetId).epoch(epoch)
+            .custodianId(0 == dice(3) ? named(OPERATOR) : ifOwned(-1)).why(encoder.why)));
     }
 
     private void restate(final Payment row, final PaymentStatus status, final String reference)
     {
         final Payment.Instruction taken = row.instruction();
-        send(custodian(taken.assetId()), begin(new RestateWithdrawalEncoder()).why(encoder.why)
+        final int senderId = custodian(taken.assetId());
+        send(senderId, begin(new RestateWithdrawalEncoder()).why(encoder.why)
+            .custodianId(named(senderId)).assetVersion(assetVersion())
             .paymentId(0 == dice(20) ? row.paymentId() + dice(3) - 1 : row.paymentId()).accountId(taken.accountId())
             .amountMinor(0 == dice(10) ? 1_000 * taken.amountMinor() : taken.amountMinor()).feeMinor(taken.feeMinor())
             .assetId(taken.assetId()).address(taken.address()).tag(taken.tag()).clientId(taken.clientId())
-            .status(0 == dice(5) ? PaymentStatus.get((short)(5 + dice(4))) : status).reference(reference));
+            .status(0 == dice(5) ? PaymentStatus.get((short)(5 + dice(6))) : status).reference(reference));
     }
 
     private MessageEncoderFlyweight query()

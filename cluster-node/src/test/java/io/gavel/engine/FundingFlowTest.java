@@ -5,7 +5,6 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CorporateActionBeganDecoder;
-import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
@@ -94,6 +93,7 @@ class FundingFlowTest
             isCommand = false;
             checks.check();
             fees.check();
+            funding.checkDebts();
         }
 
         // Events come once the command is done.
@@ -117,7 +117,7 @@ class FundingFlowTest
             else if (CorporateActionBeganDecoder.TEMPLATE_ID == templateId)
             {
                 final var action = new CorporateActionBeganDecoder().wrapAndApplyHeader(buffer, offset, header);
-                funding.onSplit(CorporateActionType.SPLIT == action.actionType() ? action.assetId() : 0);
+                funding.onAction(action);
                 see(action.actionType().name(), 1);
             }
             else if (PaymentChangedDecoder.TEMPLATE_ID == templateId)
@@ -213,7 +213,7 @@ class FundingFlowTest
         assertSeen("NULL_VAL to TAKEN", "NULL_VAL to FAILED", "REQUESTED to COMPLETED", "REQUESTED to FAILED",
             "TAKEN to FAILED", "REQUESTED to CANCELED", "AWAITING_APPROVAL to DECLINED", "PENDING to REVERSED", "SPLIT",
             "CASH_DIVIDEND", "CANCELED to TAKEN", "CANCELED to COMPLETED");
-        // Open payments refuse most splits of a funded asset. A golden script has the deposit from before one.
+        // Only older behaviours refuse to reverse a deposit from before a split. A golden script has that.
         assertSeen(Stream.of(RejectReason.values()).filter((reason) -> RejectReason.DEPOSIT_BEFORE_SPLIT != reason)
             .filter((reason) -> reason.value() >= RejectReason.FUNDING_NOT_OFFERED.value() &&
             reason.value() <= RejectReason.INVALID_FEE_TIERS.value()).map(Enum::name).toArray(String[]::new));

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.participant.ApiKeys;
@@ -14,13 +15,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static io.gavel.schema.PaymentStatus.*;
 import static io.gavel.schema.RejectReason.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -32,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 final class FundingModel
 {
+    private static final int STAFF = -1;
     private static final long DAY_NS = 86_400_000_000_000L;
     private static final long AMOUNT_MAX = 1L << 62;
     private static final Set<PaymentStatus> UNTAKEN = Set.of(AWAITING_APPROVAL, REQUESTED);
@@ -41,6 +48,10 @@ final class FundingModel
     private final Venue venue;
     private final Map<Integer, Terms> terms = new HashMap<>();
     private final Map<Integer, Integer> reconciledEpochs = new HashMap<>();
+    // The last epoch in which staff, or a present or former custodian, has reconciled.
+    private final Map<Payer, Integer> payersEpochs = new HashMap<>();
+    private final Set<Payer> replacedWhileAwaited = new HashSet<>();
+    private final List<Action> actions = new ArrayList<>();
     private final Map<Place, Long> destinations = new HashMap<>();
     private final List<Row> payments = new ArrayList<>();
     private final List<Moved> movedByCustodians = new ArrayList<>();
@@ -49,6 +60,7 @@ final class FundingModel
     // Of the command at hand.
     private final Set<RejectReason> broken = EnumSet.noneOf(RejectReason.class);
     private final Map<Holding, Long> moves = new HashMap<>();
+    private final Set<Integer> debtors = new HashSet<>();
     private Map<Holding, Long> ownedBefore;
     // Takes the resultId; null where the command is not the model's.
     private LongConsumer effect;
@@ -62,6 +74,14 @@ final class FundingModel
     }
 
     private record Place(int ownerId, int assetId, String address, String tag)
+    {
+    }
+
+    private record Payer(int assetId, int id)
+    {
+    }
+
+    private record Action(CorporateActionType type, int assetId, String symbol, int epoch)
     {
     }
 
@@ -87,6 +107,10 @@ final class FundingModel
         private int takerId = -1;
         private String reference = "";
         private boolean isBeforeSplit;
+        private long amountToday;
+        private int epoch;
+        private int takenEpoch;
+        private long takenDay;
         // A withdrawal that is restated as failed has never counted for a day.
         private boolean isCounted;
 
@@ -94,6 +118,7 @@ final class FundingModel
         {
             this.holding = holding;
             this.amount = amount;
+            amountToday = amount;
             this.fee = fee;
             this.name = name;
             this.place = place;
@@ -115,11 +140,45 @@ final class FundingModel
     {
         broken.clear();
         moves.clear();
+        debtors.clear();
+        debts().forEach((each) -> debtors.add(owner(each)));
         nowNs = timeNs;
         connected = connectedAs;
         sender = venue.participants().get(command.onBehalfOf(connected.participantId()));
         effect = null == sender ? null : decide(command);
         ownedBefore = null == effect ? null : owned();
+    }
+
+    // A debtor's accounts pay for each other, so they count as his first. Everybody else's count one by one.
+    private Holding pooled(final Holding holding)
+    {
+        return !venue.accounts().exists(holding.accountId) || !debtors.contains(owner(holding)) ? holding :
+            new Holding(venue.participants().get(owner(holding)).accountIds().getInt(0), holding.assetId);
+    }
+
+    private List<Holding> debts()
+    {
+        final Funds funds = venue.accounts().funds();
+        return IntStream.range(0, funds.rowCount()).filter((row) -> funds.debtMinor(row) > 0)
+            .mapToObj((row) -> new Holding(funds.owner(row), funds.assetId(row))).toList();
+    }
+
+    private boolean hasDebtor(final Holding holding)
+    {
+        return debts().stream().anyMatch((each) -> owner(each) == owner(holding));
+    }
+
+    /** After any input: nobody has available what he owes. */
+    void checkDebts()
+    {
+        for (final Holding owed : debts())
+        {
+            for (final int accountId : venue.participants().get(owner(owed)).accountIds())
+            {
+                assertTrue(0 == available(new Holding(accountId, owed.assetId)) ||
+                    venue.corporateAction().freezes(owed.assetId), "freed money pays a debt");
+            }
+        }
     }
 
     private LongConsumer decide(final InboundMessage command)
@@ -136,6 +195,7 @@ final class FundingModel
             case RestateWithdrawalDecoder.TEMPLATE_ID -> restate(command.decode(new RestateWithdrawalDecoder()));
             case ReportDepositDecoder.TEMPLATE_ID -> deposit(command.decode(new ReportDepositDecoder()));
             case EndReconciliationDecoder.TEMPLATE_ID -> end(command.decode(new EndReconciliationDecoder()));
+            case SettleDebtDecoder.TEMPLATE_ID -> settle(command.decode(new SettleDebtDecoder()));
             case OnboardTraderDecoder.TEMPLATE_ID -> onboard(command.decode(new OnboardTraderDecoder()));
             case ReportIdentityCheckDecoder.TEMPLATE_ID -> identify(command.decode(new ReportIdentityCheckDecoder()));
             default -> null;
@@ -158,20 +218,27 @@ final class FundingModel
         {
             assertTrue(broken.contains(reason), () -> "refused as " + reason + ", but it breaks " + broken);
         }
-        moves.forEach((holding, delta) -> ownedBefore.merge(holding, delta, Long::sum));
+        moves.forEach((holding, delta) -> ownedBefore.merge(pooled(holding), delta, Long::sum));
         ownedBefore.values().removeIf((amount) -> 0 == amount);
         assertEquals(ownedBefore, owned(), "balances less debts");
         assertEquals(payments.size(), venue.custody().payments().count());
         payments.forEach(this::compare);
     }
 
-    /** A split of an asset has begun. */
-    void onSplit(final int assetId)
+    /** A corporate action has begun. */
+    void onAction(final CorporateActionBeganDecoder action)
     {
+        assertFalse(awaitsCustodian(action.assetId()), "no action misses lost payments");
+        actions.add(new Action(action.actionType(), action.assetId(), action.symbol(), epoch()));
         for (final Row row : payments)
         {
-            assertTrue(row.holding.assetId != assetId || !row.isOpen(), "no split meets an open payment");
-            row.isBeforeSplit |= row.holding.assetId == assetId;
+            if (CorporateActionType.SPLIT == action.actionType() && row.holding.assetId == action.assetId())
+            {
+                assertFalse(row.isOpen(), "no split meets an open payment");
+                row.isBeforeSplit = true;
+                row.amountToday = BigInteger.valueOf(row.amountToday).multiply(BigInteger.valueOf(action.newShares()))
+                    .divide(BigInteger.valueOf(action.oldShares())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+            }
         }
     }
 
@@ -192,7 +259,7 @@ final class FundingModel
         for (int row = 0; row < ledger.rowCount(); row++)
         {
             final Holding holding = new Holding(ledger.accountId(row), ledger.asset(row));
-            owned.put(holding, ledger.balance(row) - debt(holding));
+            owned.merge(pooled(holding), ledger.balance(row) - debt(holding), Long::sum);
         }
         owned.values().removeIf((amount) -> 0 == amount);
         return owned;
@@ -213,6 +280,12 @@ final class FundingModel
 
         return (result) ->
         {
+            if (awaitsPresentCustodian(assetId) && custodianOf(assetId) != next.custodianId)
+            {
+                replacedWhileAwaited.add(new Payer(assetId, custodianOf(assetId)));
+            }
+            payersEpochs.putIfAbsent(new Payer(assetId, STAFF), 0);
+            payersEpochs.putIfAbsent(new Payer(assetId, next.custodianId), 0);
             terms.put(assetId, next);
             reconciledEpochs.putIfAbsent(assetId, venue.lineage().epoch());
         };
@@ -274,7 +347,7 @@ final class FundingModel
         mayLeave(row);
         rule(amount >= of.minimum, BELOW_MINIMUM);
         rule(isWithin(of.dayLimit, amount, today), WITHDRAWAL_DAY_LIMIT);
-        rule(amount <= available(holding) - debt(holding) - of.fee, INSUFFICIENT_BALANCE);
+        rule(amount <= available(holding) - of.fee && !hasDebtor(holding), INSUFFICIENT_BALANCE);
 
         return (result) ->
         {
@@ -324,6 +397,9 @@ final class FundingModel
         if (status != row.status)
         {
             rule(UNTAKEN.contains(row.status), WRONG_PAYMENT_STATUS);
+        }
+        if (status != row.status && DECLINED != status)
+        {
             isOffered(row.holding.assetId);
             needsReconciled(row.holding.assetId);
         }
@@ -336,12 +412,14 @@ final class FundingModel
         final Row row = withdrawal(command.paymentId());
         final PaymentStatus status = command.status();
         onlyFor(Role.OPERATOR, Role.CUSTODIAN);
-        if (!rule(null != row && isCustodianOf(row.holding.assetId), UNKNOWN_PAYMENT))
+        if (!rule(null != row && mayBook(row), UNKNOWN_PAYMENT))
         {
             return refused();
         }
         isOffered(row.holding.assetId);
         needsOutcome(status, command.reference());
+        rule(TAKEN != status || !hasDebtor(row.holding), ACCOUNT_NOT_VERIFIED);
+        rule(TAKEN != row.status || isOperator() || row.takerId == sender.participantId(), WRONG_PAYMENT_STATUS);
         if (TAKEN == status && TAKEN == row.status && row.takerId == sender.participantId())
         {
             needsReconciled(row.holding.assetId);
@@ -349,6 +427,7 @@ final class FundingModel
         else if (TAKEN == status)
         {
             rule(REQUESTED == row.status, WRONG_PAYMENT_STATUS);
+            rule(custodianOf(row.holding.assetId) >= 0, FUNDING_NOT_OFFERED);
             mayLeave(row);
             needsRoomInCustodiansDay(row, false);
         }
@@ -363,10 +442,10 @@ final class FundingModel
         }
         final String reference = command.reference();
 
-        return (result) -> advance(row, status, reference);
+        return (result) -> advance(row, status, sender.participantId(), reference);
     }
 
-    private void advance(final Row row, final PaymentStatus status, final String reference)
+    private void advance(final Row row, final PaymentStatus status, final int payerId, final String reference)
     {
         if (status == row.status)
         {
@@ -374,8 +453,16 @@ final class FundingModel
         }
         if (TAKEN != row.status)
         {
-            row.takerId = sender.participantId();
-            movedByCustodians.add(moved(row, false, FAILED == status ? 0 : row.amount));
+            row.takerId = DECLINED == status ? -1 : payerId;
+            row.takenDay = today();
+            row.takenEpoch = epoch();
+            movedByCustodians.add(moved(row, false, RELEASED.contains(status) ? 0 : row.amount));
+        }
+        else if (FAILED == status && row.takenDay == today() && isCustodian(row.takerId))
+        {
+            final Moved taken = new Moved(row.takerId, row.holding.assetId, today(), false, 0);
+            movedByCustodians.add(new Moved(row.takerId, row.holding.assetId, today(), false,
+                -Math.min(row.amount, LongStream.of(sameDay(taken)).sum())));
         }
         row.status = status;
         row.reference = reference.isEmpty() ? row.reference : reference;
@@ -393,55 +480,134 @@ final class FundingModel
         final String reference = command.reference();
         final long id = command.paymentId();
         final Row known = find((each) -> each.id == id);
-        needsCustodianOf(holding.assetId);
+        final int namedId = given(command.custodianId());
+        final boolean isSame = null != known && null != known.place && known.holding.equals(holding) &&
+            known.amount == command.amountMinor();
+        needsRightTo(isSame ? known : new Row(holding, 0, 0, "", null), namedId);
         needsAmount(command.amountMinor());
-        needsOutcome(status, reference);
-        if (!isOffered(holding.assetId) | !hasAccount(holding) || !rule(!isReconciled(holding.assetId), ALREADY_SO))
+        needsOutcome(DECLINED == status && isOperator() ? FAILED : status, reference);
+        if (!isOffered(holding.assetId) | !hasAccount(holding) || !rule(null == known || isSame, UNKNOWN_PAYMENT))
         {
             return refused();
         }
         if (null != known)
         {
-            rule(null != known.place && known.holding.equals(holding) && known.amount == command.amountMinor(),
-                UNKNOWN_PAYMENT);
-            return restate(known, status, reference);
+            return TAKEN == known.status ? restateTaken(known, status, namedId, reference) :
+                restate(known, status, payer(holding.assetId, namedId), reference);
         }
         final Row lost = new Row(holding, command.amountMinor(), command.feeMinor(), command.clientId(),
             new Place(owner(holding), holding.assetId, command.address(), command.tag()));
-        final long takenMinor = FAILED == status ? 0 : lost.amount + lost.fee;
+        final Row repeat = withdrawal(lost.place.ownerId, lost.name);
+        final boolean endsRepeat = null != repeat && UNTAKEN.contains(repeat.status) && FAILED != status &&
+            repeat.holding.equals(holding) && repeat.amount == lost.amount;
         rule(venue.lineage().events().isLost(id), UNKNOWN_PAYMENT);
-        rule(null == withdrawal(lost.place.ownerId, lost.name), REQUEST_KEY_REUSED);
-        final Runnable expectSuspension = takeFrom(holding, takenMinor);
+        lost.isCounted = !RELEASED.contains(status);
+        if (lost.isCounted)
+        {
+            needsVersion(holding.assetId, given(command.assetVersion()));
+            rule(0 != given(command.assetVersion()) || actions.stream().noneMatch((each) -> each.epoch == epoch() &&
+                CorporateActionType.SPLIT == each.type && each.assetId == holding.assetId), CORPORATE_ACTION_MISSED);
+            needsRoomOnceReconciled(lost);
+        }
+        final long freed = endsRepeat ? Math.max(0, repeat.amount + repeat.fee - debt(holding)) : 0;
+        final Runnable expectSuspension = takeFrom(holding, lost.isCounted ? lost.amount + lost.fee - freed : 0);
 
         return (result) ->
         {
-            advance(make(lost, id), status, reference);
-            lost.isCounted = FAILED != status;
+            if (endsRepeat)
+            {
+                repeat.status = DECLINED;
+            }
+            advance(make(lost, id), status, payer(holding.assetId, namedId), reference);
+            lost.epoch = -1;
             expectSuspension.run();
         };
     }
 
-    private LongConsumer restate(final Row known, final PaymentStatus status, final String reference)
+    private LongConsumer restateTaken(
+        final Row row, final PaymentStatus status, final int namedId, final String reference)
     {
-        if (known.isOpen())
-        {
-            return (result) -> advance(known, status, reference);
-        }
+        final boolean isTakersList = row.takerId == payer(row.holding.assetId, namedId) ||
+            isOperator() && (0 == namedId || !isCustodian(row.takerId));
+        final boolean mayBeOlderThanTake = row.takerId != sender.participantId() && row.takenEpoch == epoch() &&
+            isReconciled(row.holding.assetId);
+        rule(isTakersList || COMPLETED == status && (isOperator() || row.epoch != epoch()), WRONG_PAYMENT_STATUS);
+        rule(DECLINED != status && (FAILED != status || !mayBeOlderThanTake), WRONG_PAYMENT_STATUS);
+
+        return (result) -> advance(row, status, row.takerId, reference);
+    }
+
+    private LongConsumer restate(final Row known, final PaymentStatus status, final int payerId, final String reference)
+    {
         // The venue may know more than the list, but what was paid is always booked.
-        if (COMPLETED == known.status || FAILED == status || FAILED == known.status && TAKEN == status)
+        if (!known.isOpen() &&
+            (COMPLETED == known.status || RELEASED.contains(status) || FAILED == known.status && TAKEN == status))
         {
-            rule(COMPLETED != known.status || FAILED != status, WRONG_PAYMENT_STATUS);
+            rule(COMPLETED != known.status || !RELEASED.contains(status), WRONG_PAYMENT_STATUS);
             rule(COMPLETED != status || known.reference.equals(reference), REFERENCE_REUSED);
             return (result) -> {};
         }
+        rule(known.epoch != epoch() || DECLINED == status ||
+            COMPLETED == status && (isOperator() || known.takerId == sender.participantId()), WRONG_PAYMENT_STATUS);
+        if (!RELEASED.contains(status))
+        {
+            needsRoomOnceReconciled(known);
+        }
+        if (known.isOpen())
+        {
+            return (result) -> advance(known, status, payerId, reference);
+        }
+        rule(!known.isBeforeSplit, CORPORATE_ACTION_MISSED);
         final Runnable expectSuspension = takeFrom(known.holding, known.amount + known.fee);
 
         return (result) ->
         {
             known.reference = "";
             known.isCounted = true;
-            advance(known, status, reference);
+            advance(known, status, payerId, reference);
             expectSuspension.run();
+        };
+    }
+
+    private void needsRoomOnceReconciled(final Row row)
+    {
+        if (isReconciled(row.holding.assetId) && !isDue(row.holding.assetId, sender.participantId()))
+        {
+            needsRoomInCustodiansDay(row, false);
+        }
+    }
+
+    private void needsVersion(final int assetId, final int version)
+    {
+        final String symbol = venue.assets().symbols().symbol(assetId);
+        final long present = 1 + actions.stream().filter((each) -> each.symbol.equals(symbol)).count();
+        rule(version <= present, NOT_RECONCILED);
+        rule(0 == version || version >= present, CORPORATE_ACTION_MISSED);
+    }
+
+    // Only with a payer or as a write-off: else it moves nothing but between a debtor's own accounts.
+    private LongConsumer settle(final SettleDebtDecoder command)
+    {
+        final Holding owed = new Holding(command.accountId(), command.assetId());
+        final Holding payer = new Holding(command.payerAccountId(), owed.assetId);
+        final boolean isWrittenOff = 1 == command.writeOff();
+        if (!isWrittenOff && payer.accountId <= 0)
+        {
+            return null;
+        }
+        final long debt = debt(owed);
+        onlyFor(Role.OPERATOR);
+        hasAccount(owed);
+        rule(!venue.corporateAction().freezes(owed.assetId), ACTION_UNDER_WAY);
+        rule(debt > 0, ALREADY_SO);
+        rule(!isWrittenOff || debt <= AMOUNT_MAX - venue.accounts().balances().total(owed.assetId), BALANCE_OVERFLOW);
+        rule(isWrittenOff || hasAccount(payer) && !hasDebtor(payer) && debt <= available(payer), INSUFFICIENT_BALANCE);
+
+        return (result) ->
+        {
+            moves.put(owed, debt);
+            moves.put(payer, isWrittenOff ? 0 : -debt);
+            assertEquals(0, debt(owed));
         };
     }
 
@@ -450,6 +616,10 @@ final class FundingModel
     {
         final long lent = Math.max(0, amount - available(holding));
         final AccountStatus before = status(holding);
+        if (lent > 0)
+        {
+            debtors.add(owner(holding));
+        }
         rule(lent <= AMOUNT_MAX - venue.accounts().balances().total(holding.assetId) &&
             lent <= AMOUNT_MAX - venue.accounts().funds().debtMinorIn(holding.assetId), BALANCE_OVERFLOW);
 
@@ -467,10 +637,16 @@ final class FundingModel
         final PaymentStatus status = command.status();
         final String reference = command.reference();
         final List<PaymentStatus> life = List.of(PENDING, CREDITED, REVERSED);
-        final Row known = find(
-            (each) -> null == each.place && each.holding.assetId == holding.assetId && each.name.equals(reference));
+        final int namedId = given(command.custodianId());
+        final int payerId = payer(holding.assetId, namedId);
+        final Predicate<Row> isNamed =
+            (each) -> null == each.place && each.holding.assetId == holding.assetId && each.name.equals(reference);
+        final Predicate<Row> isOwn = (each) -> each.takerId == payerId || !isCustodian(each.takerId);
+        final Predicate<Row> isSame = (each) -> each.holding.equals(holding) && each.amount == command.amountMinor();
+        final Row known = Stream.of(isOwn.and(isSame), isSame.and((each) -> isOperator() && namedId <= 0), isOwn)
+            .map((fits) -> find(isNamed.and(fits))).filter(Objects::nonNull).findFirst().orElse(null);
         final Row row = null != known ? known : new Row(holding, command.amountMinor(), 0, reference, null);
-        needsCustodianOf(holding.assetId);
+        needsRightTo(row, namedId);
         needsAmount(command.amountMinor());
         needsText(reference);
         rule(life.contains(status), INVALID_STATUS);
@@ -483,11 +659,12 @@ final class FundingModel
         {
             return (result) -> assertEquals(row.id, result);
         }
-        final long delta = CREDITED == status ? row.amount : CREDITED == row.status ? -row.amount : 0;
-        rule(REVERSED == status || AccountStatus.CLOSED != status(holding), ACCOUNT_CLOSED);
+        final long delta = CREDITED == status ? row.amount : CREDITED == row.status ? -row.amountToday : 0;
+        rule(REVERSED == status || AccountStatus.CLOSED != status(holding) || row.amount <= debt(holding) ||
+            !isReconciled(holding.assetId), ACCOUNT_CLOSED);
         rule(delta <= AMOUNT_MAX - venue.accounts().balances().total(holding.assetId), BALANCE_OVERFLOW);
-        rule(!row.isBeforeSplit, DEPOSIT_BEFORE_SPLIT);
-        if (0 != delta)
+        needsVersion(holding.assetId, null == known && REVERSED != status ? given(command.assetVersion()) : 0);
+        if (CREDITED == status || CREDITED == row.status)
         {
             needsRoomInCustodiansDay(row, delta > 0);
         }
@@ -498,7 +675,7 @@ final class FundingModel
             assertEquals(result, (null == known ? make(row, result) : row).id);
             row.status = status;
             row.reference = reference;
-            row.takerId = sender.participantId();
+            row.takerId = null == known ? payerId : row.takerId;
             moves.put(holding, delta);
             movedByCustodians.add(moved(row, delta > 0, Math.abs(delta)));
             expectSuspension.run();
@@ -509,11 +686,38 @@ final class FundingModel
     private LongConsumer end(final EndReconciliationDecoder command)
     {
         final int assetId = command.assetId();
-        needsCustodianOf(assetId);
+        final Payer payer = new Payer(assetId, isOperator() ? given(command.custodianId()) : sender.participantId());
+        onlyFor(Role.OPERATOR, Role.CUSTODIAN);
+        rule(isOperator() || 0 == given(command.custodianId()), NOT_PERMITTED);
+        rule(0 == payer.id || payersEpochs.containsKey(payer), isOperator() ? UNKNOWN_PARTICIPANT : NOT_PERMITTED);
         isOffered(assetId);
-        rule(command.epoch() == venue.lineage().epoch(), NOT_RECONCILED);
+        rule(command.epoch() == epoch(), NOT_RECONCILED);
 
-        return (result) -> reconciledEpochs.put(assetId, venue.lineage().epoch());
+        return (result) ->
+        {
+            payersEpochs.replace(payer, epoch());
+            replacedWhileAwaited.removeIf((each) -> 0 == payer.id ? each.assetId == assetId : each.equals(payer));
+            if (0 == payer.id || !isDue(assetId, STAFF) && !awaitsCustodian(assetId))
+            {
+                reconciledEpochs.put(assetId, epoch());
+            }
+        };
+    }
+
+    private boolean isDue(final int assetId, final int payerId)
+    {
+        return payersEpochs.getOrDefault(new Payer(assetId, payerId), epoch()) != epoch();
+    }
+
+    private boolean awaitsPresentCustodian(final int assetId)
+    {
+        return custodianOf(assetId) >= 0 && !isReconciled(assetId) && isDue(assetId, custodianOf(assetId));
+    }
+
+    private boolean awaitsCustodian(final int assetId)
+    {
+        return awaitsPresentCustodian(assetId) ||
+            replacedWhileAwaited.stream().anyMatch((each) -> each.assetId == assetId);
     }
 
     private LongConsumer onboard(final OnboardTraderDecoder command)
@@ -588,26 +792,63 @@ final class FundingModel
             !isKilled(Scope.PARTICIPANT, connected.participantId()), PARTICIPANT_KILLED);
     }
 
-    private boolean isCustodianOf(final int assetId)
+    private boolean isOperator()
     {
-        return Role.CUSTODIAN != sender.role() ||
-            terms.containsKey(assetId) && terms.get(assetId).custodianId == sender.participantId();
+        return Role.OPERATOR == sender.role();
     }
 
-    private void needsCustodianOf(final int assetId)
+    private boolean isCustodian(final int id)
+    {
+        return null != venue.participants().get(id) && Role.CUSTODIAN == venue.participants().get(id).role();
+    }
+
+    private int custodianOf(final int assetId)
+    {
+        return terms.containsKey(assetId) ? terms.get(assetId).custodianId : -1;
+    }
+
+    private int epoch()
+    {
+        return venue.lineage().epoch();
+    }
+
+    private static int given(final int field)
+    {
+        return Integer.MIN_VALUE == field ? 0 : field;
+    }
+
+    private int payer(final int assetId, final int namedId)
+    {
+        final int id = 0 == namedId ? custodianOf(assetId) : namedId;
+        return isOperator() && id >= 0 ? id : sender.participantId();
+    }
+
+    private boolean mayBook(final Row row)
+    {
+        final int id = sender.participantId();
+        return isOperator() || id == row.takerId || id == custodianOf(row.holding.assetId) ||
+            replacedWhileAwaited.contains(new Payer(row.holding.assetId, id));
+    }
+
+    private void needsRightTo(final Row row, final int namedId)
     {
         onlyFor(Role.OPERATOR, Role.CUSTODIAN);
-        rule(isCustodianOf(assetId), NOT_PERMITTED);
+        rule(mayBook(row) && (isOperator() || 0 == namedId), NOT_PERMITTED);
+        rule(0 == namedId || STAFF == namedId || isCustodian(namedId), INVALID_ROLE);
     }
 
     private void needsRoomInCustodiansDay(final Row row, final boolean isIn)
     {
-        final Moved next = moved(row, isIn, 0);
-        final long[] today = movedByCustodians.stream()
+        rule(isOperator() ||
+            isWithin(terms.get(row.holding.assetId).custodianLimit, null == row.place ? row.amountToday : row.amount,
+            sameDay(moved(row, isIn, 0))), CUSTODIAN_DAY_LIMIT);
+    }
+
+    private long[] sameDay(final Moved next)
+    {
+        return movedByCustodians.stream()
             .filter((each) -> next.equals(new Moved(each.custodianId, each.assetId, each.day, each.isIn, 0)))
             .mapToLong(Moved::amount).toArray();
-        rule(Role.CUSTODIAN != sender.role() || isWithin(terms.get(next.assetId).custodianLimit, row.amount, today),
-            CUSTODIAN_DAY_LIMIT);
     }
 
     private Moved moved(final Row row, final boolean isIn, final long amount)
@@ -674,6 +915,7 @@ final class FundingModel
         assertEquals(null, find((each) -> each.id == id), "a payment's id is new");
         row.id = id;
         row.day = today();
+        row.epoch = epoch();
         payments.add(row);
         return row;
     }
@@ -685,7 +927,9 @@ final class FundingModel
 
     private Row withdrawal(final int ownerId, final String clientId)
     {
-        return find((each) -> null != each.place && each.place.ownerId == ownerId && each.name.equals(clientId));
+        return payments.stream()
+            .filter((each) -> null != each.place && each.place.ownerId == ownerId && each.name.equals(clientId))
+            .reduce((first, late) -> TAKEN == late.status || COMPLETED == late.status ? late : first).orElse(null);
     }
 
     private Row find(final Predicate<Row> fits)

@@ -1,10 +1,13 @@
 package io.gavel.engine;
 
 import io.gavel.engine.account.Ledger;
+import io.gavel.schema.AccountStatus;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.venue.Feature;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -20,6 +23,7 @@ final class PaymentTally
     private final Ledger ledger;
     private final Map<Long, PaymentStatus> statuses = new HashMap<>();
     private final Map<Long, Hold> holds = new HashMap<>();
+    private final Set<Integer> paidWhileClosed = new HashSet<>();
     private long changeId;
 
     private record Hold(int accountId, int assetId, long minor)
@@ -49,6 +53,24 @@ final class PaymentTally
     void addHolds(final long[] held)
     {
         holds.values().forEach((hold) -> held[ledger.find(hold.accountId, hold.assetId)] += hold.minor);
+    }
+
+    /** Notes a credit that comes late: a deposit while its asset waits after a restore, or a restatement's end. */
+    void noteLateCredit(final PaymentChangedDecoder event, final Venue venue)
+    {
+        final boolean isWaiting = venue.custody().asset(event.assetId()).reconciledEpoch != venue.lineage().epoch();
+        final boolean isLate = PaymentStatus.CREDITED == event.status() && isWaiting ||
+            PaymentStatus.TAKEN == event.previousStatus() && PaymentStatus.FAILED == event.status();
+        if (isLate && venue.behaviour().has(Feature.OWNED_PAYMENTS) &&
+            AccountStatus.CLOSED == venue.accounts().status((int)event.accountId()))
+        {
+            paidWhileClosed.add((int)event.accountId());
+        }
+    }
+
+    boolean wasPaidWhileClosed(final int accountId)
+    {
+        return paidWhileClosed.contains(accountId);
     }
 
     boolean holdsOn(final int accountId)

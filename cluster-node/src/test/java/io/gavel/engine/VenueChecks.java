@@ -254,7 +254,11 @@ public final class VenueChecks
                 isMoved = true;
             }
             case PaymentChangedDecoder.TEMPLATE_ID ->
-                payments.onChanged(new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            {
+                final var change = new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                payments.onChanged(change);
+                payments.noteLateCredit(change, venue);
+            }
             case FeeAccountSetDecoder.TEMPLATE_ID ->
                 feeAccount = feeAccountSet.wrapAndApplyHeader(buffer, offset, header).accountId();
             default ->
@@ -295,7 +299,8 @@ public final class VenueChecks
         for (int account = 1; account <= venue.accounts().count(); account++)
         {
             assertTrue(AccountStatus.CLOSED != venue.accounts().status(account) || venue.accounts().isEmpty(account) ||
-                payments.holdsOn(account), "a closed account has nothing but a restated withdrawal");
+                payments.holdsOn(account) || payments.wasPaidWhileClosed(account),
+                "a closed account has nothing but payments that were booked late");
         }
         checkTimer(!venue.corporateAction().isUnderWay, Timers.CORPORATE_ACTION);
         checkTimer(0 == venue.markets().steps().size(), Timers.GROUP_STEPS);
