@@ -4,6 +4,7 @@ import io.gavel.engine.ReportedBank;
 import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
+import io.gavel.schema.SettleDebtEncoder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import static io.gavel.client.transport.Message.message;
 import static io.gavel.engine.ReportedVenue.USD;
 import static io.gavel.schema.PaymentStatus.CREDITED;
 import static io.gavel.schema.PaymentStatus.FAILED;
@@ -30,6 +32,12 @@ class BankStatementsTest extends FundedMarket
     private static final String ROWS = "|in,3000|out,-110.70|run,-100";
 
     private long withdrawalId;
+
+    @Override
+    protected int behaviour()
+    {
+        return 12;
+    }
 
     @BeforeEach
     void pay()
@@ -213,13 +221,28 @@ class BankStatementsTest extends FundedMarket
     @Test
     void shouldCompareEachCustodianByItself() throws IOException
     {
-        new ReportedBank(venue, "next").keep(USD, 0).deposit("wire", BOB, USD, 500, CREDITED);
-        final String ofNext = "Reference,Amount (USD)|wire,5|Balance,5";
+        new ReportedBank(venue, "next").keep(USD, 0).deposit("in", BOB, USD, 500, CREDITED);
+        final String ofNext = "Reference,Amount (USD)|in,5|Balance,5";
 
         assertEquals("", compare("Reference,Amount (USD)" + ROWS + "|Balance,2789.30", "custodian", "bank"));
         assertEquals("", compare(ofNext, "custodian", "next"));
         assertEquals("MISSING_AT_VENUE", compare(ofNext + "|out,-110.70", "custodian", "next"));
-        assertEquals("", compare("Reference,Amount (USD)|wire,5" + ROWS, "custodian", "bank,next"));
+        assertEquals("", compare("Reference,Amount (USD)|in,5" + ROWS, "custodian", "bank,next"));
+    }
+
+    @Test
+    void shouldWantTheMoneyOfADebtThatWasWrittenOff() throws IOException
+    {
+        venue.transfer(ALICE, ALICES_OTHER, USD, 100_000);
+        bank.deposit("in", ALICE, USD, 300_000, REVERSED);
+        final String file = "Reference,Amount,Kind|Opening balance,0" + ROWS + "|in,-3000";
+        assertFinds("", file);
+
+        venue.command(message(new SettleDebtEncoder()).accountId(ALICE).assetId(USD).writeOff((short)1).why("lost"));
+        assertFinds("OTHER_BALANCE", file);
+        assertFinds("", file + "|,215.20,manual");
+        final String debts = ReportedLedger.lines(ledger.rows(Kind.STATEMENT, "account", "1"), "kind", "debt");
+        assertTrue(debts.endsWith("TRANSFER 1215.20\nDEBT_PAID 215.20\nDEPOSIT 215.20\nDEBT_PAID\nCLOSING\n"), debts);
     }
 
     @Test

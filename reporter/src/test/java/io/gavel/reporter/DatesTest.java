@@ -86,11 +86,12 @@ class DatesTest extends SmallMarket
         "2008-03-10T23:59, 2009-03-10T23:59, short", "2008-03-10T23:59, 2009-03-11T00:00, long",
         "2008-02-29T12:00, 2009-02-28T12:00, short", "2008-02-29T12:00, 2009-03-01T12:00, long",
         "2008-02-28T12:00, 2009-02-28T12:00, short", "2008-02-28T12:00, 2009-03-01T12:00, long",
-        "2011-02-28T12:00, 2012-02-29T12:00, short", "2011-02-28T12:00, 2012-03-01T12:00, long"})
+        "2011-02-28T12:00, 2012-02-29T12:00, short", "2011-02-28T12:00, 2012-03-01T12:00, long",
+        "2008-03-10T12:00, 2009-03-10T18:00, short", "2008-03-10T18:00, 2009-03-11T12:00, long"})
     void shouldCountAYearFromTheDayAfterThePurchase(final String bought, final String sold, final String term)
         throws IOException
     {
-        venue.setRoll("00:00", NEW_YORK);
+        venue.setRoll("17:00", NEW_YORK);
         at(bought, NEW_YORK);
         aliceBuys(1, 1_000);
         at(sold, NEW_YORK);
@@ -133,20 +134,6 @@ class DatesTest extends SmallMarket
         at("2009-02-01T12:00", NEW_YORK);
         venue.setRoll(roll, SYDNEY);
         assertEquals(time.substring(0, 10) + "\n", lines(Kind.TAX, "year", year, "date_sold"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2008-03-10T12:00, 2009-03-10T18:00, short", "2008-03-10T18:00, 2009-03-11T12:00, long"})
-    void shouldCountTheHoldingPeriodByTheCalendar(final String bought, final String sold, final String term)
-        throws IOException
-    {
-        venue.setRoll("17:00", NEW_YORK);
-        at(bought, NEW_YORK);
-        aliceBuys(1, 1_000);
-        at(sold, NEW_YORK);
-        aliceSells(1, 1_000);
-
-        assertEquals(term + "\n", lines(Kind.TAX, "to", "today", "term"));
     }
 
     @ParameterizedTest
