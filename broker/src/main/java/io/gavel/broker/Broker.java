@@ -2,6 +2,7 @@ package io.gavel.broker;
 
 import io.gavel.broker.books.Books;
 import io.gavel.broker.books.CorporateActions;
+import io.gavel.broker.books.Ledger;
 import io.gavel.broker.books.Requests;
 import io.gavel.broker.store.Database;
 import io.gavel.broker.venue.Dealer;
@@ -74,11 +75,18 @@ public final class Broker implements AutoCloseable
         return request(requests -> requests.move(Entry.Kind.DEPOSIT, customerId, key, asset, amount));
     }
 
-    /** Debits what a customer has available. The staff's keys are apart from the customer's own. */
+    /** Debits what a customer without debts has available. The staff's keys are apart from the customer's own. */
     public CompletableFuture<Entry> withdraw(
         final long customerId, final String key, final String asset, final BigDecimal amount)
     {
         return request(requests -> requests.move(Entry.Kind.WITHDRAWAL, customerId, key, asset, amount));
+    }
+
+    /** Has the house bear an amount that a customer owes. */
+    public CompletableFuture<Entry> writeOff(
+        final long customerId, final String key, final String asset, final BigDecimal amount)
+    {
+        return request(requests -> requests.writeOff(customerId, key, asset, amount));
     }
 
     /** Stores an order with its hold. It is sent afterwards, and expires if it reaches no venue within a minute. */
@@ -158,6 +166,20 @@ public final class Broker implements AutoCloseable
     public List<Balance> balances(final long account)
     {
         return list(Balance.class, "SELECT * FROM balances WHERE account = ? ORDER BY asset", account);
+    }
+
+    /** What a customer owes the house, by symbol. What the customer gets of an asset pays the debt in it first. */
+    public Map<String, BigDecimal> debts(final long customerId)
+    {
+        return database.read(sql -> Ledger.debts(sql, customerId));
+    }
+
+    /** The customers who have debts. */
+    public List<Customer> debtors(final long beforeId, final int limit)
+    {
+        return list(Customer.class, """
+            SELECT * FROM customers WHERE customer_id IN (SELECT account FROM balances WHERE debt <> '0')
+            AND customer_id < ? ORDER BY customer_id DESC LIMIT ?""", beforeId, page(limit));
     }
 
     public Optional<Order> order(final long customerId, final long orderId)

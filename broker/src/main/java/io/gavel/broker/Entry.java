@@ -21,9 +21,11 @@ public record Entry(
     public enum Kind
     {
         DEPOSIT, WITHDRAWAL, TRADE, FEE, BUST, CORRECTION, SPLIT, DIVIDEND, RENAME,
-        /** The house advanced what a customer owed and did not have. */
+        /** The house advanced what a customer owed and did not have. Below zero, the customer paid it back. */
         SHORTFALL,
         /** The house took over what the suspense account had. */
-        RELEASE
+        RELEASE,
+        /** The house gave up what a customer owed. */
+        WRITE_OFF
     }
 }

@@ -31,6 +31,7 @@ class FrozenFilesTest
         "broker/" + FROZEN + "/format-2",
         "broker/" + FROZEN + "/format-3",
         "broker/" + FROZEN + "/format-4",
+        "broker/" + FROZEN + "/format-5",
         "client-gateway/" + FROZEN + "/113992e2",
         "client-gateway/" + FROZEN + "/12bf51e5",
         "client-gateway/" + FROZEN + "/2c664aef",

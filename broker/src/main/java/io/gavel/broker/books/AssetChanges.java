@@ -144,12 +144,24 @@ public final class AssetChanges
         {
             final BigDecimal held = books.ledger.balance(customerId, from.assetId()).balance();
             move(customerId, Balance.HOUSE, held, from, to);
+            moveDebt(customerId, from.assetId(), to.assetId());
             if (held.signum() > 0 && !from.symbol().equals(to.symbol()))
             {
                 books.notify(customerId, Notification.Kind.RENAME, 0,
                     "Your " + Books.text(held) + " " + from.symbol() + " are now called " + to.symbol());
             }
         });
+    }
+
+    private void moveDebt(final long customerId, final long fromId, final long toId)
+    {
+        if (fromId != toId)
+        {
+            final Ledger.Cause cause = new Ledger.Cause(Entry.Kind.RENAME, Balance.HOUSE, 0, 0);
+            final BigDecimal debt = books.ledger.debt(customerId, fromId);
+            books.ledger.settle(cause, customerId, fromId, debt);
+            books.ledger.settle(cause, customerId, toId, debt.negate());
+        }
     }
 
     // A new symbol alone makes two entries too, so that a customer's entries add up under each symbol.

@@ -219,7 +219,7 @@ public final class CorporateActions
             books.orders.holdNewShares(terms);
         }
         books.ledger.forEachHolder(assetId, customerId -> books.entitlements.entitle(action, List.of(), customerId,
-            books.ledger.balance(customerId, assetId).balance().subtract(later.getOrDefault(customerId, ZERO))));
+            books.ledger.position(customerId, assetId).subtract(later.getOrDefault(customerId, ZERO))));
         if (!terms.isSplit())
         {
             transferredAfter(time.plus(CLOCK_SLACK), assetId)
@@ -271,13 +271,14 @@ public final class CorporateActions
         return later;
     }
 
-    /** The customers' deposits and withdrawals. It reads only the entries after that time. */
+    /** The customers' deposits, withdrawals and write-offs. It reads only the entries after that time. */
     private List<Move> transferredAfter(final Instant time, final long assetId)
     {
         return books.now.isAfter(time) ? books.sql.list(Move.class, """
             SELECT account, amount FROM entries WHERE entry_id >
             COALESCE((SELECT entry_id FROM entries WHERE booked_at <= ? ORDER BY entry_id DESC LIMIT 1), 0)
-            AND asset_id = ? AND account + 0 > 0 AND kind IN ('DEPOSIT', 'WITHDRAWAL')""", time, assetId) : List.of();
+            AND asset_id = ? AND account + 0 > 0 AND kind IN ('DEPOSIT', 'WITHDRAWAL', 'WRITE_OFF')""",
+            time, assetId) : List.of();
     }
 
     private boolean isMade(final Action action)

@@ -28,7 +28,8 @@ final class Entitlements
     /**
      * One customer's part in an action.
      *
-     * @param quantity below zero where he bought after the action at one venue, and sold before it at another.
+     * @param quantity below zero where he owes shares, or bought after the action at one venue and sold before it at
+     *                 another.
      * @param shares   that a split has added, or below zero taken.
      */
     record Claim(long actionId, long customerId, BigDecimal quantity, BigDecimal shares, BigDecimal cash)
@@ -155,6 +156,11 @@ final class Entitlements
     private String dividendText(
         final Terms terms, final String venue, final BigDecimal quantity, final BigDecimal cash, final boolean isWhole)
     {
+        if (cash.signum() < 0 && quantity.signum() < 0)
+        {
+            return "A dividend cost you " + amount(cash.negate(), terms.cashAssetId()) + ", as you owed " +
+                amount(quantity.negate(), terms.assetId());
+        }
         if (cash.signum() < 0)
         {
             return "A dividend took back " + amount(cash.negate(), terms.cashAssetId()) + ", as your trades leave " +

@@ -6,11 +6,14 @@ import io.gavel.broker.LedgerAsset;
 import io.gavel.broker.Notification;
 import io.gavel.broker.RefusedException;
 import io.gavel.broker.store.Rows;
+import io.gavel.broker.store.Sql;
 import io.gavel.broker.store.Table;
 
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 import static java.math.BigDecimal.ZERO;
@@ -18,7 +21,7 @@ import static java.math.BigDecimal.ZERO;
 /**
  * Balances, and the entries that move them. The omnibus accounts are what the firm has, and the others what it owes.
  * Invariant: in each asset, customers, house and suspense account add up to the omnibus accounts.
- * No customer is below zero.
+ * No customer is below zero: what one lacks is a debt. Who has a debt in an asset has no balance in it.
  */
 public final class Ledger
 {
@@ -33,8 +36,8 @@ public final class Ledger
     {
     }
 
-    /** A balance, whose symbol follows the asset's. */
-    record Holding(Balance balance, long assetId)
+    /** A balance, whose symbol follows the asset's. The debt is what the house has advanced to a customer. */
+    record Holding(Balance balance, long assetId, BigDecimal debt)
     {
     }
 
@@ -50,8 +53,39 @@ public final class Ledger
 
     Balance balance(final long account, final long assetId)
     {
-        return books.sql.rows(BALANCES).find(account, assetId).map(Holding::balance)
-            .orElseGet(() -> new Balance(account, books.assets.get(assetId).symbol(), ZERO, ZERO));
+        return holding(account, assetId).balance;
+    }
+
+    BigDecimal debt(final long account, final long assetId)
+    {
+        return holding(account, assetId).debt;
+    }
+
+    /** The balance less the debt. */
+    BigDecimal position(final long account, final long assetId)
+    {
+        return balance(account, assetId).balance().subtract(debt(account, assetId));
+    }
+
+    /** What a customer owes, by symbol. */
+    public static Map<String, BigDecimal> debts(final Sql sql, final long customerId)
+    {
+        final Map<String, BigDecimal> debts = new TreeMap<>();
+        sql.list(Holding.class, "SELECT * FROM balances WHERE account = ? AND debt <> '0'", customerId)
+            .forEach(each -> debts.merge(each.balance.asset(), each.debt, BigDecimal::add));
+
+        return debts;
+    }
+
+    void requireNoDebt(final long customerId)
+    {
+        final List<String> debts = debts(books.sql, customerId).entrySet().stream()
+            .map(each -> Books.text(each.getValue()) + " " + each.getKey()).toList();
+        if (!debts.isEmpty())
+        {
+            throw new RefusedException(RefusedException.Code.INSUFFICIENT_FUNDS,
+                "nothing can be withdrawn while the customer owes " + String.join(" and ", debts));
+        }
     }
 
     /** Visits the customers who have ever had an asset. */
@@ -116,13 +150,7 @@ public final class Ledger
             final BigDecimal lacking = amount.negate().subtract(before.balance());
             if (lacking.signum() > 0)
             {
-                post(new Cause(Entry.Kind.SHORTFALL, Balance.HOUSE, cause.orderId, 0), account, asset, lacking);
-                final String debt = Books.text(lacking) + " " + asset.symbol() + " after a " +
-                    cause.kind.name().toLowerCase(Locale.ROOT);
-                books.notify(account, Notification.Kind.SHORTFALL, cause.orderId, "You owe us " + debt);
-                books.incident("customer " + account + " owes " + debt + ", which the house has advanced. The name " +
-                    "is " + books.sql.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", account)
-                    .get(0));
+                advance(cause, account, asset, lacking);
             }
             if (before.held().signum() > 0 && before.available().add(amount).signum() < 0)
             {
@@ -132,7 +160,42 @@ public final class Ledger
         post(cause, account, asset, amount);
     }
 
+    private void advance(final Cause cause, final long account, final LedgerAsset asset, final BigDecimal lacking)
+    {
+        final String debt = Books.text(addDebt(cause, account, asset, lacking)) + " " + asset.symbol() + " after a " +
+            cause.kind.name().toLowerCase(Locale.ROOT);
+        books.notify(account, Notification.Kind.SHORTFALL, cause.orderId, "You owe us " + debt);
+        books.incident("customer " + account + " owes " + debt + ", which the house has advanced. The name is " +
+            books.sql.rows(Books.CUSTOMERS).get(account).name());
+    }
+
+    /** Books an amount. What a customer gets pays a debt in that asset first, by a second entry. */
     Entry post(final Cause cause, final long account, final LedgerAsset asset, final BigDecimal amount)
+    {
+        final Entry entry = append(cause, account, asset, amount);
+        final BigDecimal repaid = amount.min(debt(account, asset.assetId()));
+        if (repaid.signum() > 0)
+        {
+            final BigDecimal left = addDebt(cause, account, asset, repaid.negate());
+            books.notify(account, Notification.Kind.SHORTFALL, cause.orderId,
+                "Your debt fell by " + Books.text(repaid) + " to " + Books.text(left) + " " + asset.symbol());
+        }
+
+        return entry;
+    }
+
+    /** The house advances an amount, or gets one below zero back. Returns the debt afterwards. */
+    private BigDecimal addDebt(final Cause cause, final long account, final LedgerAsset asset, final BigDecimal amount)
+    {
+        append(new Cause(Entry.Kind.SHORTFALL, Balance.HOUSE, cause.orderId, 0), account, asset, amount);
+        final Rows<Holding> rows = books.sql.rows(BALANCES);
+        final Holding old = rows.get(account, asset.assetId());
+
+        // Queries compare the text with '0'.
+        return rows.put(new Holding(old.balance, old.assetId, old.debt.add(amount).stripTrailingZeros())).debt;
+    }
+
+    private Entry append(final Cause cause, final long account, final LedgerAsset asset, final BigDecimal amount)
     {
         change(cause.contra, asset, cause.contra == Balance.HOUSE ? amount.negate() : amount, ZERO);
         final BigDecimal balance = change(account, asset, amount, ZERO).balance();
@@ -150,6 +213,12 @@ public final class Ledger
         }
     }
 
+    private Holding holding(final long account, final long assetId)
+    {
+        return books.sql.rows(BALANCES).find(account, assetId).orElseGet(
+            () -> new Holding(new Balance(account, books.assets.get(assetId).symbol(), ZERO, ZERO), assetId, ZERO));
+    }
+
     private List<Long> holders(final long assetId, final long afterId, final int limit)
     {
         return books.sql.list(Long.class,
@@ -159,13 +228,14 @@ public final class Ledger
 
     private Balance change(final long account, final LedgerAsset asset, final BigDecimal amount, final BigDecimal held)
     {
-        final Balance before = balance(account, asset.assetId());
+        final Holding old = holding(account, asset.assetId());
+        final Balance before = old.balance;
         final Balance after =
             new Balance(account, asset.symbol(), before.balance().add(amount), before.held().add(held));
         if (after.held().signum() < 0 || account > 0 && after.balance().signum() < 0)
         {
             throw new IllegalStateException("a balance would fall below zero: " + after);
         }
-        return books.sql.rows(BALANCES).put(new Holding(after, asset.assetId())).balance;
+        return books.sql.rows(BALANCES).put(new Holding(after, asset.assetId(), old.debt)).balance;
     }
 }

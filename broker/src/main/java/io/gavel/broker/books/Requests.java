@@ -70,12 +70,31 @@ public final class Requests
             final boolean isDeposit = kind == Entry.Kind.DEPOSIT;
             if (!isDeposit)
             {
+                books.ledger.requireNoDebt(customerId);
                 books.ledger.requireAvailable(customerId, named.assetId(), amount);
             }
             books.notify(customerId, isDeposit ? Notification.Kind.DEPOSIT : Notification.Kind.WITHDRAWAL, 0,
                 (isDeposit ? "Deposited " : "Withdrew ") + what);
             return books.ledger.post(
                 new Ledger.Cause(kind, Balance.HOUSE, 0, 0), customerId, named, isDeposit ? amount : amount.negate());
+        });
+    }
+
+    /** Has the house bear a part of a customer's debt, or all of it. */
+    public Entry writeOff(final long customerId, final String key, final String asset, final BigDecimal asked)
+    {
+        require(asset, SYMBOL, "asset: expected a symbol");
+        final BigDecimal amount = positive("amount", asked);
+        books.ledger.requireCustomer(customerId);
+
+        return entry(-customerId, key, "WRITE_OFF " + Books.text(amount) + " " + asset, asset, amount, named ->
+        {
+            final BigDecimal debt = books.ledger.debt(customerId, named.assetId());
+            RefusedException.require(
+                amount.compareTo(debt) <= 0, "amount: the customer owes " + Books.text(debt) + " " + asset);
+
+            return books.ledger.post(
+                new Ledger.Cause(Entry.Kind.WRITE_OFF, Balance.HOUSE, 0, 0), customerId, named, amount);
         });
     }
 

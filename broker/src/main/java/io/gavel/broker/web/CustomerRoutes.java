@@ -58,7 +58,7 @@ final class CustomerRoutes
 
     private Object balances(final Call call)
     {
-        return Map.of("items", Documents.Holding.of(broker.balances(call.customerId())));
+        return Map.of("items", Documents.Holding.of(broker, call.customerId()));
     }
 
     private Object place(final Call call)

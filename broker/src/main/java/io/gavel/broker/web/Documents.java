@@ -1,13 +1,14 @@
 package io.gavel.broker.web;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.gavel.broker.Balance;
+import io.gavel.broker.Broker;
 import io.gavel.broker.Entry;
 import io.gavel.broker.FormerSymbol;
 import io.gavel.broker.Instrument;
 import io.gavel.broker.LedgerAsset;
 import io.gavel.broker.Order;
 import io.gavel.broker.OrderRequest;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -21,12 +22,14 @@ final class Documents
     {
     }
 
-    record Holding(String asset, BigDecimal balance, BigDecimal held, BigDecimal available)
+    record Holding(String asset, BigDecimal balance, BigDecimal held, BigDecimal available, BigDecimal debt)
     {
-        static List<Holding> of(final List<Balance> balances)
+        static List<Holding> of(final Broker broker, final long account)
         {
-            return balances.stream()
-                .map(each -> new Holding(each.asset(), each.balance(), each.held(), each.available())).toList();
+            final Map<String, BigDecimal> debts = broker.debts(account);
+
+            return broker.balances(account).stream().map(each -> new Holding(each.asset(), each.balance(), each.held(),
+                each.available(), debts.getOrDefault(each.asset(), BigDecimal.ZERO))).toList();
         }
     }
 

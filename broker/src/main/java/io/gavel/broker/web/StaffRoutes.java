@@ -1,20 +1,23 @@
 package io.gavel.broker.web;
 
-import static io.gavel.broker.web.Route.Caller.STAFF;
-import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.POST;
-import static io.javalin.http.HandlerType.PUT;
-
 import io.gavel.broker.Balance;
 import io.gavel.broker.BookedAction;
 import io.gavel.broker.Broker;
 import io.gavel.broker.Customer;
+import io.gavel.broker.Entry;
 import io.gavel.broker.Incident;
 import io.gavel.broker.Notice;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.broker.web.Route.Caller.STAFF;
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.POST;
+import static io.javalin.http.HandlerType.PUT;
 
 /** What the firm's staff does, with the staff's secret. */
 final class StaffRoutes
@@ -33,6 +36,11 @@ final class StaffRoutes
     {
     }
 
+    private interface Movement
+    {
+        CompletableFuture<Entry> book(long customerId, String key, String asset, BigDecimal amount);
+    }
+
     StaffRoutes(final Broker broker, final Logons logons, final Reconciler reconciler)
     {
         this.broker = broker;
@@ -44,12 +52,15 @@ final class StaffRoutes
     {
         return List.of(
             new Route(STAFF, POST, "/v1/staff/customers", this::open),
-            new Route(STAFF, GET, CUSTOMER_PATH, this::account),
+            new Route(STAFF, GET, CUSTOMER_PATH, call -> account(customer(call))),
             new Route(STAFF, PUT, CUSTOMER_PATH + "/password",
                 call -> logons.setPassword(customer(call).customerId(), call.body("password").text("password"))),
             new Route(STAFF, POST, CUSTOMER_PATH + "/tokens", call -> logons.issue(customer(call))),
-            new Route(STAFF, POST, CUSTOMER_PATH + "/deposits", this::deposit),
-            new Route(STAFF, POST, CUSTOMER_PATH + "/withdrawals", this::withdraw),
+            new Route(STAFF, POST, CUSTOMER_PATH + "/deposits", call -> move(call, broker::deposit)),
+            new Route(STAFF, POST, CUSTOMER_PATH + "/withdrawals", call -> move(call, broker::withdraw)),
+            new Route(STAFF, POST, CUSTOMER_PATH + "/write-offs", call -> move(call, broker::writeOff)),
+            new Route(STAFF, GET, "/v1/staff/debtors",
+                call -> call.page(broker::debtors, Customer::customerId, this::account), "before", "limit"),
             new Route(STAFF, POST, "/v1/staff/notices", this::bookNotice),
             new Route(STAFF, GET, "/v1/staff/corporate-actions",
                 call -> call.page(broker::corporateActions, BookedAction::actionId, each -> each), "before", "limit"),
@@ -73,26 +84,17 @@ final class StaffRoutes
             .thenApply(customer -> new Account(customer.customerId(), customer.name(), List.of()));
     }
 
-    private Object account(final Call call)
+    private Account account(final Customer customer)
     {
-        final Customer customer = customer(call);
-        return new Account(
-            customer.customerId(), customer.name(), Documents.Holding.of(broker.balances(customer.customerId())));
+        return new Account(customer.customerId(), customer.name(), Documents.Holding.of(broker, customer.customerId()));
     }
 
-    private Object deposit(final Call call)
+    private Object move(final Call call, final Movement movement)
     {
         final Body body = call.body("asset", "amount");
-        return broker
-            .deposit(customer(call).customerId(), call.idempotencyKey(), body.text("asset"), body.decimal("amount"))
-            .thenApply(Documents.LedgerLine::of);
-    }
 
-    private Object withdraw(final Call call)
-    {
-        final Body body = call.body("asset", "amount");
-        return broker
-            .withdraw(customer(call).customerId(), call.idempotencyKey(), body.text("asset"), body.decimal("amount"))
+        return movement
+            .book(customer(call).customerId(), call.idempotencyKey(), body.text("asset"), body.decimal("amount"))
             .thenApply(Documents.LedgerLine::of);
     }
 
@@ -123,8 +125,8 @@ final class StaffRoutes
     {
         final List<Omnibus> venues = new ArrayList<>();
         broker.venueStates().forEach((venue, state) -> venues.add(new Omnibus(venue, state, broker.omnibus(venue))));
-        return Map.of("house", Documents.Holding.of(broker.balances(Balance.HOUSE)),
-            "suspense", Documents.Holding.of(broker.balances(Balance.SUSPENSE)), "venues", venues);
+        return Map.of("house", Documents.Holding.of(broker, Balance.HOUSE),
+            "suspense", Documents.Holding.of(broker, Balance.SUSPENSE), "venues", venues);
     }
 
     private Customer customer(final Call call)

@@ -70,7 +70,8 @@ function row(text, detail, ...buttons) {
 
 /** How each list shows an item. @type {Record<string, (item: any) => HTMLElement>} */
 const lists = {
-  balances: (each) => row(`${each.balance} ${each.asset}`, each.held === '0' ? '' : `${each.held} held for orders`),
+  balances: (each) => row(each.debt === '0' ? `${each.balance} ${each.asset}` : `You owe ${each.debt} ${each.asset}`,
+    each.held === '0' ? '' : `${each.held} held for orders`),
   notifications: (each) => row(each.text, local(each.time)),
   ledger: (each) => row(`${each.amount} ${each.asset}, ${words(each.kind)}`, `${local(each.time)}, balance ${each.balance}`),
   orders: (order) => row(

@@ -33,7 +33,8 @@ class HistoriesTest
     private static final int STEPS = 60;
     private static final int WITH_GATEWAYS_EVERY = 4;
     private static final Set<String> COMMON_STEPS =
-        Set.of("trade", "trade between two venues' actions", "split", "dividend", "rename", "stop");
+        Set.of("trade", "trade between two venues' actions", "split", "dividend", "rename", "stop",
+        "action on a debt", "withdrawal of a debtor");
     private static final Set<String> RARE_STEPS = Set.of("delisting", "bust", "correction", "order into a split");
 
     private final Map<String, Integer> counts = new TreeMap<>();

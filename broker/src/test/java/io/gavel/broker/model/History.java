@@ -112,6 +112,7 @@ final class History
             books.addCash(customers.get(i), "EUR", BigDecimal.valueOf(1000));
         }
         check();
+        fallIntoDebt(any(companies));
         for (int i = 0; i < steps; i++)
         {
             step(random.nextInt(100), any(places));
@@ -167,7 +168,7 @@ final class History
         }
         else
         {
-            check();
+            fallIntoDebt(any(companies));
         }
     }
 
@@ -218,6 +219,10 @@ final class History
 
     private void announce(final Company company, final Action action)
     {
+        if (books.owedTo(debtor(), companies).getOrDefault(company.symbol, BigDecimal.ZERO).signum() < 0)
+        {
+            note("action on a debt", company.symbol);
+        }
         company.actions.add(action);
         events.add(place ->
         {
@@ -350,6 +355,43 @@ final class History
             () -> "it counts old shares: " + order);
     }
 
+    /** The last customer buys shares and takes all out, unless he has a debt. Then his trade is amended. */
+    private void fallIntoDebt(final Company company)
+    {
+        check();
+        if (!company.isListed)
+        {
+            return;
+        }
+        final Place home = places.get(0);
+        final BigDecimal price = BigDecimal.valueOf(9000 + log.size(), 2);
+        orders.put(price, new Placed(firm.place(debtor(), Side.BUY, 8, company.symbol, price.toPlainString()), null));
+        sweep(home);
+        check();
+        firm.broker.balances(debtor()).stream()
+            .filter(each -> each.asset().equals(company.symbol) && each.available().signum() > 0)
+            .filter(each -> withdraw(each.asset(), each.available()))
+            .forEach(each -> books.addShares(debtor(), company, company.actions.size(), -each.available().longValue()));
+        home.trades.stream().filter(trade -> trade.price.compareTo(price) == 0).findFirst()
+            .ifPresent(trade -> amend(home, trade));
+    }
+
+    /** Returns whether it was done, which it must be unless the naive books show a debt. */
+    private boolean withdraw(final String symbol, final BigDecimal amount)
+    {
+        final boolean owes = books.owedTo(debtor(), companies).values().stream().anyMatch(each -> each.signum() < 0);
+        note(owes ? "withdrawal of a debtor" : "withdrawal", amount + " " + symbol);
+        assertEquals(owes, firm.broker.withdraw(debtor(), firm.key(), symbol, amount)
+            .handle((entry, failure) -> failure != null).join(), "whether it is refused");
+
+        return !owes;
+    }
+
+    private long debtor()
+    {
+        return customers.get(customers.size() - 1);
+    }
+
     /** The street takes some of what rests at a venue, in each of its instruments. */
     private void sweep(final Place place)
     {
@@ -383,7 +425,7 @@ final class History
         note(place.eras.get(company) < company.actions.size() ? "trade between two venues' actions" : "trade",
             place.venue.name + " " + report.symbol() + " " + trade);
         book(place, trade, 1);
-        if (trade.customerId != customers.get(customers.size() - 1) && assetIds.containsKey(company))
+        if (assetIds.containsKey(company))
         {
             place.trades.add(trade);
         }
@@ -392,11 +434,15 @@ final class History
     /** Busts or corrects an earlier trade, unless the venue no longer allows it. */
     private void amend(final Place place)
     {
-        if (place.trades.isEmpty())
+        if (!place.trades.isEmpty())
         {
-            return;
+            amend(place, any(place.trades));
         }
-        final Trade old = place.trades.remove(random.nextInt(place.trades.size()));
+    }
+
+    private void amend(final Place place, final Trade old)
+    {
+        place.trades.remove(old);
         final String symbol = place.symbols.get(old.company);
         final boolean isSharded = place.venue.sandbox.shardCount() > 1;
         final boolean isBust = random.nextBoolean() || !place.listed.contains(symbol);
@@ -436,14 +482,19 @@ final class History
         {
             assertHeard();
             customers.forEach(customerId -> assertEquals(RestartingBroker.text(books.owedTo(customerId, companies)),
-                firm.holdings(customerId), "customer " + customerId));
+                firm.positions(customerId), "customer " + customerId));
         });
         assertTrue(firm.broker.corporateActions(Long.MAX_VALUE, Broker.PAGE_MAX).stream()
             .allMatch(action -> Set.copyOf(action.venues().values()).equals(Set.of(BookedAction.State.MADE))));
         // Without a gateway, nothing explains the shares that the firm gets at a listing.
         if (places.stream().allMatch(place -> place.venue.settings().gateway() != null))
         {
-            assertEquals("", firm.incidents() + firm.holdings(Balance.SUSPENSE));
+            assertEquals("", firm.incidents().replaceAll("customer " + debtor() + " owes .*\n?", "") +
+                firm.holdings(Balance.SUSPENSE));
+        }
+        if (withdraw("USD", BigDecimal.ONE))
+        {
+            books.addCash(debtor(), "USD", BigDecimal.ONE.negate());
         }
         companies.stream().filter(company -> !assetIds.containsKey(company)).forEach(this::deposit);
     }

@@ -285,6 +285,59 @@ class OwedTest
         assertEquals("ACME 90, USD 1000000000", firm.holdings(Balance.HOUSE));
     }
 
+    @Test
+    void shouldLetADebtFollowSplitsDividendsAndSymbols()
+    {
+        final long debtor = oweTenShares();
+
+        home.split("ACME", 2, 1);
+        assertPositions(debtor, "ACME -20, USD 1000");
+        firm.stop();
+        home.dividend("ACME", "1", "USD");
+        home.dividend("ACME", "0.5", "EUR");
+        home.rename("ACME", "APEX");
+        assertPositions(debtor, "APEX -20, EUR -10, USD 980");
+        // Of the seventh share he owes two thirds, so he is paid for the other third.
+        home.split("APEX", 1, 3);
+        assertPositions(debtor, "APEX -7, EUR -10, USD 1013.33");
+    }
+
+    @Test
+    void shouldKeepADebtorsMoneyUntilTheDebtIsPaidOrWrittenOff()
+    {
+        final long debtor = oweTenShares();
+        firm.deposit(debtor, "ACME 3");
+        trade(debtor, Side.BUY, 6);
+
+        assertEquals("nothing can be withdrawn while the customer owes 1 ACME", assertThrows(CompletionException.class,
+            firm.broker.withdraw(debtor, "out", "USD", BigDecimal.TEN)::join).getCause().getMessage());
+        assertEquals(debtor, firm.broker.debtors(Long.MAX_VALUE, 1).get(0).customerId());
+        assertEquals(firm.broker.writeOff(debtor, "rest", "ACME", BigDecimal.ONE).join().entryId(),
+            firm.broker.writeOff(debtor, "rest", "ACME", BigDecimal.ONE).join().entryId());
+        firm.broker.withdraw(debtor, "out", "USD", BigDecimal.TEN).join();
+
+        assertPositions(debtor, "USD 390");
+        assertEquals(List.of(), firm.broker.debtors(Long.MAX_VALUE, 1));
+    }
+
+    private long oweTenShares()
+    {
+        home.list("ACME", null, 100);
+        final long customer = start().customer("USD 1000");
+        final long matchId = trade(customer, Side.BUY, 10);
+        firm.broker.withdraw(customer, firm.key(), "ACME", BigDecimal.TEN).join();
+        ListingVenue.accepted(home.operator.ledger().bustTrade(matchId));
+        assertPositions(customer, "ACME -10, USD 1000");
+
+        return customer;
+    }
+
+    private void assertPositions(final long customerId, final String positions)
+    {
+        firm.catchUp();
+        firm.eventually(() -> assertEquals(positions, firm.positions(customerId)));
+    }
+
     private ListingVenue venue(final String name)
     {
         venues.add(new ListingVenue(name, Sandbox.start()));

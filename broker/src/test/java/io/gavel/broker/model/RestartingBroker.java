@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** A broker that a test stops and starts on one database. Orders for an odd number of shares go to the last venue. */
 public final class RestartingBroker implements AutoCloseable
@@ -167,6 +168,17 @@ public final class RestartingBroker implements AutoCloseable
     {
         return text(broker.balances(account).stream().filter(each -> each.balance().signum() != 0)
             .collect(Collectors.toMap(Balance::asset, Balance::balance)));
+    }
+
+    /** The holdings, and the debts below zero. It fails where the customer has both in one asset. */
+    public String positions(final long customerId)
+    {
+        final Map<String, BigDecimal> positions = new TreeMap<>();
+        broker.debts(customerId).forEach((asset, debt) -> positions.put(asset, debt.negate()));
+        broker.balances(customerId).stream().filter(each -> each.balance().signum() != 0)
+            .forEach(each -> assertNull(positions.put(each.asset(), each.balance()), each::toString));
+
+        return text(positions);
     }
 
     public void awaitHoldings(final long account, final String expected)

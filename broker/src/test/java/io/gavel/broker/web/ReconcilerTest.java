@@ -74,7 +74,7 @@ class ReconcilerTest
     void shouldFindThatTheCustomersDoNotAddUp()
     {
         awaitReporter();
-        update("INSERT INTO balances VALUES (25000, 'USD', '0.0001', '0', " + USD + ")");
+        update("INSERT INTO balances VALUES (25000, 'USD', '0.0001', '0', " + USD + ", '0')");
 
         final JsonNode runs = reconcile();
 
@@ -88,7 +88,7 @@ class ReconcilerTest
     {
         final Broker books = broker.server.broker();
         final long customerId = books.customer("carol").orElseThrow().customerId();
-        update("INSERT INTO balances VALUES (250000, 'USD', '0', '0', " + USD + ")");
+        update("INSERT INTO balances VALUES (250000, 'USD', '0', '0', " + USD + ", '0')");
         final CompletableFuture<?> deposits = CompletableFuture.runAsync(() -> IntStream.range(0, 100)
             .forEach(i -> books.deposit(customerId, "more" + i, "USD", BigDecimal.ONE).join()));
 

@@ -15,10 +15,33 @@ import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** The staff's routes for corporate actions and the suspense account. */
+/** The staff's routes for corporate actions, debts and the suspense account. */
 @Tag("slow")
 class StaffActionsTest
 {
+    @Test
+    void shouldListAndWriteOffADebt(@TempDir final Path directory) throws IOException
+    {
+        try (ServedBroker broker = new ServedBroker(directory, settings -> {}))
+        {
+            final String token = broker.customer("dora", "1000");
+            final String shares = "{'asset':'AAPL','amount':'2'}";
+            broker.fill(token, 2);
+            broker.staff("POST", "customers/dora/withdrawals", shares).ok();
+            final long matchId = broker.server.broker().database()
+                .read(sql -> sql.list(Long.class, "SELECT match_id FROM fills")).get(0);
+            assertFalse(broker.sandbox.operator().ledger().bustTrade(matchId).join().isRejected());
+            ServedBroker.eventually(() -> !broker.server.broker().debts(1).isEmpty());
+
+            assertEquals("dora", broker.staff("GET", "debtors", "").ok().at("/items/0/name").asText());
+            assertEquals("2", broker.get(token, "/v1/balances").at("/items/0/debt").asText());
+            assertEquals("WRITE_OFF",
+                broker.staff("POST", "customers/dora/write-offs", shares).ok().get("kind").asText());
+            assertEquals("400 amount: the customer owes 0 AAPL",
+                broker.staff("POST", "customers/dora/write-offs", shares).refusal());
+        }
+    }
+
     @Test
     void shouldListWaiveAndRelease(@TempDir final Path directory) throws IOException
     {
