@@ -3,9 +3,11 @@ package io.gavel.trading.binance;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.Payment;
 import io.gavel.client.Withdrawal;
+import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
+import io.gavel.trading.http.Errors;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.service.Funding;
@@ -30,6 +32,7 @@ import static io.gavel.trading.binance.Wire.millis;
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.with;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Binance's withdrawals, and its histories of deposits and withdrawals. An asset has one network, of its own name. */
 final class Payments
@@ -38,6 +41,8 @@ final class Payments
     private static final int PAGES_MAX = 10_000 / Funding.PAGE_PAYMENTS;
     private static final int FIAT_ROWS_DEFAULT = 100;
     private static final int FIAT_ROWS_MAX = 500;
+    private static final Set<String> REFUSALS_OF_RETRIES =
+        Set.of("REQUEST_KEY_REUSED", "FUNDING_NOT_OFFERED", "UNKNOWN_ASSET");
     private static final Set<String> FIAT =
         Currency.getAvailableCurrencies().stream().map(Currency::getCurrencyCode).collect(Collectors.toSet());
     private static final DateTimeFormatter TIME =
@@ -64,25 +69,64 @@ final class Payments
         request.option("network", coin);
         request.option("walletType", "0");
         request.requireAllRead();
-        return funding.assets(key.participantId()).thenCompose(assets ->
-        {
-            final BigDecimal fee = assets.stream().filter(each -> each.asset().symbol().equals(coin))
-                .map(FundedAsset::terms).findAny()
-                .orElseThrow(() -> VenueLink.rejected(RejectReason.FUNDING_NOT_OFFERED)).fee();
-            if (amount.compareTo(fee) <= 0)
+        final Withdrawal gross = new Withdrawal(clientId, 0, coin, amount, address, tag);
+
+        return funding.assets(key.participantId())
+            .thenCompose(assets -> funding.withdraw(key, lessFee(gross, assets), request.deadline))
+            .exceptionallyCompose(failure -> key.mayWithdraw() && mayHideFirstTry(Errors.of(failure)) ?
+                firstTry(key.participantId(), gross, failure) : failedFuture(failure))
+            .handle((payment, failure) ->
             {
-                throw Refusal.error(-4028,
-                    "The amount includes the fee, and must be above " + fee.toPlainString() + ".");
-            }
-            return funding.withdraw(
-                key, new Withdrawal(clientId, 0, coin, amount.subtract(fee), address, tag), request.deadline);
-        }).handle((payment, failure) ->
+                if (null != failure)
+                {
+                    throw Refusal.ofWithdrawal(failure).exception();
+                }
+
+                return object("id", Long.toString(payment.paymentId()));
+            });
+    }
+
+    private static Withdrawal lessFee(final Withdrawal gross, final List<FundedAsset> assets)
+    {
+        final BigDecimal fee = assets.stream().filter(each -> each.asset().symbol().equals(gross.asset()))
+            .map(FundedAsset::terms).findAny()
+            .orElseThrow(() -> VenueLink.rejected(RejectReason.FUNDING_NOT_OFFERED)).fee();
+        if (gross.amount().compareTo(fee) <= 0)
         {
-            if (null != failure)
+            throw Refusal.error(-4028, "The amount includes the fee, and must be above " + fee.toPlainString() + ".");
+        }
+
+        return new Withdrawal(
+            gross.clientId(), 0, gross.asset(), gross.amount().subtract(fee), gross.address(), gross.tag());
+    }
+
+    // After a change of the fee or the symbol, a retry becomes another command than the first try, or none at all.
+    private static boolean mayHideFirstTry(final ApiException error)
+    {
+        return 400 == error.httpStatus() || REFUSALS_OF_RETRIES.contains(error.code());
+    }
+
+    /** The withdrawal that the same request has made before. Where its client id is unused, the refusal stands. */
+    private CompletableFuture<Payment> firstTry(final int ownerId, final Withdrawal gross, final Throwable refusal)
+    {
+        return new Search(ownerId, PaymentKind.WITHDRAWAL, null, 0, 1, each -> each.clientId().equals(gross.clientId()))
+            .run().thenCompose(found -> found.isEmpty() ? failedFuture(refusal) : requireSame(found.get(0), gross));
+    }
+
+    private CompletableFuture<Payment> requireSame(final Payment first, final Withdrawal gross)
+    {
+        final boolean hasSameTerms = 0 == first.amount().add(first.fee()).compareTo(gross.amount()) &&
+            first.address().equals(gross.address()) && first.tag().equals(gross.tag());
+
+        return (hasSameTerms ? funding.hasHadSymbol(first, gross.asset()) : completedFuture(false)).thenApply(isSame ->
+        {
+            if (!isSame)
             {
-                throw Refusal.ofWithdrawal(failure).exception();
+                throw Refusal.error(
+                    -4001, "Withdrawal " + first.paymentId() + " has this withdrawOrderId, with other terms.");
             }
-            return object("id", Long.toString(payment.paymentId()));
+
+            return first;
         });
     }
 

@@ -150,6 +150,15 @@ public final class Funding
         return ask(participantId, null, desk -> desk.payment(paymentId));
     }
 
+    /** Whether a payment's asset has this symbol, or has had it since the payment was made. */
+    public CompletableFuture<Boolean> hasHadSymbol(final Payment payment, final String symbol)
+    {
+        return payment.asset().symbol().equals(symbol) ? completedFuture(true) :
+            link.onBehalfOf(payment.participantId()).shard(0).corporateActions(0).thenApply(all -> all.stream()
+            .filter(each -> each.assetId() == payment.asset().assetId() && each.timeNs() >= payment.createdNs())
+            .anyMatch(each -> each.symbol().equals(symbol)));
+    }
+
     /**
      * A page of a trader's payments, newest first.
      *

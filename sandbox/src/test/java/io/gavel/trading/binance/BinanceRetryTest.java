@@ -1,0 +1,83 @@
+package io.gavel.trading.binance;
+
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
+import io.gavel.trading.DialectClient;
+import io.gavel.trading.SigningClient.Answer;
+import io.gavel.trading.TradedVenue;
+import io.gavel.trading.TwoTradersOnASandbox;
+import io.gavel.trading.keys.NewKey;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+
+import static io.gavel.trading.DialectClient.assertRefused;
+import static io.gavel.trading.DialectClient.ok;
+import static io.gavel.trading.TradedVenue.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A withdrawal that is sent again gets its first answer, whatever has changed between the tries. */
+class BinanceRetryTest extends TwoTradersOnASandbox
+{
+    private final NewKey key = venue.add(NewKey.hmac(
+        TradedVenue.MASTER_KEY.sealingKey(), trader.participantId(), KeyRights.TRADE, null, List.of()).withdrawing());
+    private final DialectClient payee = new DialectClient(venue.url(), new TradedVenue.Trader(
+        trader.participantId(), trader.accountId(), key.key().keyId(), key.secret(), trader.sdk()));
+
+    @Test
+    void shouldAnswerARetryAfterAChangeOfFeeCustodianOrSymbol()
+    {
+        try (GavelClient operator = GavelClient.connect(venue.context("operator").connectionId(1)))
+        {
+            final FundingDesk staff = operator.funding();
+            final int bank = (int)done(venue.operator().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN));
+            done(staff.setTerms(terms(bank, 2)));
+            done(trader.sdk().funding().addDestination("BTC", "home", "", key.key().keyId()));
+            final BigDecimal before = balance("BTC");
+            final long id = withdraw();
+            done(staff.complete(done(staff.take(id)), "paid"));
+
+            for (final int fee : List.of(3, 0, 50))
+            {
+                done(staff.setTerms(terms(bank, fee)));
+                assertEquals(id, withdraw(), "with a fee of " + fee);
+            }
+            done(staff.setTerms(terms(GavelOperator.NO_PARTICIPANT, 2)));
+            assertEquals(id, withdraw());
+            done(operator.operator().corporateActions().changeSymbol("BTC", "XBT", 0));
+            assertEquals(id, withdraw());
+            done(operator.operator().addAsset("BTC", 0));
+            done(staff.setTerms(terms(bank, 2)));
+            assertEquals(id, withdraw());
+
+            assertRefused(400, -4001, send("coin=BTC&amount=9.5&address=home&withdrawOrderId=a"));
+            assertRefused(400, -4001, send("coin=BTC&amount=5.5&address=away&withdrawOrderId=a"));
+            assertRefused(400, -4001, send("coin=USD&amount=5.5&address=home&withdrawOrderId=a"));
+            assertRefused(400, -4028, send("coin=BTC&amount=2&address=home&withdrawOrderId=b"));
+            assertEquals(before.subtract(new BigDecimal("5.5")),
+                operator.account(trader.accountId()).join().balance("XBT").balance());
+        }
+    }
+
+    private static FundingTerms terms(final int custodianId, final int fee)
+    {
+        return new FundingTerms(
+            "BTC", custodianId, BigDecimal.ONE, BigDecimal.valueOf(fee), null, null, Duration.ZERO, null);
+    }
+
+    private long withdraw()
+    {
+        return ok(send("coin=BTC&amount=5.5&address=home&withdrawOrderId=a")).get("id").asLong();
+    }
+
+    private Answer send(final String query)
+    {
+        return payee.binance("POST", "/sapi/v1/capital/withdraw/apply", query);
+    }
+}
