@@ -198,3 +198,18 @@ tests:
           - {labels: '{alertname="GavelNotifierDatabaseAway", venue="a"}', value: 2}
           - {labels: '{alertname="GavelAlertsUnwatched", venue="a"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 70m, exp_samples: []}
+  - name: nobody takes or approves the withdrawals of venue a; a taken one has a day, and that of venue b ends
+    interval: 1m
+    input_series:
+      - {series: 'gavel_withdrawal_wait_seconds{venue="a", instance="a1", status="requested"}', values: 3500+60x10}
+      - {series: 'gavel_withdrawal_wait_seconds{venue="a", instance="a2", status="requested"}', values: 3500+60x10}
+      - {series: 'gavel_withdrawal_wait_seconds{venue="a", instance="a1", status="awaiting_approval"}', values: 86300+60x10}
+      - {series: 'gavel_withdrawal_wait_seconds{venue="a", instance="a1", status="taken"}', values: 7200+60x10}
+      - {series: 'gavel_withdrawal_wait_seconds{venue="b", instance="b1", status="taken"}', values: 86300+60x8 0 0}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: count by (alertname, venue, status) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="GavelWithdrawalStuck", venue="a", status="requested"}', value: 1}
+          - {labels: '{alertname="GavelWithdrawalStuck", venue="a", status="awaiting_approval"}', value: 1}

@@ -273,6 +273,14 @@ groups:
           summary: The standby region of venue {{ $labels.venue }} is behind or silent.
           action: Run gavel members list, and start its nodes or mend the link.
 
+      - alert: GavelWithdrawalStuck
+        expr: max by (venue, status) (gavel_withdrawal_wait_seconds{status="requested"}) > 3600 or max by (venue, status) (gavel_withdrawal_wait_seconds) > 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A withdrawal at venue {{ $labels.venue }} has had the status {{ $labels.status }} for {{ $value | humanizeDuration }}.
+          action: Find it by gavel funding list. Check the custodian's program, or have staff decide it.
+
       - alert: GavelBrokerIncident
         expr: increase(gavel_broker_incidents_total[15m]) > 0
         labels: {severity: warning}

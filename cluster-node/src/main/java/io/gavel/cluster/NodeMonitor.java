@@ -90,6 +90,7 @@ record NodeMonitor(
         figures.tables().register(meters);
         figures.capacity().register(meters);
         figures.shards().register(meters);
+        figures.funding().register(meters, () -> figures.logClock().timeNs());
         figures.commandTimes().register(meters);
         meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);
         meters.counter("gavel_engine_trades_total", "Trades.", figures::trades);

@@ -185,6 +185,7 @@ final class NodeStatus implements AutoCloseable
         figures.warmUp().appendTo(json);
         figures.shards().appendTo(json);
         figures.funding().appendTo(json);
+        json.put("withdrawalWaitSeconds", figures.funding().waitSeconds(figures.logClock().timeNs()));
         return json
             .put("logon", logon())
             .put("strict", strictness.isStrict())

@@ -3,15 +3,18 @@ package io.gavel.cluster.metrics;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.monitoring.JsonObject;
+import io.gavel.monitoring.Meters;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** The assets whose withdrawals wait after a restore, noted by the service's thread and read by any. */
+/** Which withdrawals wait and for how long, noted by the service's thread and read by any. */
 public final class FundingFigures
 {
     private static final int SYMBOLS_MAX = 16;
 
+    private final WithdrawalAges ages = new WithdrawalAges();
     private volatile List<String> unreconciled = List.of();
     private int epochSeen = -1;
     private int assetsSeen;
@@ -21,6 +24,7 @@ public final class FundingFigures
     {
         final Custody custody = venue.custody();
         final int epoch = venue.lineage().epoch();
+        ages.look(custody.payments());
         // An asset begins to wait only with a new epoch, or when a shard brings its lost terms back.
         if (0 == venue.shards().ownId &&
             (epoch != epochSeen || custody.assetCount() != assetsSeen || !unreconciled.isEmpty()))
@@ -31,6 +35,23 @@ public final class FundingFigures
                 .filter((id) -> null != custody.asset(id) && custody.asset(id).reconciledEpoch != epoch)
                 .limit(SYMBOLS_MAX).mapToObj(venue.assets().symbols()::symbol).toList();
         }
+    }
+
+    /** The clock gives the venue's time, in nanoseconds since 1970. */
+    public void register(final Meters meters, final LongSupplier clock)
+    {
+        meters.gauges("gavel_withdrawal_wait_seconds",
+            "The longest time for which an open withdrawal has had its status.", "status",
+            () -> ages.seconds(clock.getAsLong()));
+    }
+
+    /** The same figures, for the node's status. */
+    public JsonObject waitSeconds(final long nowNs)
+    {
+        final JsonObject json = new JsonObject();
+        ages.seconds(nowNs).forEach(json::put);
+
+        return json;
     }
 
     /** Adds the field {@code unreconciledAssets}, with the first symbols, where any asset waits. */

@@ -71,6 +71,16 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldWarnOfAStuckWithdrawal()
+    {
+        nodes[0].putObject("withdrawalWaitSeconds").put("requested", 7_200).put("taken", 7_200);
+        assertEquals(List.of("A withdrawal has waited 2 h for its custodian to take it."),
+            assertVerdict(0, Level.WARNING, "A withdrawal is stuck.").reasons());
+        nodes[0].putObject("withdrawalWaitSeconds").put("requested", 3_600);
+        assertVerdict(1, Level.OK, HEALTHY);
+    }
+
+    @Test
     void shouldWarnWhileWithdrawalsWaitAfterARestore()
     {
         nodes[0].putArray("unreconciledAssets").add("USD").add("BTC");

@@ -1,18 +1,52 @@
 package io.gavel.ops.watch;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** What a verdict says of withdrawals that wait after a restore. */
+/** What a verdict says of withdrawals that wait after a restore, or for too long. */
 final class FundingFindings
 {
+    // The alert GavelWithdrawalStuck has the same limits.
+    private static final List<Wait> WAITS = List.of(
+        new Wait("awaiting_approval", Duration.ofDays(1), "staff to approve or decline it"),
+        new Wait("requested", Duration.ofHours(1), "its custodian to take it"),
+        new Wait("taken", Duration.ofDays(1), "its custodian to complete or fail it"));
+
+    private record Wait(String status, Duration limit, String awaited)
+    {
+        Stream<String> excessIn(final JsonNode document)
+        {
+            final Duration time = Duration.ofSeconds(document.path("withdrawalWaitSeconds").path(status).asLong());
+
+            return time.compareTo(limit) <= 0 ? Stream.empty() :
+                Stream.of("A withdrawal has waited " + time.toHours() + " h for " + awaited + ".");
+        }
+    }
+
     private FundingFindings()
     {
     }
 
     static Stream<Verdict> of(final Sample sample)
+    {
+        return Stream.concat(unreconciled(sample), stuck(sample));
+    }
+
+    private static Stream<Verdict> stuck(final Sample sample)
+    {
+        return sample.leader().stream()
+            .map(leader -> WAITS.stream().flatMap(wait -> wait.excessIn(leader.document())).toList())
+            .filter(reasons -> !reasons.isEmpty())
+            .map(reasons -> new Verdict(Verdict.Level.WARNING, "A withdrawal is stuck.", reasons,
+                "Find it by ./gavel funding list. Then see docs/operating/runbooks.md#a-withdrawal-is-stuck."));
+    }
+
+    private static Stream<Verdict> unreconciled(final Sample sample)
     {
         return sample.leader().stream().map(leader -> leader.document().path("unreconciledAssets"))
             .filter(assets -> !assets.isEmpty())
