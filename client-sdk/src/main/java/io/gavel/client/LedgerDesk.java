@@ -1,15 +1,21 @@
 package io.gavel.client;
 
 import io.gavel.client.query.Queries;
-import io.gavel.schema.SetFeeTiersEncoder;
-import io.gavel.venue.Listing;
-import static io.gavel.client.transport.Message.message;
-
+import io.gavel.client.query.Query;
 import io.gavel.schema.*;
+import io.gavel.schema.SetFeeTiersEncoder;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
+import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import static io.gavel.client.transport.Message.message;
 
 /**
  * What an operator may do with balances, fees and trades. Fails as {@link GavelOperator} does. A command with a
@@ -22,6 +28,7 @@ public final class LedgerDesk
     /** For no request key. */
     public static final long NO_KEY = 0;
 
+    private static final int NO_RATE = -1;
     private static final int TIER_ROWS_MAX = 128;
 
     private final GavelOperator operator;
@@ -110,6 +117,48 @@ public final class LedgerDesk
             .participantId(fees.participantId()).feeClass(fees.feeClass()).makerRate(fees.makerRate())
             .takerRate(fees.takerRate()).auctionRate(fees.auctionRate()).why(operator.why())
             .makerRebateRate(fees.makerRebateRate()));
+    }
+
+    /**
+     * Removes a participant's own rates in a class, if it has any. It then pays those of its tier, or the common ones.
+     * Needs behaviour 12.
+     */
+    public CompletableFuture<AdminReport> removeFees(final int participantId, final int feeClass)
+    {
+        AdminChecks.check(participantId >= 0, "participantId " + participantId + ": expected a participant");
+        AdminChecks.feeClass(feeClass, 0);
+
+        return withParticipantFees(() -> operator.submit(message(new SetFeesEncoder()).participantId(participantId)
+            .feeClass(feeClass).makerRate(NO_RATE).takerRate(NO_RATE).auctionRate(NO_RATE).why(operator.why())));
+    }
+
+    /** What a trader pays now in each fee class, from class 0. For risk officers too. Needs behaviour 12. */
+    public CompletableFuture<List<FeeRates>> feesOf(final int participantId)
+    {
+        return askAbout(participantId, Queries.fees());
+    }
+
+    /** A trader's tier and volume; empty where the venue has no tiers. For risk officers too. Needs behaviour 12. */
+    public CompletableFuture<Optional<FeeStanding>> feeStandingOf(final int participantId)
+    {
+        return askAbout(participantId, Queries.feeStanding());
+    }
+
+    private <T> CompletableFuture<T> askAbout(final int participantId, final Query<?, ?, T> query)
+    {
+        AdminChecks.check(participantId > 0, "participantId " + participantId + ": expected a trader's");
+        query.onBehalfOf(participantId);
+
+        return withParticipantFees(() -> operator.core().ask(query));
+    }
+
+    private <T> CompletableFuture<T> withParticipantFees(final Supplier<CompletableFuture<T>> call)
+    {
+        final int needed = Feature.PARTICIPANT_FEES.behaviour();
+
+        return operator.core().session().behaviourVersion() >= needed ? call.get() : CompletableFuture.failedFuture(
+            new VersionMismatchException("asking for or removing a participant's rates needs behaviour " + needed +
+                ": run ./gavel activate " + needed, null));
     }
 
     /** Replaces the fee tiers. With another asset than before, all volumes begin at zero. Needs behaviour 10. */

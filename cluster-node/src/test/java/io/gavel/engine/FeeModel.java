@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.*;
@@ -23,6 +24,7 @@ final class FeeModel
     private static final int EVERYBODY = -1;
     private static final long UNDER_WAY = Long.MAX_VALUE;
     private static final Rates FREE = new Rates(0, 0, 0);
+    private static final Rates REMOVED = new Rates(-1, -1, -1);
 
     /** Sides of trades that earned a rebate, that had theirs capped, and that paid the rate of a tier. */
     long rebates;
@@ -77,6 +79,7 @@ final class FeeModel
                 final FeesSetDecoder set = new FeesSetDecoder().wrapAndApplyHeader(buffer, offset, header);
                 ratesByOwnerAndClass.put(List.of(set.participantId(), set.feeClass()),
                     new Rates(set.makerRate() - set.makerRebateRate(), set.takerRate(), set.auctionRate()));
+                ratesByOwnerAndClass.values().remove(REMOVED);
             }
             case FeeTiersSetDecoder.TEMPLATE_ID ->
                 onTiers(new FeeTiersSetDecoder().wrapAndApplyHeader(buffer, offset, header).assetId());
@@ -229,6 +232,9 @@ final class FeeModel
             final long volume = volumes.getOrDefault(id, 0L);
             assertEquals(volume, venue.fees().tiers().volumes().sumMinor(id), "the volume of 30 days");
             assertEquals(tiers.headMap(volume, true).size(), venue.fees().tiers().tierOf(id));
+            final FeeSchedule fees = venue.fees();
+            assertEquals(ratesOf(id, 0), new Rates(fees.rate(id, 0, FeeSchedule.MAKER),
+                fees.rate(id, 0, FeeSchedule.TAKER), fees.rate(id, 0, FeeSchedule.AUCTION)));
         }
     }
 

@@ -130,7 +130,8 @@ final class FundingFlow
             case 0 -> send(OPERATOR, terms(asset()));
             case 1 -> send(OPERATOR, admin.revokeApiKey(0, "w" + (1 + dice(2 * RandomFlow.TRADERS))));
             case 2 -> send(OPERATOR, admin.kill(0, Scope.PARTICIPANT, 0 == dice(3) ? custodian(asset()) : 99));
-            case 3, 4, 5 -> send(OPERATOR, begin(new SetFeesEncoder()).participantId(dice(3) > 0 ? -1 : 1 + dice(3))
+            case 3 -> send(OPERATOR, admin.setFees(0, dice(5) - 1, dice(2), -1, -1, -1));
+            case 4, 5 -> send(OPERATOR, begin(new SetFeesEncoder()).participantId(dice(3) > 0 ? -1 : 1 + dice(3))
                 .feeClass(dice(2)).makerRate(0 == dice(10) ? 1 : 0).takerRate(dice(6_000)).auctionRate(dice(4_000))
                 .makerRebateRate(0 == dice(20) ? flow.random.nextInt() : dice(6_000)).why(encoder.why));
             case 6, 7 -> endDebt(any(ASSETS));

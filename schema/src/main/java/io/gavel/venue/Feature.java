@@ -21,7 +21,9 @@ public enum Feature
     /** A debt binds all accounts of its trader, is paid by freed money, and follows corporate actions. */
     TRADER_DEBTS(12),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
-    FINAL_MOVES(11);
+    FINAL_MOVES(11),
+    /** Staff can ask what a participant pays, and remove its own rates. */
+    PARTICIPANT_FEES(12);
 
     private final int behaviour;
 

@@ -15,6 +15,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetFeeAccountDecoder;
 import io.gavel.schema.SetFeeTiersDecoder;
 import io.gavel.schema.SetFeesDecoder;
+import io.gavel.venue.Feature;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import static io.gavel.schema.RejectReason.UNKNOWN_ACCOUNT;
 final class FeeCommands
 {
     private static final int EVERYBODY = -1;
+    private static final int NO_RATE = -1;
 
     private final CommandContext context;
     private final Venue venue;
@@ -44,7 +46,7 @@ final class FeeCommands
         ledger = venue.accounts().balances();
     }
 
-    /** Emits AdminReport and FeesSet. */
+    /** Emits AdminReport and FeesSet. Three rates of -1 remove a participant's own, if it has any. */
     void onSetFees(final SetFeesDecoder command)
     {
         final int participantId = command.participantId();
@@ -54,23 +56,39 @@ final class FeeCommands
         final int auction = command.auctionRate();
         final int rebate =
             SetFeesDecoder.makerRebateRateNullValue() == command.makerRebateRate() ? 0 : command.makerRebateRate();
+        final boolean hasNoRates = NO_RATE == maker && NO_RATE == taker && NO_RATE == auction && 0 == rebate;
+        final boolean isRemoval = hasNoRates && EVERYBODY != participantId && isClass(feeClass) &&
+            venue.behaviour().has(Feature.PARTICIPANT_FEES);
         final RejectReason reason =
             EVERYBODY != participantId && null == venue.participants().get(participantId) ?
                 RejectReason.UNKNOWN_PARTICIPANT :
+            isRemoval ? NONE :
             !areRates(feeClass, maker, taker, auction, rebate) ? INVALID_FEES :
             FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT : NONE;
         if (context.answer(0, reason))
         {
-            fees.set(participantId, feeClass, maker - rebate, taker, auction);
+            if (isRemoval)
+            {
+                fees.remove(participantId, feeClass);
+            }
+            else
+            {
+                fees.set(participantId, feeClass, maker - rebate, taker, auction);
+            }
             context.events.begin(new FeesSetEncoder()).participantId(participantId).feeClass(feeClass).makerRate(maker)
                 .takerRate(taker).auctionRate(auction).makerRebateRate(rebate);
         }
     }
 
+    private static boolean isClass(final int feeClass)
+    {
+        return feeClass >= 0 && feeClass < FeeSchedule.CLASSES;
+    }
+
     private static boolean areRates(
         final int feeClass, final int maker, final int taker, final int auction, final int rebate)
     {
-        return feeClass >= 0 && feeClass < FeeSchedule.CLASSES && FeeSchedule.areRates(maker, taker, auction) &&
+        return isClass(feeClass) && FeeSchedule.areRates(maker, taker, auction) &&
             (0 == rebate || 0 == maker && rebate > 0 && rebate <= FeeSchedule.RATE_MAX);
     }
 

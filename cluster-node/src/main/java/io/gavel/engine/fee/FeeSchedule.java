@@ -109,6 +109,15 @@ public final class FeeSchedule
         highest[feeClass] = highestOf(-1, feeClass);
     }
 
+    /** Removes a participant's own rates in a class. */
+    public void remove(final int participantId, final int feeClass)
+    {
+        if (isSet(participantId, feeClass))
+        {
+            put(own[participantId], feeClass, NONE, NONE, NONE);
+        }
+    }
+
     static int[] noRates()
     {
         final int[] rates = new int[CLASSES * KINDS];

@@ -80,6 +80,7 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TradingStateReplyEncoder;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
@@ -143,6 +144,11 @@ public final class Queries
         final Session session = venue.sessions().get(sessionId);
         final Participant sender = null == session ? null : venue.participants().get(session.participantId());
         asker = null == sender ? null : venue.participants().get(frame.onBehalfOf(sender.participantId()));
+        if (null != sender && asksForFeesAsStaff(sender))
+        {
+            onFeeQuery();
+            return;
+        }
         final RejectReason reason = null == sender ? RejectReason.UNKNOWN_PARTICIPANT :
             Permissions.checkActingFor(asker, sender);
         if (RejectReason.NONE != reason)
@@ -270,8 +276,20 @@ public final class Queries
         send(reply);
     }
 
+    /** Staff act for nobody, but may ask this one question in anybody's name. */
+    private boolean asksForFeesAsStaff(final Participant sender)
+    {
+        return FeeQueryDecoder.TEMPLATE_ID == message.templateId() && Permissions.seesAll(sender.role()) &&
+            venue.behaviour().has(Feature.PARTICIPANT_FEES);
+    }
+
     private void onFeeQuery()
     {
+        if (null == asker)
+        {
+            reject(RejectReason.UNKNOWN_PARTICIPANT);
+            return;
+        }
         final int id = asker.seenParticipantId();
         final FeeSchedule fees = venue.fees();
         final FeeTiers tiers = fees.tiers();

@@ -9,15 +9,13 @@ import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
+import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
-import java.math.BigDecimal;
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.SchemaVersion;
@@ -25,12 +23,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** What trades cost. */
 @Command(
     name = "fees",
     description = "Set and list what trades cost, and which account gets it.",
     subcommands = {
         FeesCommand.Set.class,
+        FeesCommand.Remove.class,
         FeesCommand.Account.class,
         FeesCommand.ListAll.class,
         FeesShowCommand.class,
@@ -114,6 +117,25 @@ public final class FeesCommand extends CommandGroup
                 "fee class " + feeClass + (who == null ? "" : " for " + who) + ": maker " +
                 (hasRebate ? "rebate " + rebate.toPlainString() : maker.toPlainString()) +
                 ", taker " + taker.toPlainString() + ", auction " + auction.toPlainString() + " bps");
+        }
+    }
+
+    /** Removes a participant's own rates. */
+    @Command(name = "remove", description = "Remove a participant's own rates in a fee class.")
+    static final class Remove extends OperatorCommand
+    {
+        @Option(names = "--class", paramLabel = "0..63", defaultValue = "0",
+            description = "Of the instruments (default: ${DEFAULT-VALUE}).")
+        private int feeClass;
+
+        @Option(names = "--for", required = true, paramLabel = "NAME", description = "The participant, name or id.")
+        private String who;
+
+        @Override
+        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+        {
+            FeeChanges.remove(Participants.idOf(client, who, output, "--for"), who, feeClass)
+                .run(client, operator, output);
         }
     }
 

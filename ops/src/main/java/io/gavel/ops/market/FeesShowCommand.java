@@ -5,37 +5,56 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
+import io.gavel.client.LedgerDesk;
+import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueCommand;
-import io.gavel.ops.cli.VenueOptions;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+import static io.gavel.ops.cli.VenueOptions.await;
 
 /** What one trader pays. */
-@Command(name = "show", description = "As a trader, show the rates that hold for you, and your tier.")
+@Command(name = "show", description = "Show the rates that hold for a trader, and the trader's tier.")
 final class FeesShowCommand extends VenueCommand
 {
+    @Option(names = "--for", paramLabel = "NAME",
+        description = "As an operator or a risk officer, for this trader, name or id (default: for yourself).")
+    private String who;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        try (GavelClient client = venue.connectTrader(output))
+        try (GavelClient client = who == null ? venue.connectTrader(output) : venue.connectOperator(output))
         {
-            final String name = VenueOptions.await(client.self()).name();
-            final ObjectNode document = Output.object().put("participant", name).putNull("tier");
-            final ArrayNode rows = document.putArray("fees");
-            final RatesTable table = new RatesTable("FOR");
-            for (final FeeRates rates : VenueOptions.await(client.fees()))
+            if (who == null)
             {
-                if (rates.makerRate() + rates.takerRate() + rates.auctionRate() + rates.makerRebateRate() > 0)
-                {
-                    table.add(name, rates, rows.addObject());
-                }
+                print(await(client.self()).name(), await(client.fees()), await(client.feeStanding()));
             }
-            final String tier = VenueOptions.await(client.feeStanding()).map(it -> tier(it, document)).orElse("");
-            output.print(document, (rows.isEmpty() ? "no fees" : table) + tier);
+            else
+            {
+                final int id = Participants.idOf(client, who, output, "--for");
+                final LedgerDesk ledger = client.operator().ledger();
+                print(Participants.names(client).get(id), await(ledger.feesOf(id)), await(ledger.feeStandingOf(id)));
+            }
+
             return 0;
         }
+    }
+
+    private void print(final String name, final List<FeeRates> fees, final Optional<FeeStanding> standing)
+    {
+        final ObjectNode document = Output.object().put("participant", name).putNull("tier");
+        final ArrayNode rows = document.putArray("fees");
+        final RatesTable table = new RatesTable("FOR");
+        fees.stream().filter(each -> !FeeTexts.isFree(each)).forEach(each -> table.add(name, each, rows.addObject()));
+        final String tier = standing.map(it -> tier(it, document)).orElse("");
+        output.print(document, (rows.isEmpty() ? "no fees" : table) + tier);
     }
 
     /** Adds it to the document, and gives it as a line. */

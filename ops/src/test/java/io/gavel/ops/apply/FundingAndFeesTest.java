@@ -177,6 +177,24 @@ class FundingAndFeesTest
         }
     }
 
+    @Test
+    void shouldRemoveOwnRatesOnce() throws Exception
+    {
+        final String removal = "fees: [{class: 0, participant: house, removed: true}]";
+        apply(sandbox, MARKET);
+
+        assertEquals(1, apply(sandbox, removal).size());
+
+        assertEquals(List.of(new FeeRates(-1, 0, 0, 200, 100, 25)), sandbox.operator().ledger().fees().join().rates());
+        assertEquals(0, apply(sandbox, removal).size());
+        assertRefused(sandbox, "fees: [{class: 0, removed: true}]", "only a participant's own rates");
+        try (Sandbox old = Sandbox.start(Sandbox.START, 0, 11))
+        {
+            apply(old, MARKET);
+            assertRefused(old, removal, "needs behaviour 12");
+        }
+    }
+
     private FundingTerms terms(final int index)
     {
         return sandbox.operatorClient().funding().assets().join().get(index).terms();

@@ -105,6 +105,16 @@ class PaymentsViewTest
             rita.rows("payments", "Funding terms", 0, 1, 2, 4, 5, 8));
         assertEquals(List.of("Everybody|10.00|0.00|20.00"), rita.rows("fees", "Rates", 0, 2, 3, 4));
         assertEquals(List.of("5,000.0000|0.00|0.25|1.50"), rita.rows("fees", "Tiers", 0, 2, 3, 4));
+
+        final TradedVenue.Trader trader = rig.venue.trader();
+        final String name = ConsoleVenue.name(trader);
+        final String view = "fees?participant=" + name;
+        done(olga.operator().ledger().setFees(new FeeRates(trader.participantId(), 0, 0, 700, 0)));
+        assertEquals(List.of("0|7.00"), rita.rows(view, "What a trader pays", 1, 4));
+        assertTrue(rita.get("/api/views/" + view).body().contains("USD traded in 30 days"));
+        new Visitor(rig.console).logOn("olga")
+            .carryOut("remove-fees", Map.of("participant", name, "class", "0"), "contract ended");
+        assertEquals(List.of("0|20.00"), rita.rows(view, "What a trader pays", 1, 4));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.gavel.ops.funding;
 
 import io.gavel.client.Redirected;
 import io.gavel.sandbox.Sandbox;
+import io.gavel.schema.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,12 @@ class FundingCommandsTest extends FundingFixture
 
         says("fees show" + ALICE, "alice 0 0.00 4.00 0.00 3.00\ntier 1, with 600.00 USD traded in the 30 days " +
             "before the last roll; the next begins at 9000.00");
+
+        done("fees set --for alice --maker 7 --taker 8 --auction 9 --why test");
+        says("fees show --for alice", "alice 0 7.00 8.00 9.00 0.00\ntier 1, with 600.00 USD");
+        refused("fees remove --for alice --class 1 --why test", "there are no own rates of alice in fee class 1");
+        says("fees remove --for alice --why test", "the own rates of alice in fee class 0 are removed");
+        says("fees show --for alice", "alice 0 0.00 4.00 0.00 3.00\ntier 1");
     }
 
     @Test
@@ -195,5 +202,8 @@ class FundingCommandsTest extends FundingFixture
         }
         assertEquals("no fees\nno account takes fees", done("fees list"));
         assertEquals("no fees", done("fees show"));
+        refused("fees show --for operator", "expected a trader's");
+        sandbox.operator().addParticipant("tom", "secret".toCharArray(), Role.TRADER).join();
+        refused("fees show --for tom", "needs behaviour 12: run ./gavel activate 12");
     }
 }

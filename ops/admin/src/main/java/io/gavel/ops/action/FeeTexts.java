@@ -25,6 +25,12 @@ public final class FeeTexts
         return (fee.signum() < 0 ? "rebate " : "fee ") + fee.abs().toPlainString();
     }
 
+    /** Whether nobody pays or earns anything by these rates. */
+    public static boolean isFree(final FeeRates rates)
+    {
+        return rates.makerRate() + rates.takerRate() + rates.auctionRate() + rates.makerRebateRate() == 0;
+    }
+
     /** Such as {@code maker 1.00, taker 2.00, auction 1.00 bps}. */
     public static String of(final FeeRates rates)
     {

@@ -11,6 +11,7 @@ import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.AccountStatus;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
 import java.util.LinkedHashMap;
@@ -97,6 +98,11 @@ final class Fees implements Part
         final Id id = payer == null ? null : people.named(entry, "participant", payer);
         final String title = title(feeClass, payer);
         plan.once(entry, "fee class " + title);
+        if (entry.flag("removed", false))
+        {
+            planRemoval(plan, entry, title, id);
+            return;
+        }
         // Who has no rates of its own pays the common ones, so its first entry gives all.
         final FeeRates now = rates.getOrDefault(title, payer == null ? free(feeClass) : null);
         final FeeRates next = Rates.of(plan, entry, now);
@@ -108,6 +114,20 @@ final class Fees implements Part
         plan.add(Stage.FEES, entry, "set fee class " + title + ": " + FeeTexts.of(next),
             operator -> operator.ledger().setFees(new FeeRates(People.idOrNone(id), feeClass, next.makerRate(),
             next.takerRate(), next.auctionRate(), next.makerRebateRate())));
+    }
+
+    private void planRemoval(final Plan plan, final Entry entry, final String title, final Id payer)
+    {
+        if (payer == null)
+        {
+            throw entry.mistake("removed", "only a participant's own rates can be removed: set the common ones to 0");
+        }
+        if (rates.containsKey(title))
+        {
+            plan.require(SchemaVersion.numberOf(Feature.PARTICIPANT_FEES.behaviour()), entry, "removing rates");
+            plan.add(Stage.FEES, entry, "remove the rates of fee class " + title,
+                operator -> operator.ledger().removeFees(People.idOrNone(payer), Rates.feeClass(entry)));
+        }
     }
 
     private static FeeRates free(final int feeClass)
@@ -134,6 +154,6 @@ final class Fees implements Part
         }
         final boolean hasRebates = Behaviours.has(client, SchemaVersion.FUNDING);
         rates.values().forEach(each -> export.add(Section.FEES, each.feeClass(), payer(each), bps(each.makerRate()),
-            bps(each.takerRate()), bps(each.auctionRate()), hasRebates ? bps(each.makerRebateRate()) : null));
+            bps(each.takerRate()), bps(each.auctionRate()), hasRebates ? bps(each.makerRebateRate()) : null, null));
     }
 }

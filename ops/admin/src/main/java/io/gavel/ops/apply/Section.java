@@ -15,7 +15,7 @@ enum Section
     PARTICIPANTS("participants", "name", "role of disabled"),
     ACCOUNTS("accounts", "name", "status"),
     OPENING_BALANCES("openingBalances", "account asset amount", ""),
-    FEES("fees", "class", "participant maker taker auction makerRebate"),
+    FEES("fees", "class", "participant maker taker auction makerRebate removed"),
     FEE_TIERS("feeTiers", "volume", "class maker taker auction makerRebate removed"),
     FUNDING("funding", "asset", "custodian minimum fee dayLimit approvalAbove destinationWait custodianDayLimit"),
     LIMITS("limits", "type", "participant account symbol value burst"),

@@ -4,9 +4,16 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTable;
 import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
+import io.gavel.client.LedgerDesk;
+import io.gavel.client.Participant;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.action.FeeChanges;
+import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.console.Cell.Tone;
+import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
@@ -18,11 +25,19 @@ import static io.gavel.ops.action.FeeTexts.bps;
 final class FeesView implements View
 {
     private static final int ROWS = 500;
+    private static final int CLASS_MAX = 63;
 
     @Override
     public String title()
     {
         return "Fees";
+    }
+
+    @Override
+    public List<Action> actions()
+    {
+        return List.of(
+            new Action("remove-fees", "Remove a participant's own rates", Role.OPERATOR, List.of(), FeesView::removal));
     }
 
     @Override
@@ -48,7 +63,52 @@ final class FeesView implements View
         final Page.Panel panel = table(page, "Tiers", "#From a volume of").empty("None. The market file sets them.")
             .note(tiers.asset() == null ? null : "By the " + tiers.asset() + " traded in the last 30 days.");
         tiers.rows().forEach(tier -> row(panel, tier.volume(), tier.rates()));
+        if (client.behaviourVersion() >= Feature.PARTICIPANT_FEES.behaviour())
+        {
+            trader(page, call, fees);
+        }
         return page;
+    }
+
+    private static void trader(final Page page, final Call call, final FeeTable fees)
+    {
+        final Page.Panel panel =
+            table(page, "What a trader pays", "Rates").search(Field.text("participant", "Trader", "a name"));
+        if (!call.has("participant"))
+        {
+            panel.empty("Name a trader to see the tier and the rates.");
+            return;
+        }
+        final Participant trader = RiskActions.participant(call);
+        if (trader.participantId() == 0)
+        {
+            throw ApiException.invalidParameter("participant: expected a trader");
+        }
+        final LedgerDesk ledger = call.client().operator().ledger();
+        panel.empty("Trades are free for " + trader.name() + ".");
+        Call.await(ledger.feeStandingOf(trader.participantId())).ifPresent(standing -> panel
+            .fact("Tier", standing.tier()).fact(standing.asset().symbol() + " traded in 30 days", standing.volume())
+            .fact("Next tier from", standing.nextTierVolume()));
+        for (final FeeRates rates : Call.await(ledger.feesOf(trader.participantId())))
+        {
+            if (fees.rates().contains(rates))
+            {
+                row(panel, List.of(Cell.button("Remove own rates", "remove-fees",
+                    "participant", trader.name(), "class", rates.feeClass())), rates);
+            }
+            else if (!FeeTexts.isFree(rates))
+            {
+                row(panel, "Common, or of the tier", rates);
+            }
+        }
+    }
+
+    private static Action.Plan removal(final Call call)
+    {
+        final Participant payer = RiskActions.participant(call);
+        final int feeClass = (int)call.number("class", 0, CLASS_MAX);
+
+        return call.plan(FeeChanges.remove(payer.participantId(), payer.name(), feeClass), null, outcome -> outcome);
     }
 
     private static Page.Panel table(final Page page, final String title, final String firstColumn)
