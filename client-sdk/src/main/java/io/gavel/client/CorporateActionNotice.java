@@ -8,7 +8,7 @@ import java.math.BigDecimal;
  * A corporate action as the venue keeps it for everybody. One that has begun is never called off, and its terms never
  * change. Between its two events the asset is neither traded nor moved, so the balances at beginSeq are entitled.
  *
- * @param actionId    rises by one with each action, in the order of the events.
+ * @param actionId    rises by one with each action, in the order of the events, and by more after a restore.
  * @param beginSeq    eventSeq of its first event.
  * @param endSeq      eventSeq of its last event; 0 while it is under way, which only the newest can be.
  * @param timeNs      log time at which it began, nanoseconds since 1970.

@@ -5,6 +5,7 @@ import io.gavel.schema.OnboardTraderEncoder;
 import io.gavel.schema.ReportIdentityCheckEncoder;
 
 import java.security.SecureRandom;
+import java.util.Optional;
 
 import static io.gavel.client.transport.Message.flag;
 import static io.gavel.client.transport.Message.message;
@@ -59,8 +60,15 @@ public final class OnboardingDesk
         return (int)onboarded.resultId();
     }
 
+    /** The status that an account has kept, if the answered check was a repeat from before a later decision. */
+    public static Optional<AccountStatus> keptStatus(final AdminReport checked)
+    {
+        return checked.resultId() == 0 ? Optional.empty() : Optional.of(AccountStatus.get((short)checked.resultId()));
+    }
+
     /**
-     * Sets the status of an onboarded trader's account. Only staff can end a suspension.
+     * Sets the status of an onboarded trader's account. Only staff can end a suspension. From behaviour 12 on, a repeat
+     * does not undo a later decision: see {@link #keptStatus}.
      *
      * @param status    PENDING, VERIFIED or SUSPENDED.
      * @param reference of the check: 1 to 96 printable ASCII characters, without spaces or an {@code @}.

@@ -3,12 +3,28 @@ package io.gavel.engine;
 import org.agrona.collections.IntArrayList;
 
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 
 /** Picks ids or rows from a range. It allocates, so it is not for the path of orders. */
 public final class Ints
 {
     private Ints()
     {
+    }
+
+    /** How many of some ascending ids, which are read by their index from 0, are not above a number. */
+    public static int countUpTo(final int count, final IntToLongFunction ids, final long last)
+    {
+        int from = 0;
+        int to = count;
+        while (from < to)
+        {
+            final int middle = from + to >>> 1;
+            final boolean isAbove = ids.applyAsLong(middle) > last;
+            from = isAbove ? from : middle + 1;
+            to = isAbove ? middle : to;
+        }
+        return from;
     }
 
     /** The first wanted numbers that are at least {@code from} and less than {@code end}. */

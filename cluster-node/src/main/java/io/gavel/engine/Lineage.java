@@ -1,12 +1,14 @@
 package io.gavel.engine;
 
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.Ids;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import java.util.List;
 import org.agrona.collections.IntArrayList;
 
-/** The venue's id, and the restores that its state has come through. They decide the ids of orders and trades. */
+/** The venue's id, and the restores that its state has come through. They decide the ids that it gives out. */
 public final class Lineage
 {
     /** The log has one byte for their count. A later restore begins no epoch. */
@@ -14,6 +16,8 @@ public final class Lineage
 
     // The Binance dialect folds the order ids of these blocks below 2^53.
     private static final int SMALL_BLOCKS = 64;
+    // Ids of actions stay below 10^12, above which the client gateway names their shard.
+    private static final long ACTION_IDS_PER_SECOND = 100;
     private static final long NS_PER_MS = 1_000_000;
     private static final long MS_PER_SECOND = 1_000;
 
@@ -77,6 +81,21 @@ public final class Lineage
         blocks.addInt(block);
         firstBlockMax = firstMax;
         pool.useBlock(block);
+    }
+
+    /**
+     * Where this epoch's ids of assets, participants and accounts begin; 0 where they just count on. The block keeps
+     * them above all that the epoch before could give out. The time keeps two restores of one backup apart.
+     */
+    public long firstId()
+    {
+        return behaviour.has(Feature.SKIPPED_IDS) ? (long)blocks.size() * Ids.BLOCK + epoch : 0;
+    }
+
+    /** The id of the corporate action that follows one. The first of an epoch skips, as other ids do. */
+    public long actionIdAfter(final long actionId)
+    {
+        return Math.max(actionId, firstId() * ACTION_IDS_PER_SECOND) + 1;
     }
 
     /** The block of generations that a restore, counted from 0, gave to the ids of orders. */

@@ -156,8 +156,14 @@ public final class Shards
     /** Whether this is shard 0, and can keep one more change for the others. */
     public boolean mayLogCopy()
     {
-        return 0 == ownId && isReady() && 0 ==
-            Ints.all(1, count(), (id) -> copies.cursor() - get(id).confirmedCopies >= CopyLog.COMMANDS_MAX).length;
+        return mayLogCopies(1);
+    }
+
+    public boolean mayLogCopies(final int more)
+    {
+        final long cursor = copies.cursor() + more;
+        return 0 == ownId && isReady() &&
+            0 == Ints.all(1, count(), (id) -> cursor - get(id).confirmedCopies > CopyLog.COMMANDS_MAX).length;
     }
 
     /** The characters of all shards' lists of members. */

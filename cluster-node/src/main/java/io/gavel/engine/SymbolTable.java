@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Ids;
 import io.gavel.venue.Symbols;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Object2IntHashMap;
 
-/** Symbols of what is numbered from 1 without holes. */
+/** Symbols of assets or instruments, and their ids from 1. */
 public final class SymbolTable
 {
     /** Bytes of a symbol. */
@@ -17,6 +18,7 @@ public final class SymbolTable
     public static final String PRINTABLE = "!\"#$%&'()*+,-./0123456789:;<=>?@" +
         "ABCDEFGHIJKLMNOPQRSTUVWXYZ[\\]^_`abcdefghijklmnopqrstuvwxyz{|}~";
 
+    private final Ids ids = new Ids(1);
     // With their padding.
     private final List<String> symbols = new ArrayList<>();
     private final Object2IntHashMap<String> newestIds = new Object2IntHashMap<>(0);
@@ -64,13 +66,13 @@ public final class SymbolTable
     /** The symbol of an id, without its padding. */
     public String symbol(final int id)
     {
-        return symbols.get(id - 1).trim();
+        return symbols.get(ids.index(id) - 1).trim();
     }
 
     /** Gives an id another symbol, and frees its old one. Ids that share one are renamed together, oldest first. */
     public void rename(final int id, final String symbol)
     {
-        newestIds.removeKey(symbols.set(id - 1, padded(symbol)));
+        newestIds.removeKey(symbols.set(ids.index(id) - 1, padded(symbol)));
         newestIds.put(padded(symbol), id);
     }
 
@@ -100,16 +102,20 @@ public final class SymbolTable
     /** Gives the next id the symbol of an earlier one. */
     public void handOver(final int fromId)
     {
-        append(symbols.get(fromId - 1));
+        append(symbols.get(ids.index(fromId) - 1));
     }
 
     private void append(final String symbol)
     {
         symbols.add(symbol);
-        newestIds.put(symbol, symbols.size());
+        newestIds.put(symbol, ids.add());
     }
 
-    /** How many there are, which is the newest id. */
+    public Ids ids()
+    {
+        return ids;
+    }
+
     public int count()
     {
         return symbols.size();
@@ -118,7 +124,7 @@ public final class SymbolTable
     /** Writes the symbol of an id. */
     public void encode(final int id, final MutableDirectBuffer buffer, final int offset)
     {
-        buffer.putStringWithoutLengthAscii(offset, symbols.get(id - 1));
+        buffer.putStringWithoutLengthAscii(offset, symbols.get(ids.index(id) - 1));
     }
 
     /** Writes a name for an id that has handed its symbol over: as much of that as fits, a tilde, and the id. */

@@ -8,6 +8,7 @@ import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.order.Orders;
@@ -17,6 +18,7 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Sessions;
 import io.gavel.engine.trade.TradeHistory;
+import java.util.List;
 
 /**
  * The whole state, by noun. Everything here is in the snapshot, or follows from what is.
@@ -56,13 +58,21 @@ public record Venue(
         final KillSwitches killSwitches = new KillSwitches();
         final Counts counts = new Counts();
         final Participants participants = new Participants();
+        final Accounts accounts = new Accounts(assets.ids());
         counts.custody = new Custody((id) -> participants.get(id).hashSalt());
         counts.shards = new Shards(pool, killSwitches, counts.custody);
 
         return new Venue(behaviour, assets, pool, new Instruments(assets, pool),
-            participants, new Accounts(), new Orders(), new Sessions(), new Markets(), new LimitTable(),
-            new LimitTable(), new Exposures(), new Exposures(), killSwitches, new FeeSchedule(),
+            participants, accounts, new Orders(participants.ids()), new Sessions(), new Markets(),
+            new LimitTable(accounts.ids()), new LimitTable(participants.ids()), new Exposures(), new Exposures(),
+            killSwitches, new FeeSchedule(participants.ids()),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
+    }
+
+    /** The ids that skip after a restore, by the kind that SkipIds names. */
+    public List<Ids> ids()
+    {
+        return List.of(assets.ids(), participants.ids(), accounts.ids());
     }
 
     /** The memory that the state may take, and takes. */

@@ -80,7 +80,7 @@ final class ActionTally
                 row.cashAmount(), row.cashDecimals(), row.cashAssetId())));
             assertEquals(endSeqs.getOrDefault(row.actionId(), 0L), row.endSeq());
         }
-        for (int id = 1; id <= assets.count(); id++)
+        for (final int id : assets.ids().all())
         {
             assertEquals(outsideIds.getOrDefault(id, ""), assets.outsideId(id));
             assertEquals(newestFor(id), log.newestFor(id), "what an order in asset " + id + " must know of");

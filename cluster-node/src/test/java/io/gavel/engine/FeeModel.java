@@ -227,10 +227,10 @@ final class FeeModel
         {
             roll(venue.fees().tiers().volumes());
         }
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             final long volume = volumes.getOrDefault(id, 0L);
-            assertEquals(volume, venue.fees().tiers().volumes().sumMinor(id), "the volume of 30 days");
+            assertEquals(volume, venue.fees().tiers().volumeMinor(id), "the volume of 30 days");
             assertEquals(tiers.headMap(volume, true).size(), venue.fees().tiers().tierOf(id));
             final FeeSchedule fees = venue.fees();
             assertEquals(ratesOf(id, 0), new Rates(fees.rate(id, 0, FeeSchedule.MAKER),

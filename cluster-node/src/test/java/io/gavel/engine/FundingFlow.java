@@ -98,7 +98,7 @@ final class FundingFlow
         }
         else
         {
-            send(0 == dice(2) ? OPERATOR : dice(venue().participants().count()), query());
+            send(0 == dice(2) ? OPERATOR : anybody(), query());
         }
     }
 
@@ -207,9 +207,14 @@ final class FundingFlow
         return command;
     }
 
+    private int anybody()
+    {
+        return venue().participants().at(dice(venue().participants().count())).participantId();
+    }
+
     private void onboard()
     {
-        final int sender = 0 == dice(10) ? dice(venue().participants().count()) : id("signup");
+        final int sender = 0 == dice(10) ? anybody() : id("signup");
         final String name = 0 == dice(8) ? any(List.of("trader1", "C0", "")) : "c" + dice(CUSTOMERS);
         final Participant known = venue().participants().named(name);
         if (null == known || known.accountIds().isEmpty() || 0 == dice(4))
@@ -254,7 +259,7 @@ final class FundingFlow
             return;
         }
         final int assetId = asset();
-        final int accountId = dice(venue().accounts().count() + 2);
+        final int accountId = venue().accounts().ids().id(dice(venue().accounts().count() + 2));
         report(new Payment.Instruction(PaymentKind.DEPOSIT, 0, accountId, assetId, amount(assetId, 100), 0, "", "", ""),
             0 == dice(30) ? "" : "d" + names++, status, 0);
     }

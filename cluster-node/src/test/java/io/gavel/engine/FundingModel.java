@@ -56,6 +56,7 @@ final class FundingModel
     private final List<Row> payments = new ArrayList<>();
     private final List<Moved> movedByCustodians = new ArrayList<>();
     private final Set<String> onboarded = new HashSet<>();
+    private final Set<String> identityChecks = new HashSet<>();
 
     // Of the command at hand.
     private final Set<RejectReason> broken = EnumSet.noneOf(RejectReason.class);
@@ -726,7 +727,8 @@ final class FundingModel
         final String keyId = command.keyId();
         final Participant known = venue.participants().named(name);
         final ApiKeys.ApiKey key = venue.participants().apiKeys().get(keyId);
-        final int participantId = null == known ? venue.participants().count() : known.participantId();
+        final int participantId =
+            null == known ? venue.participants().ids().nextIn(venue.lineage().firstId()) : known.participantId();
         final int keys = venue.participants().apiKeys().count();
         onlyFor(Role.OPERATOR, Role.ONBOARDING);
         rule(!name.isEmpty(), INVALID_NAME);
@@ -762,8 +764,14 @@ final class FundingModel
         rule(AccountStatus.SUSPENDED == status || AccountStatus.SUSPENDED != status(account) &&
             (AccountStatus.PENDING == status || AccountStatus.VERIFIED == status), INVALID_STATUS);
         rule(!command.reference().contains("@"), INVALID_REFERENCE);
+        final AccountStatus before = status(account);
+        final String report = command.accountId() + " " + status + " " + command.reference();
 
-        return (result) -> assertEquals(status, status(account));
+        return (result) ->
+        {
+            assertTrue(!identityChecks.add(report) || 0 == result, "only a repeat is passed over");
+            assertEquals(0 == result ? status : before, status(account));
+        };
     }
 
     private boolean rule(final boolean holds, final RejectReason otherwise)

@@ -35,15 +35,17 @@ final class LimitChecks
     {
         check(venue.accountLimits(), venue.accountExposures(), accounts, isMoved);
         check(venue.participantLimits(), venue.participantExposures(), participants, isMoved);
-        for (int account = 1; account <= venue.accounts().count(); account++)
+        for (final int account : venue.accounts().ids().all())
         {
-            accounts.open[account] = check(venue.accountLimits(), account, 0, LimitType.MAX_OPEN_ORDERS,
-                venue.accounts().openOrders(account), accounts.open[account]);
+            final int index = venue.accounts().ids().index(account);
+            accounts.open[index] = check(venue.accountLimits(), account, 0, LimitType.MAX_OPEN_ORDERS,
+                venue.accounts().openOrders(account), accounts.open[index]);
         }
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
-            participants.open[id] = check(venue.participantLimits(), id, 0, LimitType.MAX_OPEN_ORDERS,
-                venue.participants().get(id).openOrders(), participants.open[id]);
+            final int index = venue.participants().ids().index(id);
+            participants.open[index] = check(venue.participantLimits(), id, 0, LimitType.MAX_OPEN_ORDERS,
+                venue.participants().get(id).openOrders(), participants.open[index]);
         }
     }
 
@@ -77,7 +79,7 @@ final class LimitChecks
         final boolean isOfAccount = venue.accountExposures() == exposures;
         final Ledger ledger = venue.accounts().balances();
         long most = 0;
-        for (int account = 1; account <= venue.accounts().count(); account++)
+        for (final int account : venue.accounts().ids().all())
         {
             final int row = ledger.find(account, instrument.baseAssetId());
             if (Ledger.NIL != row && owner == (isOfAccount ? account : venue.accounts().participantId(account)))

@@ -124,16 +124,18 @@ final class OpenOrderChecks
         assertEquals(open, venue.pool().allocatedCount(), "slots in use");
         assertEquals(open, tally.open(), "open orders as reports have it");
         assertEquals(ofDay, venue.orders().openDayCount(), "orders of the day");
-        for (int account = 1; account <= venue.accounts().count(); account++)
+        for (final int account : venue.accounts().ids().all())
         {
-            if (ofAccounts[account] != venue.accounts().openOrders(account))
+            final int counted = ofAccounts[venue.accounts().ids().index(account)];
+            if (counted != venue.accounts().openOrders(account))
             {
-                assertEquals(ofAccounts[account], venue.accounts().openOrders(account), "of account " + account);
+                assertEquals(counted, venue.accounts().openOrders(account), "of account " + account);
             }
         }
-        for (int participant = 0; participant < venue.participants().count(); participant++)
+        for (final int participant : venue.participants().ids().all())
         {
-            assertEquals(ofParticipants[participant], venue.participants().get(participant).openOrders());
+            assertEquals(ofParticipants[venue.participants().ids().index(participant)],
+                venue.participants().get(participant).openOrders());
         }
         if (Long.MAX_VALUE != firstExpireNs)
         {
@@ -262,8 +264,8 @@ final class OpenOrderChecks
         rested -= orders.isOneCancelsOther(slot) ? 1 : 0;
         open++;
         ofDay += TimeInForce.DAY == tif || TimeInForce.AT_THE_OPEN == tif || TimeInForce.AT_THE_CLOSE == tif ? 1 : 0;
-        ofAccounts[account]++;
-        ofParticipants[participant]++;
+        ofAccounts[venue.accounts().ids().index(account)]++;
+        ofParticipants[venue.participants().ids().index(participant)]++;
         accounts.add(orders.accountExposure(slot), side, leaves, notional);
         participants.add(orders.participantExposure(slot), side, leaves, notional);
         if (Side.BUY == side)

@@ -12,6 +12,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeDecoder;
 import io.gavel.schema.SetLastPriceDecoder;
+import io.gavel.schema.SkipIdsDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 
@@ -43,7 +44,8 @@ final class SchemaCoverage implements EngineOutput
     // They need several exchanges, which ShardMessagesTest and the simulation have.
     private static boolean isOfShards(final int adminTemplateId)
     {
-        return adminTemplateId >= AddShardDecoder.TEMPLATE_ID && adminTemplateId <= SetLastPriceDecoder.TEMPLATE_ID;
+        return SkipIdsDecoder.TEMPLATE_ID == adminTemplateId ||
+            adminTemplateId >= AddShardDecoder.TEMPLATE_ID && adminTemplateId <= SetLastPriceDecoder.TEMPLATE_ID;
     }
 
     /** By name, with 0 for what was never accepted. */

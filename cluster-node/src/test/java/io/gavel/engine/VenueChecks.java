@@ -296,7 +296,7 @@ public final class VenueChecks
         limits.check(isMoved);
         isMoved = false;
         checkPositions();
-        for (int account = 1; account <= venue.accounts().count(); account++)
+        for (final int account : venue.accounts().ids().all())
         {
             assertTrue(AccountStatus.CLOSED != venue.accounts().status(account) || venue.accounts().isEmpty(account) ||
                 payments.holdsOn(account) || payments.wasPaidWhileClosed(account),
@@ -315,16 +315,16 @@ public final class VenueChecks
     private void checkPositions()
     {
         final Ledger balances = venue.accounts().balances();
-        for (int participant = 0; participant < venue.participants().count(); participant++)
+        for (final int participant : venue.participants().ids().all())
         {
             if (LimitTable.NONE == venue.participantLimits().limit(participant, 0, LimitType.MAX_POSITION_LOTS))
             {
                 continue;
             }
-            for (int asset = 1; asset <= venue.assets().count(); asset++)
+            for (final int asset : venue.assets().ids().all())
             {
                 long sum = 0;
-                for (int account = 1; account <= venue.accounts().count(); account++)
+                for (final int account : venue.accounts().ids().all())
                 {
                     final int row = participant == venue.accounts().participantId(account) ?
                         balances.find(account, asset) : Ledger.NIL;

@@ -294,7 +294,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
     public int addAsset(final String symbol, final int decimals)
     {
         must(encoder.addAsset(seq(0), symbol, decimals));
-        return venue().assets().count();
+        return venue().assets().ids().next() - 1;
     }
 
     public int addInstrument(final String symbol, final int base, final int quote, final long tickSize, final long lot)
@@ -306,14 +306,14 @@ public final class ReportedVenue implements EngineOutput, EventSource
     public int addTrader(final String name)
     {
         must(encoder.addParticipant(seq(0), name, Role.TRADER, 4_096));
-        connect(venue().participants().count() - 1);
-        return venue().participants().count() - 1;
+        connect(venue().participants().ids().next() - 1);
+        return venue().participants().ids().next() - 1;
     }
 
     public int addAccount(final int participantId)
     {
         must(encoder.addAccount(seq(0), participantId));
-        return venue().accounts().count();
+        return venue().accounts().ids().next() - 1;
     }
 
     /** The rates are as the engine counts them. */

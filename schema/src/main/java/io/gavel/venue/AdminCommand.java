@@ -1,6 +1,7 @@
 package io.gavel.venue;
 
 import io.gavel.schema.*;
+import io.gavel.schema.SkipIdsDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -96,7 +97,8 @@ public enum AdminCommand
     SET_HOME(new SetHomeDecoder(), ONLY_AS_COPY, OPERATOR),
     SET_SWITCH(new SetSwitchDecoder(), ONLY_AS_COPY, OPERATOR),
     END_MOVE(new EndMoveDecoder(), ONLY_AS_COPY, OPERATOR),
-    SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR);
+    SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR),
+    SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR);
 
     private static final int NO_FIELD = -1;
     private static final AdminCommand[] BY_TEMPLATE_ID =

@@ -23,7 +23,11 @@ public enum Feature
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
     /** Staff can ask what a participant pays, and remove its own rates. */
-    PARTICIPANT_FEES(12);
+    PARTICIPANT_FEES(12),
+    /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */
+    SKIPPED_IDS(12),
+    /** A repeated identity check does not undo a later decision. */
+    REMEMBERED_CHECKS(12);
 
     private final int behaviour;
 

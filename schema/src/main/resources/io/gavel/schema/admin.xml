@@ -571,4 +571,11 @@
             <field name="makerRebateRate" id="10" type="int32"/>
         </group>
     </sbe:message>
+
+    <sbe:message name="SkipIds" id="75" sinceVersion="13" description="Only as a copy: shard 0 has skipped ids after a restore">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="nextId" id="2" type="int32"/>
+        <field name="kind" id="3" type="uint8" description="0 assets, 1 participants, 2 accounts"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
 </sbe:messageSchema>

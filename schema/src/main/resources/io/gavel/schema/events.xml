@@ -196,7 +196,7 @@
     <sbe:message name="CorporateActionBegan" id="17" sinceVersion="7" description="Public: the asset is neither traded nor moved until CorporateActionEnded">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
-        <field name="actionId" id="3" type="int64" description="contiguous from 1"/>
+        <field name="actionId" id="3" type="int64" description="rises by one, and by more after a restore"/>
         <field name="cashAmount" id="4" type="int64" description="for one whole of the asset: the dividend, or the price of fractions"/>
         <field name="assetId" id="5" type="int32"/>
         <field name="cashAssetId" id="6" type="int32" description="0 for none"/>
@@ -211,7 +211,7 @@
     <sbe:message name="CorporateActionEnded" id="18" sinceVersion="7" description="Public: every holder has got what is his">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
-        <field name="actionId" id="3" type="int64" description="contiguous from 1"/>
+        <field name="actionId" id="3" type="int64" description="rises by one, and by more after a restore"/>
         <field name="assetId" id="4" type="int32"/>
     </sbe:message>
 
@@ -439,7 +439,7 @@
         <field name="newShares" id="10" type="int32" description="for oldShares; both are 1 unless it is a split"/>
         <field name="oldShares" id="11" type="int32"/>
         <field name="actionType" id="12" type="CorporateActionType"/>
-        <field name="actionId" id="13" type="int64" description="contiguous from 1"/>
+        <field name="actionId" id="13" type="int64" description="rises by one, and by more after a restore"/>
         <field name="cashBalanceMinor" id="14" type="int64" description="the account&apos;s afterwards; 0 without cash"/>
         <field name="payerBalanceMinor" id="15" type="int64" description="afterwards; 0 without cash"/>
     </sbe:message>

@@ -460,7 +460,7 @@
         <field name="oldShares" id="8" type="int32"/>
         <field name="accountCount" id="9" type="int32" description="of the venue"/>
         <field name="paidMinor" id="10" type="int64" description="cash so far"/>
-        <field name="lastAccountId" id="11" type="int32" description="the accounts up to this one are done"/>
+        <field name="lastAccountId" id="11" type="int32" description="how many accounts are done"/>
         <field name="holders" id="12" type="int32" description="whose balances it has changed so far"/>
         <field name="underWay" id="13" type="uint8"/>
         <field name="cashDecimals" id="14" type="uint8" description="0..12: cashAmount is divided by 10 to this power"/>
@@ -761,7 +761,7 @@
         <field name="rollNs" id="2" type="int64" description="log time of that roll; 0 before the first"/>
         <field name="assetId" id="3" type="int32" description="in which they count"/>
         <field name="nextParticipantId" id="4" type="int32" description="ask again from this; -1 at the end"/>
-        <group name="volumes" id="5" dimensionType="groupSizeEncoding" description="of each participant from fromParticipantId on">
+        <group name="volumes" id="5" dimensionType="groupSizeEncoding" description="by ascending participant; the cursors count participants">
             <field name="volumeMinor" id="6" type="int64"/>
         </group>
     </sbe:message>

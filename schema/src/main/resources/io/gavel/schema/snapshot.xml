@@ -28,7 +28,7 @@
         <field name="venueId" id="6" type="int64" sinceVersion="5" description="0 before behaviour 4"/>
     </sbe:message>
 
-    <sbe:message name="SnapshotAsset" id="3" description="By ascending id, without holes from 1">
+    <sbe:message name="SnapshotAsset" id="3" description="By ascending id">
         <field name="assetId" id="1" type="int32"/>
         <field name="decimals" id="2" type="uint8"/>
         <field name="symbol" id="3" type="Symbol"/>
@@ -36,7 +36,7 @@
         <field name="outsideId" id="5" type="OutsideId" sinceVersion="9"/>
     </sbe:message>
 
-    <sbe:message name="SnapshotParticipant" id="4" description="By ascending id, without holes from 0">
+    <sbe:message name="SnapshotParticipant" id="4" description="By ascending id">
         <field name="participantId" id="1" type="int32"/>
         <field name="iterations" id="2" type="int32"/>
         <field name="role" id="3" type="Role"/>
@@ -97,7 +97,7 @@
         <field name="resumesDoneNs" id="6" type="int64" description="when its resumes would be done at one a second"/>
     </sbe:message>
 
-    <sbe:message name="SnapshotAccounts" id="10" description="By ascending id, without holes from 1">
+    <sbe:message name="SnapshotAccounts" id="10" description="By ascending id">
         <group name="accounts" id="1" dimensionType="groupSizeEncoding">
             <field name="accountId" id="2" type="int32"/>
             <field name="participantId" id="3" type="int32"/>
@@ -393,7 +393,7 @@
     </sbe:message>
 
     <sbe:message name="SnapshotCorporateAction" id="41" sinceVersion="7" description="Where there was one: the newest, behind SnapshotBrackets">
-        <field name="actionId" id="1" type="int64" description="contiguous from 1"/>
+        <field name="actionId" id="1" type="int64" description="rises by one, and by more after a restore"/>
         <field name="cashAmount" id="2" type="int64" description="for one whole of the asset: the dividend, or the price of fractions"/>
         <field name="heldMinor" id="3" type="int64" description="on the payer&apos;s account"/>
         <field name="assetId" id="4" type="int32"/>
@@ -410,7 +410,7 @@
         <field name="actionType" id="15" type="CorporateActionType"/>
     </sbe:message>
 
-    <sbe:message name="SnapshotLoggedAction" id="42" sinceVersion="9" description="By ascending id, without holes: each corporate action since behaviour 8">
+    <sbe:message name="SnapshotLoggedAction" id="42" sinceVersion="9" description="By ascending id: each corporate action since behaviour 8">
         <field name="actionId" id="1" type="int64"/>
         <field name="beginSeq" id="2" type="int64" description="of its CorporateActionBegan"/>
         <field name="endSeq" id="3" type="int64" description="of its CorporateActionEnded; 0 while it is under way"/>
@@ -581,6 +581,20 @@
         <group name="rows" id="1" dimensionType="groupSizeEncoding">
             <field name="volumeMinor" id="2" type="int64"/>
             <field name="participantId" id="3" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotNextId" id="65" sinceVersion="13" description="A SkipIds whose id has not been given out yet">
+        <field name="nextId" id="1" type="int32"/>
+        <field name="kind" id="2" type="uint8" description="0 assets, 1 participants, 2 accounts"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotIdentityChecks" id="66" sinceVersion="13" description="Account by account, oldest first: the reports that are remembered">
+        <group name="reports" id="1" dimensionType="groupSizeEncoding">
+            <field name="referenceHash" id="2" type="int64"/>
+            <field name="accountId" id="3" type="int32"/>
+            <field name="status" id="4" type="AccountStatus"/>
+            <field name="outdated" id="5" type="uint8" description="1 where a repeat changes nothing"/>
         </group>
     </sbe:message>
 

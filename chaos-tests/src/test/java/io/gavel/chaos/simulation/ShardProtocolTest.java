@@ -191,12 +191,12 @@ class ShardProtocolTest extends TwoShards
         final CopyPage lost = ask(0, ShardQueries.copies(1, 0, cursor, false));
         restore(first, firstBackup);
         await(shards().reconcile());
-        load.done(load.admin().addAccount(2));
+        final int accountId = (int)await(load.admin().addAccount(2)).resultId();
         restore(second, secondBackup);
 
         assertThrows(CompletionException.class, () -> ask(1, ShardQueries.apply(0, lost, target, 0, cursor)));
         await(shards().reconcile());
-        assertEquals(2, second.venue().accounts().participantId(ShardLoad.ACCOUNTS + 1));
+        assertEquals(2, second.venue().accounts().participantId(accountId));
     }
 
     @Test

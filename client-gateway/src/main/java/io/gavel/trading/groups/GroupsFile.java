@@ -7,7 +7,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -132,16 +131,15 @@ public final class GroupsFile
     /** Those whose participants all belong to earlier groups. */
     static List<Group> hiddenGroups(final List<Group> all)
     {
-        final BitSet taken = new BitSet();
+        final List<ParticipantSet> earlier = new ArrayList<>();
         final List<Group> hidden = new ArrayList<>();
         for (final Group group : all)
         {
-            final int before = taken.cardinality();
-            group.participants().addTo(taken);
-            if (before == taken.cardinality())
+            if (group.participants().firstOutside(earlier) < 0)
             {
                 hidden.add(group);
             }
+            earlier.add(group.participants());
         }
         return hidden;
     }

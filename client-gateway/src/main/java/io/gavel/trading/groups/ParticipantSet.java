@@ -1,8 +1,14 @@
 package io.gavel.trading.groups;
 
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Some of a venue's participants, those that are not added yet included. It names them by their ids, so that every
@@ -10,8 +16,8 @@ import java.util.regex.Pattern;
  */
 public final class ParticipantSet
 {
-    private static final Pattern TERM = Pattern.compile("all|([0-9]{1,5})/([0-9]{1,5})|([+-]?)([0-9]{1,5})");
-    // As many as a venue can have.
+    private static final Pattern TERM = Pattern.compile("all|([0-9]{1,5})/([0-9]{1,5})|([+-]?)([0-9]{1,10})");
+    // As many as a venue can have. Higher ids come only after a restore.
     private static final int PARTICIPANTS_MAX = 65_536;
     private static final int TEXT_LENGTH_MAX = 64 * 1024;
     private static final int SHOWN_LENGTH_MAX = 40;
@@ -20,14 +26,26 @@ public final class ParticipantSet
     public static final ParticipantSet ALL = parse("all");
 
     private final String text;
-    private final BitSet ids;
+    // The ids below PARTICIPANTS_MAX. The terms decide about higher ones.
+    private final BitSet ids = new BitSet();
+    private final Set<Share> shares = new HashSet<>();
+    // Whether an id that a term names is in the set.
+    private final NavigableMap<Integer, Boolean> named = new TreeMap<>();
     private final boolean isAll;
 
-    private ParticipantSet(final String text, final BitSet ids)
+    private record Share(int remainder, int divisor)
     {
-        this.text = text;
-        this.ids = ids;
-        isAll = PARTICIPANTS_MAX == ids.cardinality();
+    }
+
+    private ParticipantSet(final String text)
+    {
+        this.text = text.replaceAll("\\s", "");
+        for (final String term : text.split(",", -1))
+        {
+            add(term.strip());
+        }
+        named.headMap(PARTICIPANTS_MAX).forEach(ids::set);
+        isAll = PARTICIPANTS_MAX == ids.cardinality() && !named.containsValue(false);
     }
 
     /**
@@ -42,22 +60,16 @@ public final class ParticipantSet
         {
             throw new IllegalArgumentException("expected participants in at most " + TEXT_LENGTH_MAX + " characters");
         }
-        final BitSet ids = new BitSet();
-        final BitSet leftOut = new BitSet();
-        for (final String term : text.split(",", -1))
-        {
-            add(term.strip(), ids, leftOut);
-        }
-        ids.andNot(leftOut);
-        if (ids.isEmpty())
+        final ParticipantSet set = new ParticipantSet(text);
+        if (set.ids.isEmpty() && !set.named.containsValue(true))
         {
             throw new IllegalArgumentException(
                 "'" + shown(text) + "' names nobody: to leave participants out, write as in all,-12");
         }
-        return new ParticipantSet(text.replaceAll("\\s", ""), ids);
+        return set;
     }
 
-    private static void add(final String term, final BitSet ids, final BitSet leftOut)
+    private void add(final String term)
     {
         final Matcher parts = TERM.matcher(term);
         if (!parts.matches())
@@ -66,12 +78,12 @@ public final class ParticipantSet
         }
         if (null != parts.group(4))
         {
-            final int id = Integer.parseInt(parts.group(4));
-            if (id >= PARTICIPANTS_MAX)
+            final long id = Long.parseLong(parts.group(4));
+            if (id > Integer.MAX_VALUE)
             {
-                throw wrong(term, "a participant's id below " + PARTICIPANTS_MAX);
+                throw wrong(term, "a participant's id of at most " + Integer.MAX_VALUE);
             }
-            ("-".equals(parts.group(3)) ? leftOut : ids).set(id);
+            named.merge((int)id, !"-".equals(parts.group(3)), Boolean::logicalAnd);
             return;
         }
         final int remainder = null == parts.group(1) ? 0 : Integer.parseInt(parts.group(1));
@@ -80,6 +92,7 @@ public final class ParticipantSet
         {
             throw wrong(term, "a remainder below its divisor: the shares of three groups are 0/3, 1/3 and 2/3");
         }
+        shares.add(new Share(remainder, divisor));
         for (int id = remainder; id < PARTICIPANTS_MAX; id += divisor)
         {
             ids.set(id);
@@ -100,7 +113,14 @@ public final class ParticipantSet
     /** Every set has an id below 0, which stands for an owner who is not known. */
     public boolean has(final int participantId)
     {
-        return participantId < 0 || isAll || ids.get(participantId);
+        return participantId < 0 || isAll ||
+            (participantId < PARTICIPANTS_MAX ? ids.get(participantId) : hasHigh(participantId));
+    }
+
+    private boolean hasHigh(final int id)
+    {
+        final Boolean isNamedIn = named.get(id);
+        return null != isNamedIn ? isNamedIn : shares.stream().anyMatch(each -> id % each.divisor == each.remainder);
     }
 
     public boolean isAll()
@@ -108,24 +128,32 @@ public final class ParticipantSet
         return isAll;
     }
 
-    void addTo(final BitSet others)
+    /** The lowest id that this set has and all the others lack; else -1. */
+    int firstOutside(final List<ParticipantSet> others)
     {
-        others.or(ids);
+        final BitSet missing = (BitSet)ids.clone();
+        others.forEach(other -> missing.andNot(other.ids));
+        if (!missing.isEmpty())
+        {
+            return missing.nextSetBit(0);
+        }
+        // The low ids have compared the shares. Of the high ones, only those that a term names can differ.
+        return Stream.concat(Stream.of(this), others.stream()).flatMap(set -> set.named.keySet().stream())
+            .filter(id -> has(id) && others.stream().noneMatch(other -> other.has(id)))
+            .min(Integer::compare).orElse(-1);
     }
 
     /** The lowest id that another set has and this one lacks; -1 where it has them all. */
     public int firstMissingOf(final ParticipantSet other)
     {
-        final BitSet missing = (BitSet)other.ids.clone();
-        missing.andNot(ids);
-        return missing.nextSetBit(0);
+        return other.firstOutside(List.of(this));
     }
 
     /** Sets are equal if they have the same participants, however they are written. */
     @Override
     public boolean equals(final Object other)
     {
-        return other instanceof ParticipantSet set && ids.equals(set.ids);
+        return other instanceof ParticipantSet set && firstMissingOf(set) < 0 && set.firstMissingOf(this) < 0;
     }
 
     @Override

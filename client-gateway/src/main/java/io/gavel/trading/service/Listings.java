@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,8 +49,7 @@ public final class Listings
     private volatile List<Listing> instruments;
     // What the client knew when the venue last answered. Each change makes another list.
     private volatile List<Listing> known;
-    // By their ids, which are contiguous from 1.
-    private volatile List<Asset> assets = List.of();
+    private volatile NavigableMap<Integer, Asset> assets = new TreeMap<>();
 
     /** An answer that is kept for a second. */
     private final class Recent<T>
@@ -104,7 +104,7 @@ public final class Listings
     public void forget()
     {
         instruments = null;
-        assets = List.of();
+        assets = new TreeMap<>();
         hours.clear();
         states.forget();
         groups.forget();
@@ -247,13 +247,15 @@ public final class Listings
     /** As {@link #instrument(int)}. */
     public Asset asset(final int id)
     {
-        if (id > assets.size())
+        if (id > 0 && assets.ceilingKey(id) == null)
         {
-            assets = patiently(client.assets()).join();
+            final NavigableMap<Integer, Asset> all = new TreeMap<>();
+            patiently(client.assets()).join().forEach(each -> all.put(each.assetId(), each));
+            assets = all;
         }
-        final List<Asset> all = assets;
+        final Asset listed = assets.get(id);
         // The client hears of changes of symbol.
-        return id < 1 || id > all.size() ? null : Objects.requireNonNullElse(client.knownAsset(id), all.get(id - 1));
+        return listed == null ? null : Objects.requireNonNullElse(client.knownAsset(id), listed);
     }
 
     /** The time of calendars, candles and reports. It is the gateway's, unless the venue is embedded. */

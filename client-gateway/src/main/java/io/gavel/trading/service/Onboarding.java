@@ -6,7 +6,6 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.keys.FirstKey;
 import io.gavel.trading.keys.Keys;
-import io.gavel.trading.link.VenueLink;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -50,11 +49,11 @@ public final class Onboarding
     }
 
     /** Sets the status of an onboarded trader's account. The deadline keeps a late result from replacing a newer. */
-    public CompletableFuture<?> reportIdentityCheck(
+    public CompletableFuture<AccountStatus> reportIdentityCheck(
         final int serviceId, final long accountId, final AccountStatus status, final String reference)
     {
         return trading.link.send(serviceId, trading.deadline(),
             service -> service.onboarding().reportIdentityCheck(accountId, status, reference))
-            .thenApply(VenueLink::accepted);
+            .thenApply(answer -> OnboardingDesk.keptStatus(accepted(answer)).orElse(status));
     }
 }

@@ -57,14 +57,14 @@ record OnboardingRoutes(TradingService service, Requests requests)
     private CompletableFuture<?> reportIdentityCheck(final Call call)
     {
         final IdentityCheck told = call.body(IdentityCheck.class);
-        final CompletableFuture<?> reported = service.onboarding().reportIdentityCheck(
+        final CompletableFuture<AccountStatus> reported = service.onboarding().reportIdentityCheck(
             call.participantId(), required("accountId", told.accountId),
             oneOf("status", told.status, AccountStatus.PENDING, AccountStatus.VERIFIED, AccountStatus.SUSPENDED),
             required("reference", told.reference));
-        final CompletableFuture<?> ofKnown = Errors.advising(
+        final CompletableFuture<AccountStatus> ofKnown = Errors.advising(
             reported, RejectReason.UNKNOWN_ACCOUNT, "no trader who came by a sign-up has this account");
         return Errors.advising(
             ofKnown, RejectReason.INVALID_STATUS, "the account is suspended, and only staff can end that")
-            .thenApply(done -> Documents.of("accountId", told.accountId, "status", told.status));
+            .thenApply(status -> Documents.of("accountId", told.accountId, "status", status.name()));
     }
 }

@@ -32,10 +32,22 @@ class ParticipantSetTest
 
             final ParticipantSet set = ParticipantSet.parse(String.join(",", terms));
 
-            IntStream.concat(IntStream.range(0, 60), IntStream.of(65_535)).forEach(id -> assertEquals(
+            IntStream.concat(IntStream.range(0, 60), IntStream.of(65_535, 4_194_400)).forEach(id -> assertEquals(
                 id != leftOut && (id == added || id % divisor == remainder), set.has(id), set + ": " + id));
             assertEquals(set, ParticipantSet.parse(set.toString()));
         }
+    }
+
+    @Test
+    void shouldNameAParticipantFromAfterARestore()
+    {
+        final ParticipantSet rest = ParticipantSet.parse("all,-4194400");
+
+        assertTrue(ParticipantSet.parse("4194400").has(4_194_400));
+        assertFalse(rest.has(4_194_400) || rest.isAll() || rest.equals(ParticipantSet.ALL));
+        assertTrue(rest.has(4_194_401));
+        assertEquals(4_194_400, rest.firstMissingOf(ParticipantSet.parse("0/2")));
+        assertEquals(-1, rest.firstMissingOf(ParticipantSet.parse("1/2")));
     }
 
     @Test
@@ -50,7 +62,7 @@ class ParticipantSetTest
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"''|expected all", "alice|such as 12", "3/8,|expected all",
-        "8/8|below its divisor", "0/0|below its divisor", "-7|all,-12", "7,-7|names nobody", "65536|below 65536",
+        "8/8|below its divisor", "0/0|below its divisor", "-7|all,-12", "7,-7|names nobody", "2147483648|at most",
         "1/2/3|expected all", "99999999999|expected all", "-1/2|expected all"})
     void shouldSayWhatIsWrong(final String text, final String said)
     {

@@ -25,7 +25,7 @@ public final class CapacityUse
     private volatile long heaviestBytes;
 
     private Admission admission;
-    private int nextParticipantId;
+    private int nextIndex;
     private int leadingId;
     private long leadingBytes;
 
@@ -44,18 +44,18 @@ public final class CapacityUse
         }
 
         admission = null == admission ? new Admission(venue) : admission;
-        final int end = Math.min(venue.participants().count(), nextParticipantId + PARTICIPANTS_PER_LOOK);
-        for (; nextParticipantId < end; nextParticipantId++)
+        final int end = Math.min(venue.participants().count(), nextIndex + PARTICIPANTS_PER_LOOK);
+        for (; nextIndex < end; nextIndex++)
         {
-            final long bytes = admission.ownBytes(venue.participants().get(nextParticipantId));
-            leadingId = bytes > leadingBytes ? nextParticipantId : leadingId;
+            final long bytes = admission.ownBytes(venue.participants().at(nextIndex));
+            leadingId = bytes > leadingBytes ? venue.participants().ids().id(nextIndex) : leadingId;
             leadingBytes = Math.max(bytes, leadingBytes);
         }
         if (end == venue.participants().count())
         {
             heaviestId = leadingId;
             heaviestBytes = leadingBytes;
-            nextParticipantId = 0;
+            nextIndex = 0;
             leadingBytes = 0;
         }
     }

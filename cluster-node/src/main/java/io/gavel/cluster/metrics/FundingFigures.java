@@ -31,7 +31,7 @@ public final class FundingFigures
         {
             epochSeen = epoch;
             assetsSeen = custody.assetCount();
-            unreconciled = IntStream.rangeClosed(1, venue.assets().count())
+            unreconciled = IntStream.of(venue.assets().ids().all())
                 .filter((id) -> null != custody.asset(id) && custody.asset(id).reconciledEpoch != epoch)
                 .limit(SYMBOLS_MAX).mapToObj(venue.assets().symbols()::symbol).toList();
         }

@@ -16,7 +16,7 @@ public final class TableUse
     private static final int PARTICIPANTS_PER_LOOK = 64;
 
     private final AtomicIntegerArray rows = new AtomicIntegerArray(Table.values().length);
-    private int nextParticipantId;
+    private int nextIndex;
     private int mostOrders;
     private int mostClOrdIds;
 
@@ -59,10 +59,10 @@ public final class TableUse
         set(Table.PARTICIPANT_LIMITS, venue.participantLimits().rowCount());
         set(Table.ACCOUNT_EXPOSURES, venue.accountExposures().rowCount());
         set(Table.PARTICIPANT_EXPOSURES, venue.participantExposures().rowCount());
-        final int end = Math.min(venue.participants().count(), nextParticipantId + PARTICIPANTS_PER_LOOK);
-        while (nextParticipantId < end)
+        final int end = Math.min(venue.participants().count(), nextIndex + PARTICIPANTS_PER_LOOK);
+        while (nextIndex < end)
         {
-            final Participant participant = venue.participants().get(nextParticipantId++);
+            final Participant participant = venue.participants().at(nextIndex++);
             mostOrders = Math.max(mostOrders, participant.openOrders());
             mostClOrdIds = Math.max(mostClOrdIds, participant.clOrdIds().count());
         }
@@ -70,7 +70,7 @@ public final class TableUse
         {
             set(Table.ORDERS_OF_A_PARTICIPANT, mostOrders);
             set(Table.CL_ORD_IDS_OF_A_PARTICIPANT, mostClOrdIds);
-            nextParticipantId = 0;
+            nextIndex = 0;
             mostOrders = 0;
             mostClOrdIds = 0;
         }

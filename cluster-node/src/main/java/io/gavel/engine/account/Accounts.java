@@ -3,19 +3,31 @@ package io.gavel.engine.account;
 import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.AccountStatus;
 import java.util.Arrays;
 
-/** Accounts, numbered from 1 without holes, with their balances. */
+/** Accounts, with their balances. */
 public final class Accounts
 {
-    private final Funds funds = new Funds();
-    private final Debtors debtors = new Debtors(this, funds);
-    private final Ledger balances = new Ledger(this);
+    private final Ids ids = new Ids(1);
+    private final Ids assetIds;
+    private final Ledger balances;
+    private final Funds funds;
+    private final IdentityChecks identityChecks = new IdentityChecks();
+    private final Debtors debtors;
     private int[] participantIds = new int[1024];
     private AccountStatus[] statuses = new AccountStatus[1024];
     private int[] openOrders = new int[1024];
     private int count;
+
+    public Accounts(final Ids assetIds)
+    {
+        this.assetIds = assetIds;
+        funds = new Funds(assetIds);
+        debtors = new Debtors(this, funds);
+        balances = new Ledger(this, assetIds);
+    }
 
     /** Opens an account; whether there are {@link Limits#ACCOUNTS_MAX} must have been asked. */
     public int add(final int participantId, final AccountStatus status)
@@ -24,16 +36,16 @@ public final class Accounts
         {
             throw new InvariantViolation("accounts: expected fewer than " + Limits.ACCOUNTS_MAX + ", actual " + count);
         }
-        final int accountId = ++count;
-        if (accountId >= participantIds.length)
+        final int index = ++count;
+        if (index >= participantIds.length)
         {
             participantIds = Arrays.copyOf(participantIds, participantIds.length * 2);
             statuses = Arrays.copyOf(statuses, participantIds.length);
             openOrders = Arrays.copyOf(openOrders, participantIds.length);
         }
-        participantIds[accountId] = participantId;
-        statuses[accountId] = status;
-        return accountId;
+        participantIds[index] = participantId;
+        statuses[index] = status;
+        return ids.add();
     }
 
     /** Copies owners, statuses and balances, for a snapshot to read. */
@@ -42,6 +54,8 @@ public final class Accounts
         copy.participantIds = copier.copy(participantIds, copy.participantIds);
         copy.statuses = copier.isCopying() ? Arrays.copyOf(statuses, count + 1) : copy.statuses;
         copy.count = count;
+        ids.copyTo(copy.ids);
+        assetIds.copyTo(copy.assetIds);
         balances.copyTo(copy.balances, copier);
         funds.copyTo(copy.funds, copier);
     }
@@ -49,28 +63,28 @@ public final class Accounts
     /** Whether an account is there, its id being any value of a command. */
     public boolean exists(final long accountId)
     {
-        return accountId > 0 && accountId <= count;
+        return ids.has(accountId);
     }
 
     public int participantId(final int accountId)
     {
-        return participantIds[accountId];
+        return participantIds[ids.index(accountId)];
     }
 
     /** What is known of the customer; only VERIFIED trades. */
     public AccountStatus status(final int accountId)
     {
-        return statuses[accountId];
+        return statuses[ids.index(accountId)];
     }
 
     public boolean isVerified(final int accountId)
     {
-        return AccountStatus.VERIFIED == statuses[accountId];
+        return AccountStatus.VERIFIED == statuses[ids.index(accountId)];
     }
 
     public void status(final int accountId, final AccountStatus status)
     {
-        statuses[accountId] = status;
+        statuses[ids.index(accountId)] = status;
     }
 
     /** Whether all balances of an account that is there are zero. */
@@ -104,19 +118,29 @@ public final class Accounts
 
     public int openOrders(final int accountId)
     {
-        return openOrders[accountId];
+        return openOrders[ids.index(accountId)];
     }
 
     /** Counts an order in, by 1, or out, by -1. */
     public void addOpenOrders(final int accountId, final int delta)
     {
-        openOrders[accountId] += delta;
+        openOrders[ids.index(accountId)] += delta;
     }
 
-    /** How many accounts there are, which is the newest account's id. */
+    public Ids ids()
+    {
+        return ids;
+    }
+
     public int count()
     {
         return count;
+    }
+
+    /** Only shard 0 keeps them. */
+    public IdentityChecks identityChecks()
+    {
+        return identityChecks;
     }
 
     /** What has gone between this shard and the others. */

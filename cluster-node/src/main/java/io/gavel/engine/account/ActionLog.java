@@ -1,5 +1,6 @@
 package io.gavel.engine.account;
 
+import io.gavel.engine.Ints;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.schema.CorporateActionType;
@@ -19,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Every corporate action since behaviour 8, by ascending id without holes. An action that has begun always ends, so
+ * Every corporate action since behaviour 8, by ascending id. An action that has begun always ends, so
  * each row is a fact. Rows lie in chunks as a snapshot has them, and only the newest one ever changes.
  */
 public final class ActionLog
@@ -83,7 +84,7 @@ public final class ActionLog
 
     private int add(final long actionId)
     {
-        if (isFull() || count > 0 && actionId != row(count - 1).actionId() + 1)
+        if (isFull() || count > 0 && actionId <= row(count - 1).actionId())
         {
             throw new InvariantViolation("corporate action " + actionId + " does not follow the " + count +
                 " that are logged, or is one of more than " + Limits.CORPORATE_ACTIONS_MAX);
@@ -183,7 +184,7 @@ public final class ActionLog
     /** How many rows have an id that is not above this one. */
     public int countUpTo(final long actionId)
     {
-        return 0 == count || actionId < row(0).actionId() ? 0 : (int)Math.min(count, actionId - row(0).actionId() + 1);
+        return Ints.countUpTo(count, (index) -> row(index).actionId(), actionId);
     }
 
     /** A row, from 0. */

@@ -3,12 +3,13 @@ package io.gavel.engine.account;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SymbolTable;
+import io.gavel.engine.id.Ids;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.ObjectHashSet;
 
-/** What accounts have and instruments trade: money, shares, coins. Numbered from 1 without holes. */
+/** What accounts have and instruments trade: money, shares, coins. */
 public final class Assets
 {
     /** Most decimals of an asset. */
@@ -29,20 +30,21 @@ public final class Assets
             throw new InvariantViolation("asset " + (count() + 1) + " with " + decimalsOfOne + " decimals is one of " +
                 "more than " + Limits.ASSETS_MAX + ", or has more than " + DECIMALS_MAX);
         }
+        final int assetId = ids().next();
         symbols.add(buffer, symbolOffset);
         decimals[count()] = (byte)decimalsOfOne;
-        actionLog.onAssetAdded(count());
-        return count();
+        actionLog.onAssetAdded(assetId);
+        return assetId;
     }
 
     public boolean exists(final int assetId)
     {
-        return assetId > 0 && assetId <= count();
+        return ids().has(assetId);
     }
 
     public int decimals(final int assetId)
     {
-        return decimals[assetId];
+        return decimals[ids().index(assetId)];
     }
 
     /** The number of the last trade before an asset's newest split; 0 without one. */
@@ -104,7 +106,11 @@ public final class Assets
         return symbols;
     }
 
-    /** How many there are, which is the newest one's id. */
+    public Ids ids()
+    {
+        return symbols.ids();
+    }
+
     public int count()
     {
         return symbols.count();

@@ -83,9 +83,9 @@ public final class CorporateAction
     }
 
     /** The next action begins. */
-    public void begin(final Terms next)
+    public void begin(final long id, final Terms next)
     {
-        actionId++;
+        actionId = id;
         terms = next;
         isUnderWay = true;
         lastAccountId = 0;

@@ -2,6 +2,7 @@ package io.gavel.engine.account;
 
 import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.RowTable;
+import io.gavel.engine.id.Ids;
 import io.gavel.venue.FundsTotal;
 import io.gavel.venue.ShardMap;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -25,11 +26,13 @@ public final class Funds extends RowTable
     // By asset. Sums of the lower 64 bits are exact, as the differences are small.
     private final Long2LongCounterMap netSent = new Long2LongCounterMap(0);
     private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
+    private final Ids assetIds;
     private IntConsumer debtListener = (row) -> {};
 
-    Funds()
+    Funds(final Ids assetIds)
     {
         super(ROW_SHIFT, ROWS_MAX);
+        this.assetIds = assetIds;
     }
 
     /** The listener gets each row whose debt has changed. */
@@ -45,17 +48,17 @@ public final class Funds extends RowTable
 
     public int find(final int accountId, final int assetId, final int shardId)
     {
-        return find(accountId, assetId * ShardMap.SHARDS_MAX + shardId);
+        return find(accountId, assetIds.index(assetId) * ShardMap.SHARDS_MAX + shardId);
     }
 
     public int obtain(final int accountId, final int assetId, final int shardId)
     {
-        return obtain(accountId, assetId * ShardMap.SHARDS_MAX + shardId);
+        return obtain(accountId, assetIds.index(assetId) * ShardMap.SHARDS_MAX + shardId);
     }
 
     public int assetId(final int row)
     {
-        return item(row) / ShardMap.SHARDS_MAX;
+        return assetIds.id(item(row) / ShardMap.SHARDS_MAX);
     }
 
     public int shardId(final int row)

@@ -4,6 +4,7 @@ import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
+import io.gavel.engine.id.Ids;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
@@ -32,7 +33,8 @@ public final class Ledger extends RowTable
 
     private final Accounts accounts;
     private final Debtors debtors;
-    // Invariant: 0 <= held <= balance of each row, and the balances of an asset add up to totals[asset].
+    private final Ids assetIds;
+    // Invariant: 0 <= held <= balance of each row, and the balances of an asset add up to its total.
     private final long[] totals = new long[Limits.ASSETS_MAX + 1];
     private int[] firstOfAccount = {};
     private final Int2IntCounterMap rowsByParticipant = new Int2IntCounterMap(0);
@@ -42,11 +44,12 @@ public final class Ledger extends RowTable
     private long[] positions = new long[64];
     private final Long2LongHashMap positionNumbers = new Long2LongHashMap(UNCOUNTED);
 
-    Ledger(final Accounts accounts)
+    Ledger(final Accounts accounts, final Ids assetIds)
     {
         super(ROW_SHIFT, ROWS_MAX);
         this.accounts = accounts;
         debtors = accounts.debtors();
+        this.assetIds = assetIds;
     }
 
     void copyTo(final Ledger copy, final ArrayCopier copier)
@@ -115,7 +118,7 @@ public final class Ledger extends RowTable
     /** Whether a deposit keeps the asset's total within {@link #TOTAL_MAX}. */
     public boolean canDeposit(final int asset, final long delta)
     {
-        return delta <= TOTAL_MAX - totals[asset];
+        return delta <= TOTAL_MAX - totals[assetIds.index(asset)];
     }
 
     /** A deposit, a withdrawal below 0 or a split, which changes the asset's total. */
@@ -123,7 +126,7 @@ public final class Ledger extends RowTable
     {
         require(canDeposit(asset(row), delta), row, delta, 0);
         change(row, delta, 0);
-        totals[asset(row)] += delta;
+        totals[assetIds.index(asset(row))] += delta;
     }
 
     private void change(final int row, final long delta, final long heldDelta)
@@ -211,7 +214,7 @@ public final class Ledger extends RowTable
     /** All balances of an asset together: deposits less withdrawals, and what splits added or took. */
     public long total(final int asset)
     {
-        return totals[asset];
+        return totals[assetIds.index(asset)];
     }
 
     public int accountId(final int row)
@@ -227,7 +230,8 @@ public final class Ledger extends RowTable
     /** The row of the lowest asset of an account, or {@link #NIL}. */
     public int first(final int accountId)
     {
-        return accountId < firstOfAccount.length ? firstOfAccount[accountId] : NIL;
+        final int index = accounts.ids().index(accountId);
+        return index < firstOfAccount.length ? firstOfAccount[index] : NIL;
     }
 
     /** The account's row of the next higher asset, or {@link #NIL}. */
@@ -239,7 +243,8 @@ public final class Ledger extends RowTable
     /** Puts a row back as a snapshot has it. */
     public void restore(final int accountId, final int asset, final long balance, final long heldPart)
     {
-        if (asset < 0 || asset >= totals.length || balance < 0 || heldPart < 0 || heldPart > balance ||
+        if (assetIds.index(asset) < 0 || assetIds.index(asset) >= totals.length ||
+            balance < 0 || heldPart < 0 || heldPart > balance ||
             !canDeposit(asset, balance) || NIL != find(accountId, asset))
         {
             throw new InvariantViolation("snapshot: balance row of account " + accountId + ", asset " + asset +
@@ -248,7 +253,7 @@ public final class Ledger extends RowTable
         final int row = obtain(accountId, asset);
         set(row, BALANCE, balance);
         set(row, HELD, heldPart);
-        totals[asset] += balance;
+        totals[assetIds.index(asset)] += balance;
     }
 
     @Override
@@ -258,13 +263,14 @@ public final class Ledger extends RowTable
         rowsByParticipant.incrementAndGet(accounts.participantId(accountId));
         rowsByAsset.incrementAndGet(asset(row));
         final int length = firstOfAccount.length;
-        if (accountId >= length)
+        final int index = accounts.ids().index(accountId);
+        if (index >= length)
         {
-            firstOfAccount = Arrays.copyOf(firstOfAccount, Math.max(length * 2, accountId + 1));
+            firstOfAccount = Arrays.copyOf(firstOfAccount, Math.max(length * 2, index + 1));
             Arrays.fill(firstOfAccount, length, firstOfAccount.length, NIL);
         }
         int before = NIL;
-        int after = firstOfAccount[accountId];
+        int after = firstOfAccount[index];
         while (NIL != after && asset(after) < asset(row))
         {
             before = after;
@@ -277,7 +283,7 @@ public final class Ledger extends RowTable
         }
         if (NIL == before)
         {
-            firstOfAccount[accountId] = row;
+            firstOfAccount[index] = row;
         }
         else
         {

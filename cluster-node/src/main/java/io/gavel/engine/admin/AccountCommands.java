@@ -18,6 +18,7 @@ import static io.gavel.schema.RejectReason.*;
 final class AccountCommands
 {
     private final CommandContext context;
+    private final NewIds newIds;
     private final Venue venue;
     private final EventEncoder events;
     private final MassCancels massCancels;
@@ -28,6 +29,7 @@ final class AccountCommands
         this.massCancels = massCancels;
         venue = context.venue;
         events = context.events;
+        newIds = new NewIds(context);
     }
 
     /** Emits AdminReport and AccountAdded, and AccountStatusChanged where it may not trade yet. */
@@ -44,7 +46,7 @@ final class AccountCommands
             AccountStatus.NULL_VAL == status ||
                 !context.isCopy() && AccountStatus.PENDING != status && AccountStatus.VERIFIED != status ?
                 INVALID_STATUS : NONE;
-        if (context.answer(accounts.count() + 1L, reason))
+        if (context.answer(newIds.next(accounts.ids()), reason))
         {
             addAccount(owner, status);
         }
@@ -53,6 +55,7 @@ final class AccountCommands
     /** Emits AccountAdded, and AccountStatusChanged where it may not trade yet. */
     void addAccount(final Participant owner, final AccountStatus status)
     {
+        newIds.prepare(venue.accounts().ids());
         final int accountId = venue.accounts().add(owner.participantId(), status);
         owner.accountIds().addInt(accountId);
         events.begin(new AccountAddedEncoder()).accountId(accountId).participantId(owner.participantId());
@@ -84,8 +87,15 @@ final class AccountCommands
         }
     }
 
-    /** Emits AccountStatusChanged, and what is cancelled where the account may trade no more. */
+    /** As {@link #changeStatus}, for a decision that no earlier identity check may undo. */
     void setStatus(final int accountId, final AccountStatus status)
+    {
+        venue.accounts().identityChecks().onDecision(accountId);
+        changeStatus(accountId, status);
+    }
+
+    /** Emits AccountStatusChanged, and what is cancelled where the account may trade no more. */
+    void changeStatus(final int accountId, final AccountStatus status)
     {
         final Accounts accounts = venue.accounts();
         accounts.status(accountId, status);

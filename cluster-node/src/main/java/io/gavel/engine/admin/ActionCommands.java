@@ -160,7 +160,7 @@ final class ActionCommands
             NONE != asset ? asset :
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             renames.check(assetId, command.symbol());
-        if (context.answer(action.actionId + 1, reason))
+        if (context.answer(venue.lineage().actionIdAfter(action.actionId), reason))
         {
             begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
             slices.stopTrading();
@@ -268,7 +268,8 @@ final class ActionCommands
 
     private void decide(final Terms terms, final RejectReason reason)
     {
-        if (!context.answer(action.actionId + 1, NONE == reason ? owedShares.check(terms, newRowsMax(terms)) : reason))
+        final long actionId = venue.lineage().actionIdAfter(action.actionId);
+        if (!context.answer(actionId, NONE == reason ? owedShares.check(terms, newRowsMax(terms)) : reason))
         {
             return;
         }
@@ -290,7 +291,7 @@ final class ActionCommands
 
     private void begin(final Terms terms, final String newSymbol)
     {
-        action.begin(terms);
+        action.begin(venue.lineage().actionIdAfter(action.actionId), terms);
         requests.remember(action.actionId);
         context.events.begin(new CorporateActionBeganEncoder()).actionId(action.actionId).actionType(terms.type())
             .assetId(terms.assetId()).newShares(terms.newShares()).oldShares(terms.oldShares())

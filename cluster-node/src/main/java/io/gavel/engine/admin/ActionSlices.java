@@ -94,7 +94,7 @@ final class ActionSlices
         {
             visitAccounts();
         }
-        if (hasOrders || isForHolders && action.lastAccountId < venue.accounts().count())
+        if (hasOrders || isForHolders && visitedAccounts() < venue.accounts().count())
         {
             venue.timers().want(Timers.CORPORATE_ACTION, venue.timeNs() + Timers.SLICE_PAUSE_NS, output);
         }
@@ -118,14 +118,21 @@ final class ActionSlices
         return false;
     }
 
+    private int visitedAccounts()
+    {
+        return venue.accounts().ids().countUpTo(action.lastAccountId);
+    }
+
     private void visitAccounts()
     {
-        final int endId = Math.min(venue.accounts().count(), action.lastAccountId + ACCOUNTS_PER_SLICE);
+        int index = visitedAccounts();
+        final int end = Math.min(venue.accounts().count(), index + ACCOUNTS_PER_SLICE);
         int left = HOLDERS_PER_SLICE;
         ledger.keepFree(0);
-        while (action.lastAccountId < endId && left > 0)
+        while (index < end && left > 0)
         {
-            final int row = ledger.find(++action.lastAccountId, action.terms.assetId());
+            action.lastAccountId = venue.accounts().ids().id(++index);
+            final int row = ledger.find(action.lastAccountId, action.terms.assetId());
             if (0 != ledger.balance(row))
             {
                 entitle(action.lastAccountId, row);

@@ -24,6 +24,7 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.SkipIdsDecoder;
 import io.gavel.venue.AdminCommand;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -198,6 +199,7 @@ public final class AdminAdapter
             case SETTLE_DEBT -> call(debts::onSettle, new SettleDebtDecoder());
             case SET_HOME -> call(shards::onSetHome, new SetHomeDecoder());
             case SET_SWITCH -> call(switches::onCopy, new SetSwitchDecoder());
+            case SKIP_IDS -> call(new NewIds(context)::onSkip, new SkipIdsDecoder());
             case END_MOVE -> call(shards::onEndMove);
             case SET_LAST_PRICE -> call(listings::onSetLastPrice, new SetLastPriceDecoder());
         };

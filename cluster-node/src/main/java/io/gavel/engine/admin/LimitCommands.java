@@ -83,7 +83,7 @@ final class LimitCommands
         {
             case ACCOUNT -> venue.accounts().exists(ownerId) ? NONE : UNKNOWN_ACCOUNT;
             case PARTICIPANT ->
-                ownerId >= 0 && ownerId < venue.participants().count() ? NONE : UNKNOWN_PARTICIPANT;
+                venue.participants().ids().has(ownerId) ? NONE : UNKNOWN_PARTICIPANT;
             case MARKET -> 0 == ownerId ? NONE : INVALID_SCOPE;
             default -> INVALID_SCOPE;
         };

@@ -40,6 +40,7 @@ final class ListingCommands implements ShardCommands.Listings
     private static final int KEEP = -1;
 
     private final CommandContext context;
+    private final NewIds newIds;
     private final Venue venue;
     private final Instruments instruments;
     private final EventEncoder events;
@@ -58,6 +59,7 @@ final class ListingCommands implements ShardCommands.Listings
         venue = context.venue;
         instruments = venue.instruments();
         events = context.events;
+        newIds = new NewIds(context);
     }
 
     /** Emits AdminReport and AssetAdded. */
@@ -71,8 +73,9 @@ final class ListingCommands implements ShardCommands.Listings
             assets.symbols().contains(command.buffer(), symbolAt) ? DUPLICATE_SYMBOL :
             command.decimals() > Assets.DECIMALS_MAX ? INVALID_DECIMALS :
             assets.count() >= Limits.ASSETS_MAX ? TOO_MANY : NONE;
-        if (context.answer(assets.count() + 1L, reason))
+        if (context.answer(newIds.next(assets.ids()), reason))
         {
+            newIds.prepare(assets.ids());
             events.assetAdded(assets.add(command.buffer(), symbolAt, command.decimals()));
         }
     }

@@ -5,6 +5,7 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
+import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.Bookings;
@@ -17,6 +18,7 @@ import io.gavel.schema.OnboardTraderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReportIdentityCheckDecoder;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 
 import static io.gavel.schema.RejectReason.NONE;
 
@@ -28,6 +30,7 @@ final class OnboardingCommands
         Table.PARTICIPANT_BYTES + Table.VOLUMES_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES;
 
     private final CommandContext context;
+    private final NewIds newIds;
     private final Venue venue;
     private final Participants participants;
     private final ParticipantCommands access;
@@ -43,6 +46,7 @@ final class OnboardingCommands
         this.accountCommands = accountCommands;
         venue = context.venue;
         participants = venue.participants();
+        newIds = new NewIds(context);
     }
 
     /** Emits AdminReport, ParticipantAdded, AccountAdded, AccountStatusChanged and ApiKeyAdded. */
@@ -54,7 +58,8 @@ final class OnboardingCommands
             return;
         }
         final String name = command.name();
-        final ApiKeys.ApiKey key = ApiKeys.ApiKey.of(command.keyId(), participants.count(), command.buffer(),
+        final int participantId = newIds.next(participants.ids());
+        final ApiKeys.ApiKey key = ApiKeys.ApiKey.of(command.keyId(), participantId, command.buffer(),
             command.offset() + OnboardTraderDecoder.kindEncodingOffset(), 1 == command.mayWithdraw());
         if (!Participants.isName(command.buffer(), command.offset() + OnboardTraderDecoder.nameEncodingOffset()))
         {
@@ -72,7 +77,7 @@ final class OnboardingCommands
             venue.accounts().count() < Limits.ACCOUNTS_MAX && participants.apiKeys().hasRoomFor(key.participantId());
         final RejectReason reason = NONE != form ? form :
             keys.hasExpired(key) ? RejectReason.INVALID_EXPIRE_TIME : hasRoom ? NONE : RejectReason.TOO_MANY;
-        if (context.answer(RowTable.key(key.participantId(), venue.accounts().count() + 1), reason))
+        if (context.answer(RowTable.key(participantId, newIds.next(venue.accounts().ids())), reason))
         {
             // No password has a stored key of zeros.
             final ParticipantCredential credential = new ParticipantCredential(key.participantId(), name, ITERATIONS,
@@ -107,7 +112,10 @@ final class OnboardingCommands
         return null != participant && participant.access().isOnboarded && Role.TRADER == participant.role();
     }
 
-    /** Emits AdminReport and IdentityChecked, and what SetAccountStatus does where the status is another. */
+    /**
+     * Emits AdminReport and IdentityChecked, and what SetAccountStatus does where the status is another. An outdated
+     * repeat gets only the report, whose resultId is the status that the account keeps.
+     */
     void onIdentityCheck(final ReportIdentityCheckDecoder command)
     {
         final AccountStatus status = CommandContext.known(AccountStatus.values(), command.statusRaw());
@@ -125,13 +133,43 @@ final class OnboardingCommands
             Bookings.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
                 ReportIdentityCheckDecoder.referenceLength()) && command.reference().indexOf('@') < 0 ?
                 NONE : RejectReason.INVALID_REFERENCE;
-        if (context.answer(0, reason))
+        if (NONE == reason)
         {
+            takeCheck(accountId, status, command.reference());
+        }
+        else
+        {
+            context.answer(0, reason);
+        }
+    }
+
+    private void takeCheck(final int accountId, final AccountStatus status, final String reference)
+    {
+        final Accounts accounts = venue.accounts();
+        final AccountStatus before = accounts.status(accountId);
+        final IdentityChecks checks = accounts.identityChecks();
+        final IdentityChecks.Report report = IdentityChecks.Report.of(reference, status);
+        if (!context.isCopy() && checks.isOutdated(accountId, report))
+        {
+            context.markRepeat();
+            context.answer(before.value(), NONE);
+            return;
+        }
+        final boolean isKept = venue.behaviour().has(Feature.REMEMBERED_CHECKS) && 0 == venue.shards().ownId;
+        final boolean suspends = AccountStatus.SUSPENDED == status && status != before;
+        final boolean needsRoom = isKept && !suspends && !checks.isKnown(accountId, report);
+        final boolean hasRoom = !needsRoom || context.hasRoomFor(Table.REFERENCE_DATA, Table.IDENTITY_CHECK_BYTES);
+        if (context.answer(0, hasRoom ? NONE : RejectReason.TOO_MANY))
+        {
+            if (isKept)
+            {
+                checks.onReport(accountId, report);
+            }
             context.events.begin(new IdentityCheckedEncoder()).accountId(accountId)
-                .participantId(accounts.participantId(accountId)).status(status).reference(command.reference());
+                .participantId(accounts.participantId(accountId)).status(status).reference(reference);
             if (status != before)
             {
-                accountCommands.setStatus(accountId, status);
+                accountCommands.changeStatus(accountId, status);
             }
         }
     }

@@ -26,6 +26,7 @@ final class ParticipantCommands
     private static final int ITERATIONS_MAX = 10_000_000;
 
     private final CommandContext context;
+    private final NewIds newIds;
     private final Venue venue;
     private final Participants participants;
     private final EngineOutput output;
@@ -43,6 +44,7 @@ final class ParticipantCommands
         this.massCancels = massCancels;
         venue = context.venue;
         participants = venue.participants();
+        newIds = new NewIds(context);
     }
 
     /** Emits AdminReport and ParticipantAdded, and hands the credential out. */
@@ -59,9 +61,10 @@ final class ParticipantCommands
             !isIterations(command.iterations()) ? INVALID_CREDENTIAL :
             NONE != checkRole(role, command.ofParticipantId()) ? checkRole(role, command.ofParticipantId()) :
             participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
-        if (context.answer(participants.count(), reason))
+        final int participantId = newIds.next(participants.ids());
+        if (context.answer(participantId, reason))
         {
-            add(credential(participants.count(), name, command.iterations(), command.buffer(),
+            add(credential(participantId, name, command.iterations(), command.buffer(),
                 command.offset() + AddParticipantDecoder.saltEncodingOffset()), role, command.ofParticipantId());
         }
     }
@@ -69,6 +72,7 @@ final class ParticipantCommands
     /** Emits ParticipantAdded, and hands the credential out. */
     Participant add(final ParticipantCredential credential, final Role role, final int ofParticipantId)
     {
+        newIds.prepare(participants.ids());
         final Participant added = participants.add(credential, role, readsOf(role, ofParticipantId));
         context.events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId())
             .role(Roles.forOldDecoders(role)).name(credential.name()).exactRole(role);
@@ -185,7 +189,7 @@ final class ParticipantCommands
 
     private boolean hasActingOperatorBeside(final int participantId)
     {
-        for (int id = 0; id < participants.count(); id++)
+        for (final int id : participants.ids().all())
         {
             if (id != participantId && isEnabledOperator(id) && !isKilled(id))
             {
@@ -214,7 +218,7 @@ final class ParticipantCommands
     private void setDisabled(final Participant participant, final boolean isDisabled)
     {
         participant.access().isDisabled = isDisabled;
-        for (int id = 0; id < participants.count(); id++)
+        for (final int id : participants.ids().all())
         {
             final Participant each = participants.get(id);
             if (each == participant || each.ofParticipantId() == participant.participantId())

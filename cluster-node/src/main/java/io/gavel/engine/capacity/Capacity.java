@@ -90,9 +90,9 @@ public final class Capacity
         connections = 0;
         requestKeys = 0;
         olderIdBytes = 0;
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (int index = 0; index < venue.participants().count(); index++)
         {
-            final Participant participant = venue.participants().get(id);
+            final Participant participant = venue.participants().at(index);
             connections += connectionCount(participant);
             requestKeys += participant.requestKeys().count();
             olderIdBytes += participant.clOrdIds().bytes();
@@ -184,6 +184,7 @@ public final class Capacity
             (long)venue.instruments().count() * Table.INSTRUMENT_BYTES +
             (long)venue.participants().count() * Table.PARTICIPANT_BYTES +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
+            (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
             (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : (long)venue.participants().count() * Table.VOLUMES_BYTES) +

@@ -1,5 +1,6 @@
 package io.gavel.engine.fee;
 
+import io.gavel.engine.id.Ids;
 import java.util.Arrays;
 
 /**
@@ -37,9 +38,16 @@ public final class FeeSchedule
     private final int[] common = new int[CLASSES * KINDS];
     // Of each class, among the common rates.
     private final int[] highest = new int[CLASSES];
-    private final FeeTiers tiers = new FeeTiers();
+    private final FeeTiers tiers;
+    private final Ids participantIds;
     private int[][] own = new int[16][];
     private int accountId = NO_ACCOUNT;
+
+    public FeeSchedule(final Ids participantIds)
+    {
+        this.participantIds = participantIds;
+        tiers = new FeeTiers(participantIds);
+    }
 
     /**
      * A fee or a rebate, rounded down to a minor unit. The fees of two parts of an amount together are never above that
@@ -97,15 +105,16 @@ public final class FeeSchedule
     /** Sets rates, millionths: of a participant's own, or with -1 of those who have none. */
     public void set(final int participantId, final int feeClass, final int maker, final int taker, final int auction)
     {
-        if (participantId >= own.length)
+        final int index = participantIds.index(participantId);
+        if (index >= own.length)
         {
-            own = Arrays.copyOf(own, Math.max(participantId + 1, own.length * 2));
+            own = Arrays.copyOf(own, Math.max(index + 1, own.length * 2));
         }
-        if (participantId >= 0 && null == own[participantId])
+        if (participantId >= 0 && null == own[index])
         {
-            own[participantId] = noRates();
+            own[index] = noRates();
         }
-        put(participantId < 0 ? common : own[participantId], feeClass, maker, taker, auction);
+        put(participantId < 0 ? common : own[index], feeClass, maker, taker, auction);
         highest[feeClass] = highestOf(-1, feeClass);
     }
 
@@ -144,7 +153,7 @@ public final class FeeSchedule
     /** The highest rate that an order may meet, as things are now: millionths of the notional. */
     public int highestRate(final int participantId, final int feeClass)
     {
-        final boolean hasOwn = participantId >= 0 && participantId < own.length && null != own[participantId];
+        final boolean hasOwn = null != ownRates(participantId);
         return hasOwn || null != tiers.ratesOf(participantId) ? highestOf(participantId, feeClass) : highest[feeClass];
     }
 
@@ -157,8 +166,14 @@ public final class FeeSchedule
     /** A rate of a participant's own, {@link #NONE} where it has none; with -1 the common one. */
     public int own(final int participantId, final int feeClass, final int kind)
     {
-        final int[] rates = participantId < 0 ? common : participantId < own.length ? own[participantId] : null;
+        final int[] rates = participantId < 0 ? common : ownRates(participantId);
         return null == rates ? NONE : rates[feeClass * KINDS + kind];
+    }
+
+    private int[] ownRates(final int participantId)
+    {
+        final int index = participantIds.index(participantId);
+        return index >= 0 && index < own.length ? own[index] : null;
     }
 
     /** Whether a participant has rates of its own in a class; with -1, whether a common rate is not 0. */

@@ -1,5 +1,6 @@
 package io.gavel.engine.fee;
 
+import io.gavel.engine.id.Ids;
 import java.util.Arrays;
 import java.util.List;
 
@@ -10,12 +11,13 @@ public final class FeeTiers
     public static final int TIERS_MAX = 16;
     public static final int ROWS_MAX = 128;
 
+    private final Ids participantIds;
     private List<Row> rows = List.of();
     private int assetId;
     // By tier less 1: its least volume, and its rates as FeeSchedule orders them.
     private long[] thresholds = {};
     private int[][] rates = {};
-    // By participant; null below the first tier.
+    // By the participant's index; null below the first tier.
     private int[][] ratesOf = {};
     private TradedVolumes volumes = new TradedVolumes(0);
 
@@ -26,6 +28,11 @@ public final class FeeTiers
      */
     public record Row(long volumeMinor, int feeClass, int maker, int taker, int auction)
     {
+    }
+
+    FeeTiers(final Ids participantIds)
+    {
+        this.participantIds = participantIds;
     }
 
     /** Whether rows ascend by volume and class, and are few enough. */
@@ -92,10 +99,16 @@ public final class FeeTiers
         return volumes;
     }
 
+    /** What a participant has traded in 30 days, on all shards. */
+    public long volumeMinor(final int participantId)
+    {
+        return volumes.sumMinor(participantIds.index(participantId));
+    }
+
     /** From 1; 0 below the first. */
     public int tierOf(final int participantId)
     {
-        final long volumeMinor = volumes.sumMinor(participantId);
+        final long volumeMinor = volumeMinor(participantId);
         int tier = 0;
         while (tier < thresholds.length && volumeMinor >= thresholds[tier])
         {
@@ -114,7 +127,8 @@ public final class FeeTiers
     /** Null below the first tier. */
     int[] ratesOf(final int participantId)
     {
-        return participantId >= 0 && participantId < ratesOf.length ? ratesOf[participantId] : null;
+        final int index = participantIds.index(participantId);
+        return index >= 0 && index < ratesOf.length ? ratesOf[index] : null;
     }
 
     /** Counts a trade that was paid in an asset. One between the accounts of a participant does not count. */
@@ -122,8 +136,8 @@ public final class FeeTiers
     {
         if (quoteAssetId == assetId && buyerId != sellerId)
         {
-            volumes.today.add(buyerId, notionalMinor);
-            volumes.today.add(sellerId, notionalMinor);
+            volumes.today.add(participantIds.index(buyerId), notionalMinor);
+            volumes.today.add(participantIds.index(sellerId), notionalMinor);
         }
     }
 
@@ -133,8 +147,8 @@ public final class FeeTiers
     {
         if (quoteAssetId == assetId && buyerId != sellerId)
         {
-            volumes.onCorrection(trade, buyerId, deltaMinor);
-            volumes.onCorrection(trade, sellerId, deltaMinor);
+            volumes.onCorrection(trade, participantIds.index(buyerId), deltaMinor);
+            volumes.onCorrection(trade, participantIds.index(sellerId), deltaMinor);
         }
     }
 
@@ -151,9 +165,9 @@ public final class FeeTiers
     /**
      * Takes a page of another shard's sums, if it is the next one of its newest roll.
      *
-     * @return the participant that the next page has to begin with, or {@link TradedVolumes#NO_MORE}.
+     * @return the index of the participant that the next page has to begin with, or {@link TradedVolumes#NO_MORE}.
      */
-    public int onSums(final int shardId, final long rollNs, final int fromId, final long[] sums, final boolean isLast)
+    public int onSums(final int shardId, final long rollNs, final int from, final long[] sums, final boolean isLast)
     {
         final TradedVolumes.Source source = volumes.others[shardId];
         if (rollNs > source.rollNs)
@@ -161,14 +175,14 @@ public final class FeeTiers
             source.rollNs = rollNs;
             source.nextParticipantId = 0;
         }
-        if (rollNs == source.rollNs && fromId == source.nextParticipantId)
+        if (rollNs == source.rollNs && from == source.nextParticipantId)
         {
             for (int i = sums.length - 1; i >= 0; i--)
             {
-                source.sums.set(fromId + i, sums[i]);
-                rank(fromId + i);
+                source.sums.set(from + i, sums[i]);
+                rank(from + i);
             }
-            source.nextParticipantId = isLast ? TradedVolumes.NO_MORE : fromId + sums.length;
+            source.nextParticipantId = isLast ? TradedVolumes.NO_MORE : from + sums.length;
             source.wholeRollNs = isLast ? rollNs : source.wholeRollNs;
         }
 
@@ -190,10 +204,10 @@ public final class FeeTiers
         }
     }
 
-    private void rank(final int participantId)
+    private void rank(final int index)
     {
-        final int tier = tierOf(participantId);
-        ratesOf = participantId < ratesOf.length ? ratesOf : Arrays.copyOf(ratesOf, participantId + 1);
-        ratesOf[participantId] = 0 == tier ? null : rates[tier - 1];
+        final int tier = tierOf(participantIds.id(index));
+        ratesOf = index < ratesOf.length ? ratesOf : Arrays.copyOf(ratesOf, index + 1);
+        ratesOf[index] = 0 == tier ? null : rates[tier - 1];
     }
 }

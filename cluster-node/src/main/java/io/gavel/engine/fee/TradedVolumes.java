@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * What each participant has traded in the last 30 days. The sums change only at a roll of the day. Each shard counts
- * its own trades, and a courier brings it the sums of the others.
+ * its own trades, and a courier brings it the sums of the others. Participants go by their indexes here.
  */
 public final class TradedVolumes
 {
@@ -55,19 +55,19 @@ public final class TradedVolumes
     }
 
     /** Of all shards. */
-    public long sumMinor(final int participantId)
+    public long sumMinor(final int index)
     {
-        long sum = own.sums.get(participantId);
+        long sum = own.sums.get(index);
         for (final Source other : others)
         {
-            sum += other.sums.get(participantId);
+            sum += other.sums.get(index);
         }
 
         return sum;
     }
 
     /** A trade was busted or corrected. The sums follow at the next roll. */
-    void onCorrection(final long trade, final int participantId, final long deltaMinor)
+    void onCorrection(final long trade, final int index, final long deltaMinor)
     {
         Volumes volumes = today;
         for (int i = days.size() - 1; i >= 0 && trade <= days.get(i).lastTrade; i--)
@@ -76,7 +76,7 @@ public final class TradedVolumes
         }
         if (trade > uncountedTrades)
         {
-            volumes.add(participantId, deltaMinor);
+            volumes.add(index, deltaMinor);
         }
     }
 

@@ -25,7 +25,7 @@ public final class Instruments
     private final OrderPool pool;
     private final SymbolTable symbols = new SymbolTable();
     private final IntHashSet quoteAssetIds = new IntHashSet();
-    // By id, and by the id of the base asset; null where there is none.
+    // By id, and by the index of the base asset; null where there is none.
     private Instrument[] instruments = {};
     private Instrument[] firstOfBase = {};
 
@@ -86,7 +86,7 @@ public final class Instruments
         }
         quoteAssetIds.add(quoteAssetId);
         instruments = with(instruments, id, instrument);
-        firstOfBase = with(firstOfBase, baseAssetId, instrument);
+        firstOfBase = with(firstOfBase, assets.ids().index(baseAssetId), instrument);
         return instrument;
     }
 
@@ -151,7 +151,8 @@ public final class Instruments
     /** The first of the instruments that trade a base asset, see {@link Instrument#nextOfBase()}. */
     public Instrument firstOfBase(final int assetId)
     {
-        return assetId >= 0 && assetId < firstOfBase.length ? firstOfBase[assetId] : null;
+        final int index = assets.ids().index(assetId);
+        return index >= 0 && index < firstOfBase.length ? firstOfBase[index] : null;
     }
 
     /** The instruments that trade a base asset and are not delisted, oldest first. */

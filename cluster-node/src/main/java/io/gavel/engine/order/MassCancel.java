@@ -94,7 +94,7 @@ public final class MassCancel
         }
         return orders.entrySeq(slot) <= untilSeq &&
             (ANY == participantId || participantId == orders.participantId(slot) ||
-                participantId == Connection.participantId(orders.connection(slot))) &&
+                participantId == venue.participants().ids().id(Connection.participantIndex(orders.connection(slot)))) &&
             (ANY == connection || connection == orders.connection(slot)) &&
             (ANY == accountId || accountId == venue.accountId(slot)) &&
             (ANY == instrumentId || instrumentId == orders.instrumentId(slot)) &&

@@ -68,7 +68,7 @@ public final class Order
         slot = ofSlot;
         final int instrumentAndOwner = read();
         instrument = venue.instruments().get(Orders.instrumentIdOf(instrumentAndOwner));
-        owner = venue.participants().get(Orders.participantIdOf(instrumentAndOwner));
+        owner = venue.participants().at(Orders.ownerIndexOf(instrumentAndOwner));
     }
 
     Order takeRest()

@@ -5,6 +5,7 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.Ids;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.*;
 
@@ -56,7 +57,7 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int ORDER_QTY = 4;
     private static final int CUM_QTY = 5;
     private static final int CONNECTION = 6;
-    // The instrument's id less 1, and above it the owner's: 16 bits each.
+    // The instrument's id less 1, and above it the owner's index: 16 bits each.
     private static final int INSTRUMENT_AND_OWNER = 7;
     // Rows of the ledger and of the exposures.
     private static final int QUOTE_ROW = 8;
@@ -95,6 +96,7 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int SLOT_BITS = Integer.numberOfTrailingZeros(Limits.ORDERS_MAX);
     private static final int SLOT_MASK = Limits.ORDERS_MAX - 1;
 
+    private final Ids participantIds;
     private int[][] chunks = new int[1][];
     // The other words of the ids, by chunk: null where none of its orders had a second one.
     private long[][] longIds = new long[1][];
@@ -106,6 +108,11 @@ public final class Orders implements ExpiryQueue.Terms
     private int[] buckets = new int[1 << 10];
     private int openCount;
     private int openDayCount;
+
+    public Orders(final Ids participantIds)
+    {
+        this.participantIds = participantIds;
+    }
 
     /**
      * Begins the record of an order, with flags of {@link #flags(OrderForm)}, or as a snapshot has them.
@@ -123,7 +130,7 @@ public final class Orders implements ExpiryQueue.Terms
         record[at + FLAGS] = flags & ~(LISTED | HAS_RARE_TERMS);
         record[at + CUM_QTY] = 0;
         record[at + CONNECTION] = connection;
-        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(instrumentId, participantId);
+        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(instrumentId, participantIds.index(participantId));
         name(slot, record, clOrdId);
     }
 
@@ -138,7 +145,7 @@ public final class Orders implements ExpiryQueue.Terms
         record[at + ORDER_QTY] = order.orderQty;
         record[at + CUM_QTY] = 0;
         record[at + CONNECTION] = order.connection;
-        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(order.instrumentId(), order.participantId());
+        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(order.instrumentId(), order.owner.index());
         record[at + QUOTE_ROW] = order.quoteRow;
         record[at + BASE_ROW] = order.baseRow;
         record[at + ACCOUNT_EXPOSURE] = order.accountExposure;
@@ -148,9 +155,9 @@ public final class Orders implements ExpiryQueue.Terms
         name(order.slot, record, clOrdId);
     }
 
-    private static int instrumentAndOwner(final int instrumentId, final int participantId)
+    private static int instrumentAndOwner(final int instrumentId, final int ownerIndex)
     {
-        return participantId << Character.SIZE | instrumentId - 1;
+        return ownerIndex << Character.SIZE | instrumentId - 1;
     }
 
     private int[] obtainChunk(final int slot)
@@ -186,6 +193,7 @@ public final class Orders implements ExpiryQueue.Terms
     /** Copies the records, for a snapshot to read by slot. */
     public void copyTo(final Orders copy, final ArrayCopier copier)
     {
+        participantIds.copyTo(copy.participantIds);
         copy.chunks = copier.copy(chunks, copy.chunks);
         copy.longIds = copier.copy(longIds, copy.longIds);
         copy.brackets = copier.copy(brackets, copy.brackets);
@@ -543,10 +551,10 @@ public final class Orders implements ExpiryQueue.Terms
     /** Whose it is, whoever entered it. */
     public int participantId(final int slot)
     {
-        return participantIdOf(get(slot, INSTRUMENT_AND_OWNER));
+        return participantIds.id(ownerIndexOf(get(slot, INSTRUMENT_AND_OWNER)));
     }
 
-    static int participantIdOf(final int instrumentAndOwner)
+    static int ownerIndexOf(final int instrumentAndOwner)
     {
         return instrumentAndOwner >>> Character.SIZE;
     }

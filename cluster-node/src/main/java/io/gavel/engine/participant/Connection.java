@@ -6,12 +6,12 @@ import org.agrona.collections.MutableLong;
 /**
  * One of a participant's command sequences, whichever session carries it at the time.
  *
- * @param handle          one number for participant and connection.
+ * @param handle          one number for the participant's index and the connection.
  * @param disconnectTimer runs while no session owns it; when it is over, the connection's orders are cancelled.
  * @param deadMansTimer   runs until the session renews it; when it is over, the connection's orders are cancelled.
  */
 public record Connection(
-    int handle, OutcomeWindow outcomes, ReportWindow reports, ConnectionTimer disconnectTimer,
+    int handle, int participantId, OutcomeWindow outcomes, ReportWindow reports, ConnectionTimer disconnectTimer,
     ConnectionTimer deadMansTimer, MutableLong owner)
 {
     /** No session owns the connection. */
@@ -19,18 +19,18 @@ public record Connection(
 
     private static final int ID_BITS = Integer.numberOfTrailingZeros(Limits.CONNECTIONS_PER_PARTICIPANT_MAX);
 
-    Connection(final int handle)
+    Connection(final int handle, final int participantId)
     {
-        this(handle, new OutcomeWindow(), new ReportWindow(handle), new ConnectionTimer(), new ConnectionTimer(),
-            new MutableLong(NO_SESSION));
+        this(handle, participantId, new OutcomeWindow(), new ReportWindow(participantId, connectionId(handle)),
+            new ConnectionTimer(), new ConnectionTimer(), new MutableLong(NO_SESSION));
     }
 
-    public static int handle(final int participantId, final int connectionId)
+    public static int handle(final int participantIndex, final int connectionId)
     {
-        return participantId * Limits.CONNECTIONS_PER_PARTICIPANT_MAX + connectionId;
+        return participantIndex * Limits.CONNECTIONS_PER_PARTICIPANT_MAX + connectionId;
     }
 
-    public static int participantId(final int handle)
+    public static int participantIndex(final int handle)
     {
         return handle >> ID_BITS;
     }
@@ -39,11 +39,6 @@ public record Connection(
     public static int connectionId(final int handle)
     {
         return handle & Limits.CONNECTIONS_PER_PARTICIPANT_MAX - 1;
-    }
-
-    public int participantId()
-    {
-        return participantId(handle);
     }
 
     public int connectionId()

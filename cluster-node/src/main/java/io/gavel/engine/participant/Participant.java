@@ -10,12 +10,13 @@ import org.agrona.collections.MutableInteger;
 /**
  * Who may log on.
  *
+ * @param index         its place among the participants, which counts without holes.
  * @param hashSalt      of the tables that hash what it chooses: the same for as long as it is there, on every node.
  * @param requestKeys   of a trader's own transfers.
  * @param deadMansTimer that gateways set for a trader; when it is over, all his orders are cancelled.
  */
 public record Participant(
-    int participantId, Access access, long hashSalt, Connection[] connections,
+    int participantId, int index, Access access, long hashSalt, Connection[] connections,
     ClOrdIdHistory clOrdIds, IntArrayList accountIds, MutableInteger openOrderCount, RequestKeys requestKeys,
     ConnectionTimer deadMansTimer, UsedIds usedIds)
 {
@@ -34,9 +35,9 @@ public record Participant(
         public boolean isOnboarded;
     }
 
-    Participant(final int participantId, final long hashSalt, final IdBlocks idBlocks)
+    Participant(final int participantId, final int index, final long hashSalt, final IdBlocks idBlocks)
     {
-        this(participantId, new Access(), hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
+        this(participantId, index, new Access(), hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
             new ClOrdIdHistory(), new IntArrayList(), new MutableInteger(),
             new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt), new ConnectionTimer(),
             new UsedIds(idBlocks, hashSalt));
@@ -94,7 +95,7 @@ public record Participant(
     {
         if (null == connections[connectionId])
         {
-            connections[connectionId] = new Connection(Connection.handle(participantId(), connectionId));
+            connections[connectionId] = new Connection(Connection.handle(index, connectionId), participantId);
         }
         return connections[connectionId];
     }

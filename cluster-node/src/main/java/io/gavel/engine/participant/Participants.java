@@ -5,6 +5,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.SymbolTable;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.Role;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Object2IntHashMap;
@@ -14,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Participants, numbered from 0 without holes; 0 is the operator who is there from the start. */
+/** Participants. Number 0 is the operator who is there from the start. */
 public final class Participants
 {
     /** Bytes of a name, of a salt, and of a key. */
@@ -26,6 +27,7 @@ public final class Participants
 
     private final Object2IntHashMap<String> idsByName = new Object2IntHashMap<>(Participant.NOBODY);
     private final ObjectHashSet<String> lowerCaseNames = new ObjectHashSet<>();
+    private final Ids ids = new Ids(0);
     private Participant[] participants = new Participant[16];
     private int count;
     private final ApiKeys apiKeys = new ApiKeys();
@@ -77,13 +79,13 @@ public final class Participants
     public Participant add(
         final ParticipantCredential credential, final Role role, final int ofParticipantId, final long hashSalt)
     {
-        if (credential.participantId() != count() || hasName(credential.name()) || count() >= Limits.PARTICIPANTS_MAX)
+        if (credential.participantId() != ids.next() || hasName(credential.name()) || count >= Limits.PARTICIPANTS_MAX)
         {
-            throw new InvariantViolation("participant: expected id " + count() + " and a name that is free, actual " +
+            throw new InvariantViolation("participant: expected id " + ids.next() + " and a free name, actual " +
                 credential.participantId() + " " + credential.name());
         }
         saltChain = 0 != hashSalt ? hashSalt : mix(mix(saltChain, credential.storedKey()), credential.serverKey());
-        final Participant participant = new Participant(credential.participantId(), saltChain, idBlocks);
+        final Participant participant = new Participant(ids.add(), count, saltChain, idBlocks);
         participant.access().credential = credential;
         participant.access().role = role;
         participant.access().ofParticipantId = ofParticipantId;
@@ -97,7 +99,14 @@ public final class Participants
     /** A participant, or null where there is none. */
     public Participant get(final int participantId)
     {
-        return participantId >= 0 && participantId < participants.length ? participants[participantId] : null;
+        final int index = ids.index(participantId);
+        return index >= 0 && index < participants.length ? participants[index] : null;
+    }
+
+    /** The participant at an index below {@link #count()}. */
+    public Participant at(final int index)
+    {
+        return participants[index];
     }
 
     /** Whether a participant is disabled, or is the drop copy reader of one who is. */
@@ -135,7 +144,12 @@ public final class Participants
     /** A connection, or null where it was never resumed. */
     public Connection connection(final int handle)
     {
-        return participants[Connection.participantId(handle)].connection(Connection.connectionId(handle));
+        return participants[Connection.participantIndex(handle)].connection(Connection.connectionId(handle));
+    }
+
+    public Ids ids()
+    {
+        return ids;
     }
 
     public int count()

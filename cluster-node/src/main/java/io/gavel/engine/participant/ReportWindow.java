@@ -31,16 +31,18 @@ public final class ReportWindow extends Window
     static final int OVERFLOW_BYTES = REPORT_LENGTH_MAX - (RECORD_BYTES - Long.BYTES);
     private static final int READ_AHEAD_REPORTS = 32;
 
-    private final int connectionHandle;
+    private final int senderId;
+    private final int connectionId;
     // The report that was asked for last.
     private final byte[] report = new byte[REPORT_LENGTH_MAX];
     private final UnsafeBuffer buffer = new UnsafeBuffer(report);
     private byte[] overflows = {};
 
-    ReportWindow(final int connectionHandle)
+    ReportWindow(final int senderId, final int connectionId)
     {
         super(Limits.REPORT_WINDOW, RECORD_BYTES, READ_AHEAD_REPORTS);
-        this.connectionHandle = connectionHandle;
+        this.senderId = senderId;
+        this.connectionId = connectionId;
     }
 
     /** Keeps the next report, header and body. */
@@ -135,7 +137,7 @@ public final class ReportWindow extends Window
         final boolean isUsual = UsualReport.isAt(records, at);
         if (isUsual)
         {
-            UsualReport.unpack(records, at, reportSeq, connectionHandle, report);
+            UsualReport.unpack(records, at, reportSeq, senderId, connectionId, report);
         }
         final int usedBytes = isUsual ? UsualReport.BYTES : Long.BYTES;
         final int from = isUsual ? UsualReport.IDS_AT : 0;

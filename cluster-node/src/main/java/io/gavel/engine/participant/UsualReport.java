@@ -22,6 +22,7 @@ import static io.gavel.schema.ExecutionReportEncoder.sideEncodingOffset;
 import static io.gavel.schema.ExecutionReportEncoder.stopPriceTicksEncodingOffset;
 import static io.gavel.schema.ExecutionReportEncoder.timeNsEncodingOffset;
 
+import io.gavel.engine.Limits;
 import io.gavel.engine.Words;
 import io.gavel.schema.ExecutionReportEncoder;
 import io.gavel.schema.Liquidity;
@@ -43,8 +44,8 @@ public final class UsualReport
     /** Bytes of the short form, without the ids. */
     static final int BYTES = 96;
 
-    // From the lowest byte up: the report's length, its version, the liquidity, the account in three bytes, and the
-    // participant.
+    // From the lowest byte up: the report's length, its version, the liquidity, the account in four bytes, and the
+    // participant's lowest byte.
     private static final int MIXED = 0;
     private static final int EVENT_SEQ = 8;
     private static final int TIME = 16;
@@ -54,6 +55,7 @@ public final class UsualReport
     private static final int PRICE = 40;
     private static final int ORDER_AND_CUM_QTY = 48;
     private static final int LAST_AND_LEAVES_QTY = 56;
+    // A price has five bytes. The participant's other three lie above it.
     private static final int LAST_PX = 64;
     private static final int FEE = 72;
     private static final int INSTRUMENT_TO_STATUS = 80;
@@ -61,7 +63,6 @@ public final class UsualReport
 
     private static final long BYTE = 0xFF;
     private static final long INT = 0xFFFF_FFFFL;
-    private static final long ACCOUNT = 0xFF_FFFF;
     private static final long HEADER_WITHOUT_VERSION =
         BLOCK_LENGTH | (long)ExecutionReportEncoder.TEMPLATE_ID << 16 | (long)ExecutionReportEncoder.SCHEMA_ID << 32;
 
@@ -80,10 +81,11 @@ public final class UsualReport
     {
         final long body = offset + MessageHeaderEncoder.ENCODED_LENGTH;
         // Words are read where the encoder wrote them, which the processor answers without asking the cache.
+        final long participant = Words.get(report, body + participantIdEncodingOffset());
         Words.put(records, at + MIXED, length | Words.get(report, offset) >>> 48 << 8 |
             (report[(int)body + liquidityEncodingOffset()] & BYTE) << 16 |
             Words.get(report, body + accountIdEncodingOffset()) << 24 |
-            Words.get(report, body + participantIdEncodingOffset()) << 48);
+            participant << 56);
         Words.put(records, at + EVENT_SEQ, Words.get(report, body + eventSeqEncodingOffset()));
         Words.put(records, at + TIME, Words.get(report, body + timeNsEncodingOffset()));
         Words.put(records, at + CLIENT_SEQ_OR_MATCH_ID,
@@ -94,7 +96,8 @@ public final class UsualReport
             Words.get(report, body + cumQtyLotsEncodingOffset()) << 32);
         Words.put(records, at + LAST_AND_LEAVES_QTY, Words.get(report, body + lastQtyLotsEncodingOffset()) |
             Words.get(report, body + leavesQtyLotsEncodingOffset()) << 32);
-        Words.put(records, at + LAST_PX, Words.get(report, body + lastPxTicksEncodingOffset()));
+        Words.put(records, at + LAST_PX,
+            Words.get(report, body + lastPxTicksEncodingOffset()) | participant >>> 8 << 40);
         Words.put(records, at + FEE, Words.get(report, body + feeMinorEncodingOffset()));
         Words.put(records, at + INSTRUMENT_TO_STATUS, Words.get(report, body + instrumentIdEncodingOffset()));
         Words.put(records, at + KIND_AND_EPOCH, Words.getUnsignedInt(report, body + sideEncodingOffset()) |
@@ -103,7 +106,8 @@ public final class UsualReport
 
     /** Writes the report's header and fixed fields again, to the beginning of an array. */
     static void unpack(
-        final byte[] records, final int at, final long reportSeq, final int connectionHandle, final byte[] report)
+        final byte[] records, final int at, final long reportSeq, final int senderId, final int connectionId,
+        final byte[] report)
     {
         final int body = MessageHeaderEncoder.ENCODED_LENGTH;
         final long mixed = Words.get(records, at + MIXED);
@@ -112,6 +116,7 @@ public final class UsualReport
         final long clientSeqOrMatchId = Words.get(records, at + CLIENT_SEQ_OR_MATCH_ID);
         final long orderAndCumQty = Words.get(records, at + ORDER_AND_CUM_QTY);
         final long lastAndLeavesQty = Words.get(records, at + LAST_AND_LEAVES_QTY);
+        final long lastPx = Words.get(records, at + LAST_PX);
         final long kindAndEpoch = Words.get(records, at + KIND_AND_EPOCH);
 
         // In the order of the fields, as a word may reach into the next one.
@@ -121,13 +126,13 @@ public final class UsualReport
         Words.put(report, body + reportSeqEncodingOffset(), reportSeq);
         Words.put(report, body + clientSeqEncodingOffset(), isTrade ? 0 : clientSeqOrMatchId);
         Words.put(report, body + participantIdEncodingOffset(),
-            mixed >>> 48 | (long)Connection.connectionId(connectionHandle) << 32);
-        Words.put(report, body + accountIdEncodingOffset(), mixed >>> 24 & ACCOUNT);
+            mixed >>> 56 | lastPx >>> 40 << 8 | (long)connectionId << 32);
+        Words.put(report, body + accountIdEncodingOffset(), mixed >>> 24 & INT);
         Words.put(report, body + orderIdEncodingOffset(), Words.get(records, at + ORDER_ID));
         Words.put(report, body + matchIdEncodingOffset(), isTrade ? clientSeqOrMatchId : 0);
         Words.put(report, body + priceTicksEncodingOffset(), Words.get(records, at + PRICE));
         Words.put(report, body + orderQtyLotsEncodingOffset(), orderAndCumQty & INT);
-        Words.put(report, body + lastPxTicksEncodingOffset(), Words.get(records, at + LAST_PX));
+        Words.put(report, body + lastPxTicksEncodingOffset(), lastPx & Limits.PRICE_TICKS_MAX);
         Words.put(report, body + lastQtyLotsEncodingOffset(), lastAndLeavesQty & INT);
         Words.put(report, body + cumQtyLotsEncodingOffset(), orderAndCumQty >>> 32);
         Words.put(report, body + leavesQtyLotsEncodingOffset(), lastAndLeavesQty >>> 32);
@@ -136,7 +141,6 @@ public final class UsualReport
         Words.put(report, body + feeMinorEncodingOffset(), Words.get(records, at + FEE));
         Words.put(report, body + stopPriceTicksEncodingOffset(), 0);
         Words.put(report, body + liquidityEncodingOffset(), liquidity);
-        Words.put(report, body + senderIdEncodingOffset(),
-            Connection.participantId(connectionHandle) | kindAndEpoch & ~INT);
+        Words.put(report, body + senderIdEncodingOffset(), senderId | kindAndEpoch & ~INT);
     }
 }

@@ -1,6 +1,5 @@
 package io.gavel.engine.query;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
@@ -149,9 +148,8 @@ final class FundingQueries
 
     FundingTermsReplyEncoder terms(final int afterAssetId, final FundingTermsReplyEncoder reply)
     {
-        final int count = venue.assets().count();
-        final int[] ids = Ints.first(Queries.PAGE_ROWS, Math.min(Math.max(0, afterAssetId), count) + 1, count + 1,
-            (id) -> null != custody.asset(id));
+        final int[] ids =
+            venue.assets().ids().after(afterAssetId, Queries.PAGE_ROWS, (id) -> null != custody.asset(id));
         final FundingTermsReplyEncoder.TermsEncoder rows =
             reply.nextAssetId(Queries.PAGE_ROWS == ids.length ? ids[ids.length - 1] : 0).termsCount(ids.length);
         final boolean hasPayers = venue.behaviour().has(Feature.OWNED_PAYMENTS);

@@ -3,6 +3,7 @@ package io.gavel.engine.query;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Ints;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.ActionLog;
@@ -14,6 +15,7 @@ import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
+import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -294,7 +296,7 @@ public final class Queries
         final FeeSchedule fees = venue.fees();
         final FeeTiers tiers = fees.tiers();
         final FeeReplyEncoder reply = begin(new FeeReplyEncoder()).participantId(id).volumeAssetId(tiers.assetId())
-            .volumeMinor(tiers.volumes().sumMinor(id)).tier(tiers.tierOf(id))
+            .volumeMinor(tiers.volumeMinor(id)).tier(tiers.tierOf(id))
             .nextTierVolumeMinor(tiers.volumeAboveMinor(tiers.tierOf(id)));
         final FeeReplyEncoder.RatesEncoder rows = reply.ratesCount(FeeSchedule.CLASSES);
         for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
@@ -334,7 +336,7 @@ public final class Queries
         final FeeTableReplyEncoder.RatesEncoder rows = reply.ratesCount(PAGE_ROWS);
         for (int count = 0; row < stop && count < PAGE_ROWS; row++)
         {
-            final int id = row / FeeSchedule.CLASSES - 1;
+            final int id = venue.participants().ids().id(row / FeeSchedule.CLASSES - 1);
             final int feeClass = row % FeeSchedule.CLASSES;
             if (fees.isSet(id, feeClass))
             {
@@ -366,7 +368,8 @@ public final class Queries
                 .newShares(terms.newShares()).oldShares(terms.oldShares())
                 .cashAmount(terms.cash().unscaledValue().longValueExact()).cashDecimals((short)terms.cash().scale())
                 .cashAssetId(terms.cashAssetId()).payerAccountId(terms.payerAccountId())
-                .underWay(flag(action.isUnderWay)).lastAccountId(action.lastAccountId)
+                .underWay(flag(action.isUnderWay))
+                .lastAccountId(venue.accounts().ids().countUpTo(action.lastAccountId))
                 .accountCount(venue.accounts().count()).holders(action.holders).paidMinor(action.paidMinor);
         }
         send(reply);
@@ -441,11 +444,13 @@ public final class Queries
 
     private void onAssetQuery(final AssetQueryDecoder query)
     {
-        page(query.afterAssetId(), venue.assets().count());
-        final AssetReplyEncoder reply = begin(new AssetReplyEncoder()).nextAssetId(next);
+        final Ids ids = venue.assets().ids();
+        page(ids.countUpTo(query.afterAssetId()), venue.assets().count());
+        final AssetReplyEncoder reply = begin(new AssetReplyEncoder()).nextAssetId(ids.id(next));
         final AssetReplyEncoder.AssetsEncoder rows = reply.assetsCount(end - first);
-        for (int id = first + 1; id <= end; id++)
+        for (int index = first + 1; index <= end; index++)
         {
+            final int id = ids.id(index);
             final int row = reply.limit();
             rows.next().assetId(id).decimals((short)venue.assets().decimals(id))
                 .outsideId(venue.assets().outsideId(id));
@@ -461,11 +466,13 @@ public final class Queries
             reject(RejectReason.NOT_PERMITTED);
             return;
         }
-        page(query.afterParticipantId() + 1L, venue.participants().count());
-        final ParticipantReplyEncoder reply = begin(new ParticipantReplyEncoder()).nextParticipantId(next - 1);
+        final Ids ids = venue.participants().ids();
+        page(ids.countUpTo(query.afterParticipantId()), venue.participants().count());
+        final ParticipantReplyEncoder reply = begin(new ParticipantReplyEncoder()).nextParticipantId(ids.id(next - 1));
         final ParticipantReplyEncoder.ParticipantsEncoder rows = reply.participantsCount(end - first);
-        for (int id = first; id < end; id++)
+        for (int index = first; index < end; index++)
         {
+            final int id = ids.id(index);
             final Participant participant = venue.participants().get(id);
             rows.next().participantId(id).role(Roles.forOldDecoders(participant.role())).exactRole(participant.role())
                 .name(participant.credential().name())
@@ -628,31 +635,18 @@ public final class Queries
     {
         final IntArrayList own = venue.participants().get(asker.seenParticipantId()).accountIds();
         final long after = query.afterAccountId();
-        page(seesAll ? after : countUpTo(own, after), seesAll ? venue.accounts().count() : own.size());
+        final Ids ids = venue.accounts().ids();
+        page(seesAll ? ids.countUpTo(after) : Ints.countUpTo(own.size(), own::getInt, after),
+            seesAll ? venue.accounts().count() : own.size());
         final AccountListReplyEncoder reply = begin(new AccountListReplyEncoder())
-            .nextAccountId(0 == next || seesAll ? next : own.getInt(next - 1));
+            .nextAccountId(0 == next || seesAll ? ids.id(next) : own.getInt(next - 1));
         final AccountListReplyEncoder.AccountsEncoder rows = reply.accountsCount(end - first);
         for (int i = first; i < end; i++)
         {
-            final int accountId = seesAll ? i + 1 : own.getInt(i);
+            final int accountId = seesAll ? ids.id(i + 1) : own.getInt(i);
             rows.next().accountId(accountId).participantId(venue.accounts().participantId(accountId));
         }
         send(reply);
-    }
-
-    /** How many of ascending ids are not above one, found by bisection. */
-    private static int countUpTo(final IntArrayList ids, final long last)
-    {
-        int from = 0;
-        int to = ids.size();
-        while (from < to)
-        {
-            final int middle = from + to >>> 1;
-            final boolean isAbove = ids.getInt(middle) > last;
-            from = isAbove ? from : middle + 1;
-            to = isAbove ? middle : to;
-        }
-        return from;
     }
 
     /** A page of limits: one's own, or anybody's for those who see all. */
@@ -660,7 +654,7 @@ public final class Queries
     {
         final RejectReason reason = Scope.ACCOUNT.value() == query.scopeRaw() ? checkAccount(query.ownerId()) :
             Scope.PARTICIPANT.value() != query.scopeRaw() ? RejectReason.INVALID_SCOPE :
-            query.ownerId() < 0 || query.ownerId() >= venue.participants().count() ? RejectReason.UNKNOWN_PARTICIPANT :
+            !venue.participants().ids().has(query.ownerId()) ? RejectReason.UNKNOWN_PARTICIPANT :
             seesAll || query.ownerId() == asker.seenParticipantId() ? RejectReason.NONE : RejectReason.NOT_PERMITTED;
         if (RejectReason.NONE != reason)
         {

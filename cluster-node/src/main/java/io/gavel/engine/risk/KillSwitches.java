@@ -1,7 +1,8 @@
 package io.gavel.engine.risk;
 
+import io.gavel.engine.RowTable;
 import io.gavel.schema.Scope;
-import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.Long2LongHashMap;
 
 /** Who may enter no order until the switch is released: an account, a participant, or the market, as 0. */
 public final class KillSwitches
@@ -14,9 +15,9 @@ public final class KillSwitches
     /** Above them lie the same two for a switch that was engaged on this shard alone. No copy releases those. */
     public static final int DIRECT_SHIFT = 2;
 
-    private static final int SHARD_KEY = -1;
+    private static final long SHARD_KEY = -1;
 
-    private final Int2IntHashMap engaged = new Int2IntHashMap(0);
+    private final Long2LongHashMap engaged = new Long2LongHashMap(0);
 
     public boolean isAnyEngaged()
     {
@@ -36,7 +37,7 @@ public final class KillSwitches
     /** {@link #BY_VENUE}, {@link #BY_TRADER}, both, or 0 for nobody. */
     public int engagedBy(final Scope scope, final int ownerId)
     {
-        return engaged.get(key(scope, ownerId));
+        return (int)engaged.get(key(scope, ownerId));
     }
 
     public void set(final Scope scope, final int ownerId, final int engagedBy)
@@ -69,9 +70,8 @@ public final class KillSwitches
         return engaged.containsKey(SHARD_KEY);
     }
 
-    // Ids are below 2^24.
-    private static int key(final Scope scope, final int ownerId)
+    private static long key(final Scope scope, final int ownerId)
     {
-        return scope.value() << 24 | ownerId;
+        return RowTable.key(scope.value(), ownerId);
     }
 }

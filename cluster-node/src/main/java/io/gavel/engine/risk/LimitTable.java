@@ -2,6 +2,7 @@ package io.gavel.engine.risk;
 
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.LimitType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,7 @@ public final class LimitTable
         Arrays.fill(NO_LIMITS, NONE);
     }
 
+    private final Ids ownerIds;
     private Owner[] owners = new Owner[64];
     private int rowCount;
     private final long[] merged = new long[TYPES.length];
@@ -89,6 +91,11 @@ public final class LimitTable
         void onLimit(int ownerId, int instrumentId, LimitType type, long value, int burst, long arrivalNs);
     }
 
+    public LimitTable(final Ids ownerIds)
+    {
+        this.ownerIds = ownerIds;
+    }
+
     /** Whether {@link #set(int, int, LimitType, long, int)} has room for a limit. */
     public boolean canSet(final int ownerId, final int instrumentId, final LimitType type)
     {
@@ -105,7 +112,8 @@ public final class LimitTable
     public void set(final int ownerId, final int instrumentId, final LimitType type, final long value, final int burst)
     {
         final boolean isRate = LimitType.ORDER_RATE == type;
-        if (ownerId < 0 || ownerId > Limits.ACCOUNTS_MAX || instrumentId < 0 ||
+        final int index = ownerIds.index(ownerId);
+        if (index < 0 || index > Limits.ACCOUNTS_MAX || instrumentId < 0 ||
             instrumentId > Limits.INSTRUMENTS_MAX || LimitType.NULL_VAL == type || isRate && 0 != instrumentId ||
             value < NONE || NONE != value && (burst < (isRate ? 1 : 0) || !canSet(ownerId, instrumentId, type)))
         {
@@ -117,11 +125,11 @@ public final class LimitTable
         {
             return;
         }
-        if (ownerId >= owners.length)
+        if (index >= owners.length)
         {
-            owners = Arrays.copyOf(owners, Math.max(ownerId + 1, owners.length * 2));
+            owners = Arrays.copyOf(owners, Math.max(index + 1, owners.length * 2));
         }
-        final Owner owner = null == owners[ownerId] ? new Owner() : owners[ownerId];
+        final Owner owner = null == owners[index] ? new Owner() : owners[index];
         final int delta = NONE == value ? -1 : NONE == before ? 1 : 0;
         rowCount += delta;
         owner.count += delta;
@@ -132,12 +140,12 @@ public final class LimitTable
             owner.intervalNs = value > 0 ? NS_PER_SECOND / value : 0;
             owner.arrivalNs = 0;
         }
-        owners[ownerId] = 0 == owner.count ? null : owner;
+        owners[index] = 0 == owner.count ? null : owner;
     }
 
     private long get(final int ownerId, final int instrumentId, final LimitType type)
     {
-        return hasLimits(ownerId) ? owners[ownerId].get(instrumentId)[type.value()] : NONE;
+        return hasLimits(ownerId) ? owner(ownerId).get(instrumentId)[type.value()] : NONE;
     }
 
     /** All that {@link #limit} gives, by type: to read only, until the next call. Null for an owner without limits. */
@@ -163,7 +171,12 @@ public final class LimitTable
 
     private Owner owner(final int ownerId)
     {
-        return 0 != rowCount && ownerId >= 0 && ownerId < owners.length ? owners[ownerId] : null;
+        if (0 == rowCount)
+        {
+            return null;
+        }
+        final int index = ownerIds.index(ownerId);
+        return index >= 0 && index < owners.length ? owners[index] : null;
     }
 
     /** The limit that binds an owner in an instrument: the instrument's own, else that for each; or {@link #NONE}. */
@@ -219,16 +232,16 @@ public final class LimitTable
     /** Tells of each limit, by ascending owner, instrument and type. */
     public void forEach(final Visitor visitor)
     {
-        for (int ownerId = 0; ownerId < owners.length; ownerId++)
+        for (int index = 0; index < owners.length; index++)
         {
-            forEach(ownerId, visitor);
+            forEach(ownerIds.id(index), visitor);
         }
     }
 
     /** Tells of each limit of an owner, by ascending instrument and type. */
     public void forEach(final int ownerId, final Visitor visitor)
     {
-        final Owner owner = hasLimits(ownerId) ? owners[ownerId] : null;
+        final Owner owner = owner(ownerId);
         for (int i = 0; null != owner && i < owner.instruments.length; i++)
         {
             final long[] values = owner.limits.get(i);
@@ -258,7 +271,7 @@ public final class LimitTable
         set(ownerId, instrumentId, type, value, burst);
         if (LimitType.ORDER_RATE == type)
         {
-            owners[ownerId].arrivalNs = arrivalNs;
+            owner(ownerId).arrivalNs = arrivalNs;
         }
     }
 }

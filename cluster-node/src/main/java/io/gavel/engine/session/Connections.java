@@ -53,7 +53,7 @@ public final class Connections implements ExpiryQueue.Terms
     private final EventEncoder events;
     private final MassCancels massCancels;
     private final ResumeDecoder resume = new ResumeDecoder();
-    // Connection handle by two, one more for the dead man's timer; those of traders follow, by participant.
+    // Connection handle by two, one more for the dead man's timer; those of traders follow, by their indexes.
     private final ExpiryQueue running = new ExpiryQueue(this);
 
     public Connections(
@@ -201,7 +201,7 @@ public final class Connections implements ExpiryQueue.Terms
             check(timeoutNs, TIMEOUT_MIN_NS), answer))
         {
             final boolean isOfTrader = participantId != connection.participantId();
-            final int id = isOfTrader ? FIRST_TRADER_TIMER + participantId : id(connection, true);
+            final int id = isOfTrader ? traderTimerId(participantId) : id(connection, true);
             final boolean isOther = timeoutNs != timer(id).durationNs;
             timer(id).durationNs = timeoutNs;
             run(id, deadlineNs);
@@ -240,9 +240,9 @@ public final class Connections implements ExpiryQueue.Terms
                 restart(id);
             }
         }
-        for (int participantId = 0; participantId < venue.participants().count(); participantId++)
+        for (int index = 0; index < venue.participants().count(); index++)
         {
-            restart(FIRST_TRADER_TIMER + participantId);
+            restart(FIRST_TRADER_TIMER + index);
         }
     }
 
@@ -262,7 +262,8 @@ public final class Connections implements ExpiryQueue.Terms
             final int id = running.first();
             final boolean isOfTrader = id >= FIRST_TRADER_TIMER;
             final boolean isDeadMan = isOfTrader || 0 != (id & 1);
-            final int participantId = isOfTrader ? id - FIRST_TRADER_TIMER : Connection.participantId(id / 2);
+            final int index = isOfTrader ? id - FIRST_TRADER_TIMER : Connection.participantIndex(id / 2);
+            final int participantId = venue.participants().ids().id(index);
             // The dead man's timer runs again once it is renewed.
             run(id, 0);
             events.begin(new ConnectionTimedOutEncoder()).participantId(participantId)
@@ -293,7 +294,7 @@ public final class Connections implements ExpiryQueue.Terms
         timer.deadlineNs = from.deadManEndNs();
         if (0 != timer.deadlineNs)
         {
-            running.add(FIRST_TRADER_TIMER + from.participantId());
+            running.add(traderTimerId(from.participantId()));
         }
     }
 
@@ -324,11 +325,16 @@ public final class Connections implements ExpiryQueue.Terms
         return connection.handle() * 2 + (isDeadMan ? 1 : 0);
     }
 
+    private int traderTimerId(final int participantId)
+    {
+        return FIRST_TRADER_TIMER + venue.participants().ids().index(participantId);
+    }
+
     private ConnectionTimer timer(final int id)
     {
         if (id >= FIRST_TRADER_TIMER)
         {
-            return venue.participants().get(id - FIRST_TRADER_TIMER).deadMansTimer();
+            return venue.participants().at(id - FIRST_TRADER_TIMER).deadMansTimer();
         }
         final Connection connection = venue.participants().connection(id / 2);
         return 0 == (id & 1) ? connection.disconnectTimer() : connection.deadMansTimer();

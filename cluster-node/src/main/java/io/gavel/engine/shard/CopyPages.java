@@ -9,6 +9,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
+import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -44,6 +45,7 @@ import io.gavel.schema.SetPasswordEncoder;
 import io.gavel.schema.SetPhaseEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetSwitchEncoder;
+import io.gavel.schema.SkipIdsEncoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.ShardMap;
@@ -67,7 +69,7 @@ final class CopyPages
 
     /**
      * Items that are numbered from 0. Where a shard refuses a command, it gets the whole item again. So of an item's
-     * commands either only the first can be refused, or all can be repeated.
+     * commands all that come before one that can be refused must be safe to repeat.
      */
     private record Section(int count, IntConsumer item)
     {
@@ -115,27 +117,30 @@ final class CopyPages
     {
         final int participants = venue.participants().count();
         final int accounts = venue.accounts().count();
+        final Ids assetIds = venue.assets().ids();
+        final Ids participantIds = venue.participants().ids();
+        final Ids accountIds = venue.accounts().ids();
         final List<Section> sections = new ArrayList<>(List.of(
             new Section(shards.count() - 1, (i) -> shard(i + 1)),
-            new Section(venue.assets().count(), (i) -> addAsset(i + 1)),
-            new Section(venue.assets().count(), (i) -> assetTerms(i + 1)),
-            new Section(participants - 1, (i) -> addParticipant(venue.participants().get(i + 1))),
-            new Section(accounts, (i) -> begin(new AddAccountEncoder())
-                .participantId(venue.accounts().participantId(i + 1)).status(venue.accounts().status(i + 1))),
+            new Section(venue.assets().count(), (i) -> addAsset(skipTo(assetIds, i + 1))),
+            new Section(venue.assets().count(), (i) -> assetTerms(assetIds.id(i + 1))),
+            new Section(participants - 1, (i) -> addParticipant(skipTo(participantIds, i + 1))),
+            new Section(accounts, (i) -> addAccount(skipTo(accountIds, i + 1))),
             new Section(venue.instruments().count(), (i) -> instrument(venue.instruments().get(i + 1))),
             new Section(Markets.GROUPS, this::group),
             new Section(1, (i) -> dayRoll()),
             new Section(1, (i) -> market()),
-            new Section(2 * (participants + 1), (i) -> fees(i / 2 - 1, i % 2 * FeeSchedule.CLASSES / 2)),
-            new Section(accounts, (i) -> owner(Scope.ACCOUNT, i + 1)),
-            new Section(participants, (i) -> owner(Scope.PARTICIPANT, i)),
+            new Section(2 * (participants + 1),
+                (i) -> fees(participantIds.id(i / 2 - 1), i % 2 * FeeSchedule.CLASSES / 2)),
+            new Section(accounts, (i) -> owner(Scope.ACCOUNT, accountIds.id(i + 1))),
+            new Section(participants, (i) -> owner(Scope.PARTICIPANT, participantIds.id(i))),
             new Section(venue.participants().apiKeys().count(), (i) -> key(venue.participants().apiKeys().at(i))),
-            new Section(participants, (i) -> access(venue.participants().get(participants - 1 - i)))));
+            new Section(participants, (i) -> access(venue.participants().at(participants - 1 - i)))));
         // A venue without either numbers its sections as older builds do. Neither changes during a filling.
         if (venue.custody().assetCount() > 0 || 0 != venue.fees().tiers().assetId())
         {
             sections.addAll(sections.size() - 1, List.of(
-                new Section(venue.assets().count(), (i) -> fundingTerms(venue.custody().asset(i + 1))),
+                new Section(venue.assets().count(), (i) -> fundingTerms(venue.custody().asset(assetIds.id(i + 1)))),
                 new Section(1, (i) -> feeTiers(venue.fees().tiers()))));
         }
 
@@ -150,9 +155,9 @@ final class CopyPages
         {
             final int oldId = next.trading().predecessorId;
             sections.add(new Section(venue.accounts().count(),
-                (i) -> limits(Scope.ACCOUNT, i + 1, oldId, next.instrumentId())));
+                (i) -> limits(Scope.ACCOUNT, venue.accounts().ids().id(i + 1), oldId, next.instrumentId())));
             sections.add(new Section(venue.participants().count(),
-                (i) -> limits(Scope.PARTICIPANT, i, oldId, next.instrumentId())));
+                (i) -> limits(Scope.PARTICIPANT, venue.participants().ids().id(i), oldId, next.instrumentId())));
             sections.add(new Section(1, (i) -> trading(venue.instruments().get(oldId).trading(), next.instrumentId())));
         }
 
@@ -225,6 +230,22 @@ final class CopyPages
             .slotRanges((end - peer.firstSlot) / ShardMap.SLOTS_PER_RANGE);
     }
 
+    /** Gives the id of an index, and makes that the new shard's next one. */
+    private int skipTo(final Ids ids, final int index)
+    {
+        if (0 != ids.skipAt(index))
+        {
+            begin(new SkipIdsEncoder()).nextId(ids.id(index)).kind((short)venue.ids().indexOf(ids));
+        }
+        return ids.id(index);
+    }
+
+    private void addAccount(final int accountId)
+    {
+        begin(new AddAccountEncoder()).participantId(venue.accounts().participantId(accountId))
+            .status(venue.accounts().status(accountId));
+    }
+
     private void addAsset(final int assetId)
     {
         begin(new AddAssetEncoder()).decimals((short)venue.assets().decimals(assetId))
@@ -245,8 +266,9 @@ final class CopyPages
     }
 
     // A drop copy reader may read a later participant, so it gets its role afterwards.
-    private void addParticipant(final Participant participant)
+    private void addParticipant(final int participantId)
     {
+        final Participant participant = venue.participants().get(participantId);
         final ParticipantCredential credential = participant.credential();
         begin(new AddParticipantEncoder()).name(credential.name()).iterations(credential.iterations())
             .role(Role.DROP_COPY_READER == participant.role() ? Role.MARKET_DATA_READER : participant.role())

@@ -204,11 +204,11 @@ public final class FundsMoves
     int sweep(final long afterAccountId)
     {
         final int count = venue.accounts().count();
-        int accountId = (int)Math.max(0, Math.min(afterAccountId, count));
-        final int end = Math.min(count, accountId + SWEPT_ACCOUNTS_MAX);
-        for (int swept = 0; accountId < end && swept < SWEPT_BALANCES_MAX; )
+        int index = venue.accounts().ids().countUpTo(afterAccountId);
+        final int end = Math.min(count, index + SWEPT_ACCOUNTS_MAX);
+        for (int swept = 0; index < end && swept < SWEPT_BALANCES_MAX; )
         {
-            accountId++;
+            final int accountId = venue.accounts().ids().id(++index);
             for (int row = ledger.first(accountId); Ledger.NIL != row; row = ledger.next(row))
             {
                 final int assetId = ledger.asset(row);
@@ -221,6 +221,6 @@ public final class FundsMoves
             }
         }
 
-        return accountId == count ? 0 : accountId;
+        return index == count ? 0 : venue.accounts().ids().id(index);
     }
 }

@@ -90,9 +90,11 @@ public final class ShardCommands
         // A first filling is read from the state, which has to stand still.
         final boolean waitsForFilling =
             shards.isAnyJoining() && AdminCommand.REMOVE_SHARD != command && AdminCommand.ADD_SHARD != command;
+        // After a restore, a SkipIds of each kind may come before the command.
+        final int copiesMax = 0 == venue.lineage().firstId() ? 1 : 1 + venue.ids().size();
 
         return 0 != shards.ownId ? RejectReason.WRONG_SHARD :
-            waitsForFilling || !shards.mayLogCopy() ? SHARD_NOT_READY : NONE;
+            waitsForFilling || !shards.mayLogCopies(copiesMax) ? SHARD_NOT_READY : NONE;
     }
 
     /** Keeps what a client's command has changed for the other shards, if they are to get it. */

@@ -300,9 +300,10 @@ public final class ShardMessages
 
     private int nextBlindTrader(final long afterId)
     {
-        for (int id = 1; id < venue.participants().count(); id++)
+        for (int index = 1; index < venue.participants().count(); index++)
         {
-            final Participant each = venue.participants().get(id);
+            final Participant each = venue.participants().at(index);
+            final int id = each.participantId();
             if (id > afterId && Role.TRADER == each.role() && shards.hasBlindClient(each, venue.timeNs()))
             {
                 return id;

@@ -92,9 +92,7 @@ final class ShardReplies
 
     private int[] assetsAfter(final int afterAssetId, final IntPredicate isWanted)
     {
-        final int count = venue.assets().count();
-
-        return Ints.first(ROWS_MAX, Math.min(Math.max(0, afterAssetId), count) + 1, count + 1, isWanted);
+        return venue.assets().ids().after(afterAssetId, ROWS_MAX, isWanted);
     }
 
     private static int next(final int[] ids)
@@ -111,7 +109,7 @@ final class ShardReplies
             .shardId(shards.ownId).copyCursor(shards.copies.cursor()).restored((short)(shards.isRestored() ? 1 : 0))
             .moveId(shards.moveId).termsCursor(shards.termsCursor).movingAssetId(shards.movingAssetId)
             .moveSourceId(shards.moveSourceId).moveTargetId(shards.homeOf(shards.movingAssetId))
-            .strayAssets(Ints.all(1, venue.assets().count() + 1, moves::isStray).length);
+            .strayAssets(venue.assets().ids().all(moves::isStray).length);
         final ShardStatusReplyEncoder.ShardsEncoder rows = reply.shardsCount(shards.count());
         for (int id = 0; id < shards.count(); id++)
         {

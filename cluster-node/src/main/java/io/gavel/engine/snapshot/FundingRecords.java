@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
@@ -30,7 +29,7 @@ final class FundingRecords
 
     void write(final RecordWriter writer)
     {
-        for (final int assetId : Ints.all(1, venue.assets().count() + 1, (id) -> null != custody.asset(id)))
+        for (final int assetId : venue.assets().ids().all((id) -> null != custody.asset(id)))
         {
             final Custody.FundedAsset asset = custody.asset(assetId);
             final SnapshotFundingTermsEncoder record = writer.begin(new SnapshotFundingTermsEncoder())
@@ -41,7 +40,7 @@ final class FundingRecords
                 .custodianId(payer.id()).reconciledEpoch(payer.reconciledEpoch())
                 .awaited((short)(payer.isAwaited() ? 1 : 0))));
         }
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             for (final Destinations.Destination each : custody.destinations().of(id))
             {

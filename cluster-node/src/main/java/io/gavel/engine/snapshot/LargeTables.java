@@ -5,6 +5,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.Ids;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.risk.Exposures;
@@ -22,8 +23,8 @@ record LargeTables(Accounts accounts, OrderPool pool, Orders orders, IdBlocks id
 
     static LargeTables empty()
     {
-        return new LargeTables(new Accounts(), new OrderPool(Limits.ORDERS_MAX), new Orders(), new IdBlocks(),
-            new Exposures(), new Exposures(), new TradeHistory());
+        return new LargeTables(new Accounts(new Ids(1)), new OrderPool(Limits.ORDERS_MAX), new Orders(new Ids(0)),
+            new IdBlocks(), new Exposures(), new Exposures(), new TradeHistory());
     }
 
     void copyTo(final LargeTables copy, final ArrayCopier copier)

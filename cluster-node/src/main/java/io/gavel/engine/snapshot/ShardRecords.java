@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Runs;
 import io.gavel.engine.Shards;
@@ -53,7 +52,7 @@ final class ShardRecords
         {
             write(writer, shards.get(id));
         }
-        final int[] placed = Ints.all(1, venue.assets().count() + 1, shards::isPlaced);
+        final int[] placed = venue.assets().ids().all(shards::isPlaced);
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
             .formerShards(shards.formerHomesOf(placed[i])));

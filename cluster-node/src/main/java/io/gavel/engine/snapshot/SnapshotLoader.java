@@ -7,6 +7,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.UnknownBehaviour;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.RequestKeys;
@@ -33,6 +34,8 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotIdentityChecksDecoder;
+import io.gavel.schema.SnapshotNextIdDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
@@ -216,6 +219,8 @@ public final class SnapshotLoader
             case SnapshotHomesDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHomesDecoder()));
             case SnapshotCopyDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotCopyDecoder()));
             case SnapshotFundsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFundsDecoder()));
+            case SnapshotNextIdDecoder.TEMPLATE_ID -> loadNextId();
+            case SnapshotIdentityChecksDecoder.TEMPLATE_ID -> loadIdentityChecks();
             default -> require(false, "a known section", section);
         }
     }
@@ -253,6 +258,7 @@ public final class SnapshotLoader
     private void loadAsset()
     {
         final SnapshotAssetDecoder from = read(new SnapshotAssetDecoder());
+        venue.assets().ids().skipTo(from.assetId());
         final int id = venue.assets().add(record, BODY + SnapshotAssetDecoder.symbolEncodingOffset(), from.decimals());
         venue.assets().tradesBeforeSplit(id, from.tradesBeforeSplit());
         venue.assets().outsideId(id, from.outsideId());
@@ -271,6 +277,10 @@ public final class SnapshotLoader
             new ParticipantCredential(from.participantId(), from.name(), from.iterations(), salt, storedKey, serverKey);
         // The first operator is there from the start.
         final boolean isFirst = Limits.FIRST_OPERATOR_ID == from.participantId();
+        if (!isFirst)
+        {
+            venue.participants().ids().skipTo(from.participantId());
+        }
         final long hashSalt = SnapshotParticipantDecoder.hashSaltNullValue() == from.hashSalt() ? 0 : from.hashSalt();
         final Participant.Access access = (isFirst ? venue.participants().get(Limits.FIRST_OPERATOR_ID) :
             venue.participants().add(credential, from.role(), from.ofParticipantId(), hashSalt)).access();
@@ -366,8 +376,21 @@ public final class SnapshotLoader
         for (final SnapshotAccountsDecoder.AccountsDecoder row : read(new SnapshotAccountsDecoder()).accounts())
         {
             final Participant owner = venue.participants().get(row.participantId());
+            venue.accounts().ids().skipTo(row.accountId());
             owner.accountIds().addInt(venue.accounts().add(owner.participantId(), row.status()));
         }
+    }
+
+    private void loadNextId()
+    {
+        final SnapshotNextIdDecoder from = read(new SnapshotNextIdDecoder());
+        venue.ids().get(from.kind()).skipTo(from.nextId());
+    }
+
+    private void loadIdentityChecks()
+    {
+        read(new SnapshotIdentityChecksDecoder()).reports().forEach((row) -> venue.accounts().identityChecks().add(
+            row.accountId(), new IdentityChecks.Report(row.referenceHash(), row.status(), 1 == row.outdated())));
     }
 
     private void loadBalances()
@@ -530,8 +553,8 @@ public final class SnapshotLoader
         for (final SnapshotFeesDecoder.RatesDecoder row : read(new SnapshotFeesDecoder()).rates())
         {
             // The schedule makes room for any participant.
-            require(row.participantId() < venue.participants().count(), "a participant that is there",
-                row.participantId());
+            require(row.participantId() < 0 || venue.participants().ids().has(row.participantId()),
+                "a participant that is there", row.participantId());
             venue.fees().set(row.participantId(), row.feeClass(), row.makerRate() - Math.max(0, row.makerRebateRate()),
                 row.takerRate(), row.auctionRate());
         }

@@ -5,8 +5,10 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
@@ -37,12 +39,14 @@ import io.gavel.schema.SnapshotEpochEncoder;
 import io.gavel.schema.SnapshotFeesEncoder;
 import io.gavel.schema.SnapshotGroupEncoder;
 import io.gavel.schema.SnapshotHeaderEncoder;
+import io.gavel.schema.SnapshotIdentityChecksEncoder;
 import io.gavel.schema.SnapshotIndicativesEncoder;
 import io.gavel.schema.SnapshotInstrumentEncoder;
 import io.gavel.schema.SnapshotKilledEncoder;
 import io.gavel.schema.SnapshotLimitsEncoder;
 import io.gavel.schema.SnapshotMarketEncoder;
 import io.gavel.schema.SnapshotMassCancelsEncoder;
+import io.gavel.schema.SnapshotNextIdEncoder;
 import io.gavel.schema.SnapshotOutcomesEncoder;
 import io.gavel.schema.SnapshotParticipantEncoder;
 import io.gavel.schema.SnapshotReportsEncoder;
@@ -147,13 +151,13 @@ public final class SnapshotWriter extends RecordWriter
         writeMassCancels();
         writeLimits(Scope.ACCOUNT, venue.accountLimits());
         writeLimits(Scope.PARTICIPANT, venue.participantLimits());
-        writeKilled(Scope.ACCOUNT, 1, venue.accounts().count() + 1);
-        writeKilled(Scope.PARTICIPANT, 0, venue.participants().count());
+        writeKilled(Scope.ACCOUNT, venue.accounts().ids());
+        writeKilled(Scope.PARTICIPANT, venue.participants().ids());
         writeFees();
         sections.accept(() -> tables.writeTraded());
-        for (int id = RequestKeys.OF_STOPS; id < venue.participants().count(); id++)
+        for (int index = RequestKeys.OF_STOPS; index < venue.participants().count(); index++)
         {
-            writeRequestKeys(id);
+            writeRequestKeys(venue.participants().ids().id(index));
         }
         sections.accept(() -> tables.writeTrades());
         writeApiKeys();
@@ -167,6 +171,8 @@ public final class SnapshotWriter extends RecordWriter
         new FundingRecords(venue).write(this);
         sections.accept(() -> tables.writePayments());
         new TierRecords(venue).write(this);
+        writeNextIds();
+        writeIdentityChecks();
         // A frozen snapshot must not be kept from the collector.
         output(null);
     }
@@ -180,7 +186,7 @@ public final class SnapshotWriter extends RecordWriter
     private void writeAssets()
     {
         final SnapshotAssetEncoder record = new SnapshotAssetEncoder();
-        for (int id = 1; id <= venue.assets().count(); id++)
+        for (final int id : venue.assets().ids().all())
         {
             begin(record).assetId(id).decimals((short)venue.assets().decimals(id))
                 .tradesBeforeSplit(venue.assets().tradesBeforeSplit(id)).outsideId(venue.assets().outsideId(id));
@@ -192,7 +198,7 @@ public final class SnapshotWriter extends RecordWriter
     private void writeParticipants()
     {
         final SnapshotParticipantEncoder record = new SnapshotParticipantEncoder();
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             final Participant participant = venue.participants().get(id);
             final ParticipantCredential credential = participant.credential();
@@ -207,7 +213,7 @@ public final class SnapshotWriter extends RecordWriter
 
     private void writeClOrdIds()
     {
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             final Participant participant = venue.participants().get(id);
             writeClOrdIds(id, (hashes) -> participant.clOrdIds().forEach(hashes));
@@ -217,7 +223,7 @@ public final class SnapshotWriter extends RecordWriter
     private void writeConnections()
     {
         final List<Connection> connections = new ArrayList<>();
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             for (int i = 0; i < Limits.CONNECTIONS_PER_PARTICIPANT_MAX; i++)
             {
@@ -426,25 +432,23 @@ public final class SnapshotWriter extends RecordWriter
         rows.end();
     }
 
-    private void writeKilled(final Scope scope, final int firstId, final int endId)
+    private void writeKilled(final Scope scope, final Ids owners)
     {
         final SnapshotKilledEncoder record = new SnapshotKilledEncoder();
-        for (int id = firstId; id < endId; id++)
+        for (final int id : owners.all((each) -> venue.killSwitches().isKilled(scope, each)))
         {
-            if (venue.killSwitches().isKilled(scope, id))
-            {
-                begin(record).scope(scope).ownersCount(1).next().ownerId(id)
-                    .engagedBy((short)venue.killSwitches().engagedBy(scope, id));
-                send(record);
-            }
+            begin(record).scope(scope).ownersCount(1).next().ownerId(id)
+                .engagedBy((short)venue.killSwitches().engagedBy(scope, id));
+            send(record);
         }
     }
 
     private void writeFees()
     {
         final SnapshotFeesEncoder record = new SnapshotFeesEncoder();
-        for (int id = -1; id < venue.participants().count(); id++)
+        for (int index = -1; index < venue.participants().count(); index++)
         {
+            final int id = venue.participants().ids().id(index);
             for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
             {
                 final int maker = venue.fees().own(id, feeClass, FeeSchedule.MAKER);
@@ -480,6 +484,33 @@ public final class SnapshotWriter extends RecordWriter
         }
     }
 
+    // All other skips follow from the ids of the rows.
+    private void writeNextIds()
+    {
+        for (short kind = 0; kind < venue.ids().size(); kind++)
+        {
+            final int nextId = venue.ids().get(kind).unusedSkip();
+            if (0 != nextId)
+            {
+                send(begin(new SnapshotNextIdEncoder()).nextId(nextId).kind(kind));
+            }
+        }
+    }
+
+    private void writeIdentityChecks()
+    {
+        final IdentityChecks checks = venue.accounts().identityChecks();
+        final SnapshotIdentityChecksEncoder record = new SnapshotIdentityChecksEncoder();
+        final Rows<SnapshotIdentityChecksEncoder.ReportsEncoder> rows =
+            new Rows<>(record, ROWS_MAX, () -> begin(record).reportsCount(ROWS_MAX));
+        for (final int accountId : checks.accountIds())
+        {
+            checks.of(accountId).forEach((each) -> rows.group().next().referenceHash(each.referenceHash())
+                .accountId(accountId).status(each.status()).outdated(flag(each.isOutdated())));
+        }
+        rows.end();
+    }
+
     private void writeApiKeys()
     {
         final SnapshotApiKeyEncoder record = new SnapshotApiKeyEncoder();
@@ -496,7 +527,7 @@ public final class SnapshotWriter extends RecordWriter
     private void writeTraderTimers()
     {
         final SnapshotTraderTimerEncoder record = new SnapshotTraderTimerEncoder();
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             final ConnectionTimer timer = venue.participants().get(id).deadMansTimer();
             if (0 != timer.durationNs)

@@ -106,7 +106,7 @@ final class TableWriter extends RecordWriter
 
     private void takeUsedIds(final Venue venue, final IdBlocks blocks)
     {
-        for (int id = 0; id < venue.participants().count(); id++)
+        for (final int id : venue.participants().ids().all())
         {
             for (short number = 0; number < UsedIdsLoader.TABLES; number++)
             {
@@ -136,8 +136,11 @@ final class TableWriter extends RecordWriter
     void writeAccounts()
     {
         writeRows(new SnapshotAccountsEncoder(), SnapshotAccountsEncoder::accountsCount, accounts.count(),
-            (rows, i) -> rows.next().accountId(i + 1).participantId(accounts.participantId(i + 1))
-                .status(accounts.status(i + 1)));
+            (rows, i) ->
+            {
+                final int id = accounts.ids().id(i + 1);
+                rows.next().accountId(id).participantId(accounts.participantId(id)).status(accounts.status(id));
+            });
     }
 
     void writeBalances()
@@ -146,8 +149,9 @@ final class TableWriter extends RecordWriter
         final Rows<SnapshotBalancesEncoder.RowsEncoder> rows = new Rows<>(record, ROWS_MAX,
             () -> begin(record).rowsCount(ROWS_MAX));
         final Ledger ledger = accounts.balances();
-        for (int id = 1; id <= accounts.count(); id++)
+        for (int index = 1; index <= accounts.count(); index++)
         {
+            final int id = accounts.ids().id(index);
             for (int row = ledger.first(id); Ledger.NIL != row; row = ledger.next(row))
             {
                 rows.group().next().balanceMinor(ledger.balance(row)).heldMinor(ledger.held(row)).accountId(id)

@@ -71,11 +71,12 @@ final class TierRecords
         return OWN == shardId ? tiers.volumes().own : tiers.volumes().others[shardId];
     }
 
-    private static void write(final RecordWriter writer, final Volumes volumes)
+    private void write(final RecordWriter writer, final Volumes volumes)
     {
-        final int[] ids = Ints.all(0, volumes.end(), (id) -> volumes.get(id) > 0);
-        writer.writeRows(new SnapshotVolumesEncoder(), SnapshotVolumesEncoder::rowsCount, ids.length,
-            (rows, i) -> rows.next().volumeMinor(volumes.get(ids[i])).participantId(ids[i]));
+        final int[] indexes = Ints.all(0, volumes.end(), (index) -> volumes.get(index) > 0);
+        writer.writeRows(new SnapshotVolumesEncoder(), SnapshotVolumesEncoder::rowsCount, indexes.length,
+            (rows, i) -> rows.next().volumeMinor(volumes.get(indexes[i]))
+                .participantId(venue.participants().ids().id(indexes[i])));
     }
 
     void load(final SnapshotFeeTiersDecoder from)
@@ -104,8 +105,8 @@ final class TierRecords
 
     void load(final SnapshotVolumesDecoder from)
     {
-        // Volumes make room for any participant, so the id is taken from one who is there.
+        // Volumes make room for any participant, so the index is taken from one who is there.
         from.rows().forEach(
-            (row) -> loading.set(venue.participants().get(row.participantId()).participantId(), row.volumeMinor()));
+            (row) -> loading.set(venue.participants().get(row.participantId()).index(), row.volumeMinor()));
     }
 }

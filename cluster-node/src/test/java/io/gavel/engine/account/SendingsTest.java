@@ -1,5 +1,6 @@
 package io.gavel.engine.account;
 
+import io.gavel.engine.id.Ids;
 import io.gavel.venue.FundsTotal;
 
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ class SendingsTest
     private final List<TreeMap<Long, Integer>> rowsBySeq =
         Stream.generate(TreeMap<Long, Integer>::new).limit(SHARDS).toList();
     private final long[] lastSeqs = new long[SHARDS];
-    private Funds funds = new Funds();
+    private Funds funds = new Funds(new Ids(1));
 
     // With few accounts most entries are outdated, and with many most rows are new.
     @ParameterizedTest(name = "seed {0}, {1} accounts")
@@ -77,7 +78,7 @@ class SendingsTest
         final Funds old = funds;
         final List<Integer> rows = new ArrayList<>(IntStream.range(0, old.rowCount()).boxed().toList());
         Collections.shuffle(rows, random);
-        funds = new Funds();
+        funds = new Funds(new Ids(1));
         rowsBySeq.forEach(TreeMap::clear);
         rows.forEach(
             (row) -> number(funds.obtain(old.owner(row), old.assetId(row), old.shardId(row)), old.sendSeq(row)));

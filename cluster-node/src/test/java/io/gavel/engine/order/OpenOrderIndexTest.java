@@ -4,6 +4,7 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.NumberedIds;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;
@@ -31,7 +32,7 @@ class OpenOrderIndexTest
         FORM.postOnly = PostOnly.NONE;
     }
 
-    private final Orders orders = new Orders();
+    private final Orders orders = new Orders(new Ids(0));
 
     @Test
     void shouldFindWhatIsOpenByItsParticipantAndItsId()

@@ -30,11 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReportWindowTest
 {
-    private static final int SENDER = Limits.PARTICIPANTS_MAX - 1;
+    private static final int SENDER = Integer.MAX_VALUE - 1;
     private static final int CONNECTION = Limits.CONNECTIONS_PER_PARTICIPANT_MAX - 1;
 
     private final SplittableRandom random = new SplittableRandom(1);
-    private final ReportWindow window = new ReportWindow(Connection.handle(SENDER, CONNECTION));
+    private final ReportWindow window = new ReportWindow(SENDER, CONNECTION);
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 777, 5_000_000_000L})
@@ -90,9 +90,10 @@ class ReportWindowTest
         final ExecutionReportEncoder report = new ExecutionReportEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .eventSeq(2 * seq).timeNs(random.nextLong()).reportSeq(seq).clientSeq(isTrade ? 0 : random.nextLong())
-            .participantId(random.nextInt(Limits.PARTICIPANTS_MAX)).connectionId(CONNECTION).senderId(SENDER)
-            .accountId(1 + random.nextInt(Limits.ACCOUNTS_MAX)).orderId(random.nextLong())
-            .matchId(isTrade ? random.nextLong() : 0).priceTicks(random.nextLong()).lastPxTicks(random.nextLong())
+            .participantId(random.nextInt(Integer.MAX_VALUE)).connectionId(CONNECTION).senderId(SENDER)
+            .accountId(1 + random.nextInt(Integer.MAX_VALUE)).orderId(random.nextLong())
+            .matchId(isTrade ? random.nextLong() : 0).priceTicks(random.nextLong())
+            .lastPxTicks(random.nextLong() & Limits.PRICE_TICKS_MAX)
             .orderQtyLots(lots()).lastQtyLots(lots()).cumQtyLots(lots()).leavesQtyLots(lots())
             .instrumentId(random.nextInt()).rejectReason(any(RejectReason.values())).execType(any(ExecType.values()))
             .ordStatus(any(OrdStatus.values())).side(any(Side.values())).ordType(any(OrdType.values()))

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.LimitType;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ class LimitTableTest
     private static final long SECOND = 1_000_000_000L;
     private static final long NOW = 1_700_000_000L * SECOND;
 
-    private final LimitTable table = new LimitTable();
+    private final LimitTable table = new LimitTable(new Ids(0));
 
     @Test
     void shouldPreferTheLimitOfTheInstrument()
@@ -163,7 +164,7 @@ class LimitTableTest
         assertEquals(new ArrayList<>(expected.values()),
             rows.stream().map((row) -> row.substring(0, row.lastIndexOf(' ') + 1)).toList(), "seed " + seed);
 
-        final LimitTable restored = new LimitTable();
+        final LimitTable restored = new LimitTable(new Ids(0));
         table.forEach(restored::restore);
         assertEquals(rows, rows(restored), "seed " + seed);
         assertEquals(acquireSome(table), acquireSome(restored), "seed " + seed);

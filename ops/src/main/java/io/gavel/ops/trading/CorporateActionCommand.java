@@ -27,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /** Splits, dividends and changes of symbol. */
 @Command(
@@ -155,8 +156,8 @@ public final class CorporateActionCommand extends CommandGroup
             final int shards = client.isSharded() && !shard.isGiven() ? client.shards().placement().map().count() : 1;
             output.refuseIf(shards > 1 && afterId > 0, "each shard counts its own actions: give --shard with --after");
             final List<Found> actions = actions(client, shards);
-            final List<Asset> assets = VenueOptions.await(client.assets());
-            if (symbol != null && assets.stream().noneMatch(asset -> asset.symbol().equals(symbol)))
+            final Map<Integer, Asset> assets = CorporateChanges.assetsById(client);
+            if (symbol != null && assets.values().stream().noneMatch(asset -> asset.symbol().equals(symbol)))
             {
                 throw output.wrongArgument("there is no asset " + symbol + ": ./gavel asset list shows them");
             }
@@ -188,13 +189,14 @@ public final class CorporateActionCommand extends CommandGroup
             return all;
         }
 
-        private static String symbol(final List<Asset> assets, final int assetId)
+        private static String symbol(final Map<Integer, Asset> assets, final int assetId)
         {
-            return assets.get(assetId - 1).symbol();
+            return assets.get(assetId).symbol();
         }
 
         private static void add(
-            final CorporateActionNotice action, final List<Asset> assets, final ObjectNode row, final Table table)
+            final CorporateActionNotice action, final Map<Integer, Asset> assets, final ObjectNode row,
+            final Table table)
         {
             final Instant time = Instant.EPOCH.plusNanos(action.timeNs());
             final String asset = symbol(assets, action.assetId());

@@ -21,9 +21,11 @@ import io.gavel.venue.SchemaVersion;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Splits, dividends and changes of symbol. Each waits for its end. */
 public final class CorporateChanges
@@ -126,13 +128,18 @@ public final class CorporateChanges
     private static Outcome awaitEnd(final GavelClient client, final String symbol, final long actionId)
         throws InterruptedException
     {
-        final List<Asset> assets = VenueOptions.await(client.assets());
+        final Map<Integer, Asset> assets = assetsById(client);
         final Optional<CorporateAction> ours = new Patience(END_TIMEOUT, POLL_MS).poll(
             () -> newest(client).filter(action -> action.actionId() == actionId &&
-            (symbol == null || assets.get(action.assetId() - 1).symbol().equals(symbol))),
+            (symbol == null || assets.get(action.assetId()).symbol().equals(symbol))),
             found -> found.filter(CorporateAction::isUnderWay).isEmpty());
         return ours.isPresent() ? outcome(client, ours.get()) : new Outcome(
             Output.object().put("actionId", actionId).put("underWay", false), "the action " + actionId + " has ended");
+    }
+
+    public static Map<Integer, Asset> assetsById(final GavelClient client) throws InterruptedException
+    {
+        return VenueOptions.await(client.assets()).stream().collect(Collectors.toMap(Asset::assetId, each -> each));
     }
 
     private static Optional<CorporateAction> newest(final GavelClient client) throws InterruptedException
@@ -150,8 +157,8 @@ public final class CorporateChanges
 
     private static Outcome outcome(final GavelClient client, final CorporateAction action) throws InterruptedException
     {
-        final List<Asset> assets = VenueOptions.await(client.assets());
-        final String symbol = assets.get(action.assetId() - 1).symbol();
+        final Map<Integer, Asset> assets = assetsById(client);
+        final String symbol = assets.get(action.assetId()).symbol();
         final ObjectNode document = Output.object().put("actionId", action.actionId())
             .put("type", action.type().name()).put("asset", symbol).put("underWay", action.isUnderWay());
         final String state = " (action " + action.actionId() + ") " + (!action.isUnderWay() ? "has ended" :
@@ -167,7 +174,7 @@ public final class CorporateChanges
         document.put("ratio", isSplit ? ratio : null).put("holders", action.holders());
         if (action.cash().signum() > 0 && action.cashAssetId() != 0)
         {
-            final Asset cash = assets.get(action.cashAssetId() - 1);
+            final Asset cash = assets.get(action.cashAssetId());
             final String paid = cash.toDecimal(action.paidMinor()).toPlainString();
             document.put("cashAsset", cash.symbol()).put("perShare", action.cash().toPlainString()).put("paid", paid)
                 .put("payerAccountId", action.payerAccountId());

@@ -30,6 +30,7 @@ final class People implements Part
     private final int ownId;
     // As the venue has them, by id.
     private final List<Participant> participants;
+    private final Map<Integer, String> namesById = new HashMap<>();
     // As the plan will leave them.
     private final Map<String, Person> people = new LinkedHashMap<>();
     private final Map<String, String> namesByLowerCase = new HashMap<>();
@@ -43,6 +44,7 @@ final class People implements Part
     {
         ownId = client.participantId();
         participants = VenueOptions.await(client.operator().participants());
+        participants.forEach(each -> namesById.put(each.participantId(), each.name()));
         for (final Participant each : participants)
         {
             people.put(each.name(), new Person(Id.of(each.participantId()), each.role(),
@@ -59,12 +61,12 @@ final class People implements Part
 
     String name(final int participantId)
     {
-        if (participantId >= participants.size())
+        if (!namesById.containsKey(participantId))
         {
             throw new IllegalStateException("participant " + participantId + " is not known: it is new, and you may " +
-                "try again, or a FIX session of another venue names it");
+                "try again, or a FIX session of another venue names it, or a restore has lost it");
         }
-        return participants.get(participantId).name();
+        return namesById.get(participantId);
     }
 
     /** The participant that a key of an entry means. */

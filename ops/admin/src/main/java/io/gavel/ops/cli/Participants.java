@@ -23,7 +23,7 @@ public final class Participants
     public static int idOf(final GavelClient client, final String name, final Output output, final String what)
         throws InterruptedException
     {
-        final boolean isId = name.matches("\\d{1,9}");
+        final boolean isId = name.matches("\\d{1,10}") && Long.parseLong(name) <= Integer.MAX_VALUE;
         final List<Participant> participants;
         try
         {
