@@ -70,7 +70,7 @@ class ShardReportsTest
 
     @TempDir
     Path directory;
-    private final ReportedShards shards = open(new ReportedShards(START), 3);
+    private ReportedShards shards = open(new ReportedShards(START), 3);
     private final Map<Integer, Reporter> reporters = new HashMap<>();
 
     /** A report's rows as text, and its notes. */
@@ -501,9 +501,11 @@ class ShardReportsTest
             .replaceAll(".*CLOSING.*\n", ""));
     }
 
-    @Test
-    void shouldNotGiveALostTradersRowsToWhoHasHisIdsNow() throws IOException
+    @ParameterizedTest
+    @ValueSource(ints = {11, 12})
+    void shouldNotGiveALostTradersRowsToTheNextOne(final int behaviour) throws IOException
     {
+        shards = open(new ReportedShards(START, behaviour), 3);
         final List<ReportedVenue.Backup> backups = shards.all.stream().map(ReportedVenue::backUp).toList();
         final int accountId = shards.addTrader("lost");
         shards.get(1).adjust(accountId, BBB, 5);
@@ -515,14 +517,22 @@ class ShardReportsTest
             shards.get(id).connect(0);
         }
         shards.reconcile();
-        assertEquals(accountId, shards.addTrader("next"));
+        final int nextId = shards.addTrader("next");
+        assertEquals(11 == behaviour, accountId == nextId, "whether the id is given out again");
         ledger(0, shards.get(0), null);
         ledger(2, shards.get(2), null);
-        final Query own = new Query(Map.of(), shards.get(0).venue().accounts().participantId(accountId));
+        final Query own = new Query(Map.of(), shards.get(0).venue().accounts().participantId(nextId));
 
         for (final Kind kind : List.of(Kind.STATEMENT, Kind.ORDERS))
         {
-            assertThrows(ReportException.class, () -> joinedAsTheyAre().run(kind, own, Table::new));
+            if (accountId == nextId)
+            {
+                assertThrows(ReportException.class, () -> joinedAsTheyAre().run(kind, own, Table::new));
+            }
+            else
+            {
+                assertEquals("", joinedAsTheyAre().run(kind, own, Table::new).lines(name -> true));
+            }
         }
         assertTrue(refusal(joinedAsTheyAre()).contains("shard 1 have not seen the same restores"));
         assertEquals("", joined().run(Kind.STATEMENT, own, Table::new).lines("kind"));

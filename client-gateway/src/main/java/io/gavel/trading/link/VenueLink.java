@@ -5,8 +5,10 @@ import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
+import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Report;
 import io.gavel.client.ShardDesk;
+import io.gavel.client.ShardStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.SchemaVersion;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -132,6 +135,21 @@ public final class VenueLink
     {
         return client.behaviourVersion() < ACTION_LOG_BEHAVIOUR ? CompletableFuture.completedFuture(List.of()) :
             client.shard(0).corporateActions(afterActionId);
+    }
+
+    /** Whether a restore has lost a participant for good. A restored shard 0 may still get him back from another. */
+    public CompletableFuture<Boolean> hasLost(final int participantId)
+    {
+        final CompletableFuture<Boolean> mayComeBack = client.isSharded() ?
+            client.shards().status(0).thenApply(ShardStatus::isRestored) : CompletableFuture.completedFuture(false);
+        return mayComeBack.thenCompose(may -> may ? CompletableFuture.completedFuture(false) :
+            client.onBehalfOf(participantId).shard(0).self().handle((identity, failure) -> isUnknown(failure)));
+    }
+
+    private static boolean isUnknown(final Throwable failure)
+    {
+        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof QueryRejectedException e && RejectReason.UNKNOWN_PARTICIPANT == e.reason();
     }
 
     public boolean knowsConditions()

@@ -44,7 +44,7 @@ final class CustodianNotices implements AutoCloseable
         thread.scheduleWithFixedDelay(() -> attempt("custodians", this::poll), 0, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** With its name, since a restore that loses it gives its id to somebody else. */
+    /** With its name, since a restore that loses it may give its id to somebody else. */
     static String person(final int participantId, final String name)
     {
         return PERSON_PREFIX + participantId + ":" + name;
@@ -78,6 +78,11 @@ final class CustodianNotices implements AutoCloseable
     private void tell(final String person, final long firstCursor)
     {
         final int id = Integer.parseInt(person.split(":")[1]);
+        if (lookups.isLost(id).orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join())
+        {
+            outbox.end(person);
+            return;
+        }
         long cursor = firstCursor;
         for (int i = 0; i < PAGES_MAX; i++)
         {

@@ -216,13 +216,15 @@ public final class TraderNotices implements AutoCloseable
 
         private CompletableFuture<Void> requireSameName()
         {
-            return lookups.identityNow(participantId).thenAccept(identity ->
+            final CompletableFuture<Boolean> isKept = lookups.isLost(participantId).thenCompose(isLost -> isLost ?
+                completedFuture(false) :
+                lookups.identityNow(participantId).thenApply(now -> person.equals(person(participantId, now.name()))));
+            return isKept.thenAccept(isSame ->
             {
-                if (!person.equals(person(participantId, identity.name())))
+                if (!isSame)
                 {
                     thread.execute(() -> attempt(() -> outbox.end(person)));
-                    throw new IllegalStateException(
-                        "a restore has lost " + person + ", and his id is another trader's");
+                    throw new IllegalStateException("a restore has lost " + person);
                 }
             });
         }

@@ -132,6 +132,12 @@ public final class Lookups
         return link.ask(participantId, GavelClient::self);
     }
 
+    /** Whether a restore has lost a participant for good. */
+    public CompletableFuture<Boolean> isLost(final int participantId)
+    {
+        return link.hasLost(participantId);
+    }
+
     /** The same without waiting for commands that are under way. */
     public CompletableFuture<Identity> identityNow(final int participantId)
     {

@@ -227,6 +227,15 @@ class FundingRoutesTest
     }
 
     @Test
+    void shouldAnswerAnOutdatedCheckWithTheStatusThatStays() throws Exception
+    {
+        service.done(check("PENDING", "check-2"));
+
+        assertEquals("PENDING", service.done(check("VERIFIED", "check-1")).body().get("status").asText());
+        assertEquals("PENDING", account().get("status").asText());
+    }
+
+    @Test
     void shouldGiveOutsideSystemsAdviceThatFitsThem() throws Exception
     {
         service.done(check("SUSPENDED", "check-2"));

@@ -42,11 +42,18 @@ public final class ReportedShards implements ShardLinks
     private final Deque<Runnable> work = new ArrayDeque<>();
     private final List<CompletableFuture<Void>> pauses = new ArrayList<>();
     private final Map<Long, Query<?, ?, ?>> asked = new HashMap<>();
+    private final int behaviour;
     private long correlationId;
 
     public ReportedShards(final String time)
     {
-        add(new ReportedVenue(time, NodeBuild.newestBehaviour()));
+        this(time, NodeBuild.newestBehaviour());
+    }
+
+    public ReportedShards(final String time, final int behaviour)
+    {
+        this.behaviour = behaviour;
+        add(new ReportedVenue(time, behaviour));
     }
 
     private void add(final ReportedVenue shard)
@@ -64,7 +71,7 @@ public final class ReportedShards implements ShardLinks
     public void addShard()
     {
         final int id = all.size();
-        add(new ReportedVenue(get(0).now().plusMillis(id), NodeBuild.newestBehaviour()));
+        add(new ReportedVenue(get(0).now().plusMillis(id), behaviour));
         change(Message.message(new AddShardEncoder()).venueId(get(id).venue().lineage().venueId())
             .members("127.0.0.1:" + (20_000 + 100 * id)).slotRanges(2).why("test"));
         IntStream.range(1, get(0).venue().participants().count()).forEach(get(id)::connect);

@@ -218,6 +218,11 @@ class ToldOnceTest
         sql("notifier.db", "INSERT INTO notifier_people SELECT '" + lost + "', contacts FROM notifier_people",
             "INSERT INTO notifier_cursors SELECT '" + lost + "', place FROM notifier_cursors " +
             "WHERE source LIKE 'trader:%'");
+        // And one whose id nobody gets.
+        final String gone = TraderNotices.person(999, "gone");
+        sql("notifier.db",
+            "INSERT INTO notifier_cursors SELECT '" + gone + "', place FROM notifier_cursors WHERE source = '" +
+            lost + "'");
 
         cluster.stopAll();
         IoUtil.delete(cluster.dataDir(0).toFile(), false);
@@ -229,6 +234,7 @@ class ToldOnceTest
             fill(desk.onBehalfOf(buyer.participantId()), desk.onBehalfOf(seller.participantId()), 6);
         }
         await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(lost).isEmpty());
+        await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(gone).isEmpty());
         awaitTold(List.of(1, 2, 3, 4, 5, 6));
     }
 
