@@ -172,6 +172,14 @@ final class Notices
                     default -> "A corporate action ";
                 } + movements.stream().map(Notices::change).collect(Collectors.joining(" and ")), data));
         }
+        if (first.changesDebt())
+        {
+            final String amount = number(first.amount().abs()) + " " + first.asset().symbol();
+            final boolean isLent = first.amount().signum() > 0;
+            return Optional.of(of(first, first.timeNs(), Topic.FUNDS, isLent ? "debt.incurred" : "debt.paid",
+                (isLent ? "You owe a further " + amount + " on" : "You have paid " + amount + " of your debt from") +
+                " your account " + first.accountId(), data));
+        }
         return switch (first.kind())
         {
             case DEPOSIT -> Optional.of(

@@ -32,6 +32,8 @@ final class PaymentNotices
     // Whether it has made a debt, and whether its own amount has left the account.
     private boolean hasLent;
     private boolean hasTaken;
+    // The newest event that has lent something without a payment.
+    private long loanId = -1;
 
     PaymentNotices(final String person)
     {
@@ -96,6 +98,15 @@ final class PaymentNotices
                 lastSeq = movement.eventSeq();
                 hasLent |= movement.amount().signum() > 0 && PaymentStatus.CREDITED != cause.status();
                 hasTaken |= movement.amount().signum() < 0;
+            }
+            else if (update instanceof Movement movement && movement.changesDebt())
+            {
+                loanId = movement.amount().signum() > 0 ? movement.eventId() : loanId;
+            }
+            else if (update instanceof Movement && update.eventId() == loanId + 1)
+            {
+                // A split lends the further shares that are owed, and takes them out again. That is no withdrawal.
+                byEvent.remove(update.eventId());
             }
         }
         return List.copyOf(byEvent.values());

@@ -15,11 +15,22 @@ import java.math.BigDecimal;
  * @param epoch          of the venue at that time.
  * @param corporateAction that caused it, or null.
  * @param share          of that action; null where it is not known.
+ * @param changesDebt    whether the amount was lent to the account, or has paid its debt.
  */
 public record Movement(long eventSeq, long timeNs, int participantId, long accountId, Kind kind, Asset asset,
     BigDecimal amount, BigDecimal balance, long otherAccountId, int epoch, CorporateActionType corporateAction,
-    Asset share) implements Update
+    Asset share, boolean changesDebt) implements Update
 {
+    /** One that changes no debt. */
+    @SuppressWarnings("checkstyle:ParameterNumber")
+    public Movement(final long eventSeq, final long timeNs, final int participantId, final long accountId,
+        final Kind kind, final Asset asset, final BigDecimal amount, final BigDecimal balance, final long otherId,
+        final int epoch, final CorporateActionType corporateAction, final Asset share)
+    {
+        this(eventSeq, timeNs, participantId, accountId, kind, asset, amount, balance, otherId, epoch, corporateAction,
+            share, false);
+    }
+
     /** One that no corporate action caused. */
     public Movement(final long eventSeq, final long timeNs, final int participantId, final long accountId,
         final Kind kind, final Asset asset, final BigDecimal amount, final BigDecimal balance, final long otherId,

@@ -44,13 +44,18 @@ record MovementBody(
         return (null == corporateAction ? to : to.put((byte)corporateAction.value()).putInt(shareId)).array();
     }
 
-    Movement movement(final long eventSeq, final int participantId, final Catalog catalog)
+    /** The row of a debt has its event's second id. Older builds read it as any other deposit or withdrawal. */
+    Movement movement(final Row row, final Catalog catalog)
     {
+        final long eventSeq = row.eventSeq();
+        final int participantId = row.participantId();
+        final boolean changesDebt =
+            row.id() == Tables.lastId(eventSeq) && 0 == otherAccountId && null == corporateAction;
         final Asset asset = catalog.asset(assetId);
         final Movement.Kind kind = 0 != otherAccountId ? Movement.Kind.TRANSFER :
             amountMinor > 0 ? Movement.Kind.DEPOSIT : Movement.Kind.WITHDRAWAL;
         return new Movement(eventSeq, timeNs, participantId, accountId, kind, asset, asset.toDecimal(amountMinor),
             asset.toDecimal(balanceMinor), otherAccountId, epoch, corporateAction,
-            0 == shareId ? null : catalog.asset(shareId));
+            0 == shareId ? null : catalog.asset(shareId), changesDebt);
     }
 }

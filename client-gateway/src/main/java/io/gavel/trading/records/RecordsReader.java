@@ -306,7 +306,7 @@ public final class RecordsReader
     Update update(final Row row)
     {
         return 0 != row.orderId() ? execution(row) :
-            MovementBody.of(row.body()).movement(row.eventSeq(), row.participantId(), catalog);
+            MovementBody.of(row.body()).movement(row, catalog);
     }
 
     private Execution execution(final Row row)

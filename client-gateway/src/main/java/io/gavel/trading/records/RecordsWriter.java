@@ -572,7 +572,7 @@ final class RecordsWriter implements ProjectionWriter
 
     private void onDebtChanged(final DebtChangedDecoder event)
     {
-        move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
+        move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
             event.deltaMinor(), event.balanceMinor(), 0, epoch));
     }
 

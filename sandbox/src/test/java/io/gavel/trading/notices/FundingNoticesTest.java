@@ -222,6 +222,12 @@ class FundingNoticesTest
         done(trader.sdk().funding().removeDestination(trader.participantId(), "USD", "there", "7"));
         done(venue.operator().deposit(trader.accountId(), "USD", BigDecimal.ONE));
         expect("funds.deposited: A deposit added 1 USD to " + account + ".");
+
+        deposit("in-2", 25, PaymentStatus.REVERSED);
+        expect("debt.incurred: You owe 19 USD, which " + account + " no longer had.",
+            "funds.reversed: A deposit was reversed, which took 25 USD from " + account + ".");
+        done(venue.operator().ledger().payDebt(trader.accountId(), "USD", venue.trader().accountId()));
+        expect("debt.paid: You have paid 19 USD of your debt from " + account + ".");
     }
 
     private static NewKey key(final int participantId, final KeyRights rights)
