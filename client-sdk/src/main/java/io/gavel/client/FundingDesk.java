@@ -1,6 +1,7 @@
 package io.gavel.client;
 
 import io.gavel.client.query.FundingQueries;
+import io.gavel.client.query.Queries;
 import io.gavel.schema.AddDestinationEncoder;
 import io.gavel.schema.CancelWithdrawalEncoder;
 import io.gavel.schema.DecideWithdrawalEncoder;
@@ -42,6 +43,11 @@ public final class FundingDesk
     private final int custodianId;
     private final int assetVersion;
 
+    /** An asset under its symbol of today, and the desk whose asset version counts under that symbol. */
+    public record Resolved(Asset asset, FundingDesk desk)
+    {
+    }
+
     FundingDesk(final GavelClient client, final ClientCore core, final String why, final String trader)
     {
         this(client, core, why, trader, 0, 0);
@@ -66,7 +72,7 @@ public final class FundingDesk
 
     /**
      * The same calls, where {@link #reportDeposit} and {@link #restate} are rejected with {@code ACCOUNT_NOT_OWNED}
-     * unless the account is this trader's. After a restore, the id of a lost account may be another customer's.
+     * unless the account is this trader's. That catches a wrong account id.
      *
      * @param name null for anybody.
      */
@@ -105,6 +111,40 @@ public final class FundingDesk
         AdminChecks.check(version >= 0, "assetVersion " + version + ": expected 1 or more, or 0 for none");
 
         return new FundingDesk(client, core, why, trader, custodianId, version);
+    }
+
+    /**
+     * Finds the asset that has a symbol, or else the one that had it before a rename. If several had it, that takes
+     * {@link #atAssetVersion}. It fails with {@link UnknownSymbolException} where it finds none.
+     */
+    public CompletableFuture<Resolved> resolve(final String symbol)
+    {
+        return core.ask(Queries.assets()).thenCompose((assets) -> assets.stream()
+            .filter((each) -> each.symbol().equals(symbol)).findAny()
+            .map((asset) -> CompletableFuture.completedFuture(new Resolved(asset, this)))
+            .orElseGet(() -> resolveFormer(symbol, assets)));
+    }
+
+    private CompletableFuture<Resolved> resolveFormer(final String symbol, final List<Asset> assets)
+    {
+        return core.ask(Queries.corporateActions(0))
+            .thenApply((log) -> FormerSymbol.find(symbol, assetVersion, assets, log))
+            .thenApply((former) -> new Resolved(
+            former.asset(), new FundingDesk(client, core, why, trader, custodianId, former.assetVersion())));
+    }
+
+    // It waits for the venue only where this client does not know the symbol.
+    private Resolved resolveNow(final String symbol)
+    {
+        final Asset known = core.cache().asset(AdminChecks.symbol(symbol));
+        try
+        {
+            return known != null ? new Resolved(known, this) : core.await(resolve(symbol));
+        }
+        catch (final GavelException e)
+        {
+            throw e.getCause() instanceof UnknownSymbolException unknown ? unknown : e;
+        }
     }
 
     /** An operator gives an asset a custodian and terms, or changes them. */
@@ -211,6 +251,7 @@ public final class FundingDesk
      *
      * @param reference names it among the custodian's deposits of the asset: 1 to 96 printable ASCII characters
      *                  without spaces.
+     * @param asset     its symbol, which may be {@linkplain #resolve a former one}.
      * @param status    PENDING, CREDITED or REVERSED.
      */
     public CommandFuture<AdminReport> reportDeposit(final String reference, final long accountId, final String asset,
@@ -218,12 +259,13 @@ public final class FundingDesk
     {
         AdminChecks.account(accountId);
         AdminChecks.check(status != null, "the status is missing");
-        final Asset of = core.asset(asset);
+        final Resolved meant = resolveNow(asset);
+        final Asset of = meant.asset;
 
         return client.submit(message(new ReportDepositEncoder()).accountId(accountId)
             .amountMinor(AdminChecks.amountMinor(amount, of)).assetId(of.assetId()).status(status)
-            .reference(reference(reference, 1)).trader(trader).custodianId(custodianId).assetVersion(assetVersion)
-            .why(why), null);
+            .reference(reference(reference, 1)).trader(trader).custodianId(custodianId)
+            .assetVersion(meant.desk.assetVersion).why(why), null);
     }
 
     /**
@@ -265,14 +307,17 @@ public final class FundingDesk
         final Payment withdrawal, final PaymentStatus status, final String reference)
     {
         AdminChecks.check(status != null, "the status is missing");
-        final Asset asset = withdrawal.asset();
+        // A version counts under the symbol that the asset had at the time.
+        final Resolved meant =
+            assetVersion == 0 ? new Resolved(withdrawal.asset(), this) : resolveNow(withdrawal.asset().symbol());
+        final Asset asset = meant.asset;
 
         return client.submit(message(new RestateWithdrawalEncoder()).paymentId(withdrawal.paymentId())
             .accountId(withdrawal.accountId()).amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset))
             .feeMinor(limitMinor(withdrawal.fee(), asset, "fee")).assetId(asset.assetId())
             .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
             .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0))
-            .trader(trader).custodianId(custodianId).assetVersion(assetVersion).why(why), null);
+            .trader(trader).custodianId(custodianId).assetVersion(meant.desk.assetVersion).why(why), null);
     }
 
     /**

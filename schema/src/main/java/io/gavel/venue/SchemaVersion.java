@@ -47,6 +47,9 @@ public final class SchemaVersion
     /** The version by which a shard knows the copy of a halt or a kill switch that it has executed already. */
     public static final int STOP_KEYS = 12;
 
+    /** The version by which a payment names its custodian and its asset's version, and staff can end a debt. */
+    public static final int OWNED_PAYMENTS = 13;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

@@ -203,7 +203,7 @@ public final class Errors
             case REFERENCE_REUSED -> ". The venue has this payment with another reference, account or amount";
             case WRONG_PAYMENT_STATUS -> ". Read the payment to see how it stands";
             case DEPOSIT_BEFORE_SPLIT -> ". Its amount counts in the old shares, so ask the operator to take them back";
-            case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait until the custodian has reconciled";
+            case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait for the custodian or for staff";
             case SHARD_NOT_READY -> ". Nothing was done, so send it again later";
             default -> "";
         };

@@ -1,14 +1,22 @@
 package io.gavel.trading.service;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingDesk;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentPage;
+import io.gavel.client.UnknownSymbolException;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.trading.link.VenueLink;
+import io.gavel.venue.Asset;
 
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+import static io.gavel.schema.RejectReason.UNKNOWN_ASSET;
 
 /**
  * What a custodian does, as {@link io.gavel.client.FundingDesk} describes it. Each command is safe to repeat, and has
@@ -18,9 +26,22 @@ public final class Custody
 {
     private final Funding funding;
 
-    /** A withdrawal as the custodian's own list has it. The tag and the reference may be null. */
+    /** A withdrawal as the custodian's own list has it. The tag and all after the status may be null. */
     public record Restatement(Long accountId, String asset, BigDecimal amount, BigDecimal fee, String address,
-        String tag, String clientId, PaymentStatus status, String reference, String trader)
+        String tag, String clientId, PaymentStatus status, String reference, String trader, Integer assetVersion)
+    {
+        /** Without a version. */
+        public Restatement(final Long accountId, final String asset, final BigDecimal amount, final BigDecimal fee,
+            final String address, final String tag, final String clientId, final PaymentStatus status,
+            final String reference, final String trader)
+        {
+            this(accountId, asset, amount, fee, address, tag, clientId, status, reference, trader, null);
+        }
+    }
+
+    /** A deposit as the custodian reports it. The trader and the version may be null. */
+    public record DepositReport(String reference, Long accountId, String trader, String asset, BigDecimal amount,
+        PaymentStatus status, Integer assetVersion)
     {
     }
 
@@ -29,11 +50,11 @@ public final class Custody
         this.funding = funding;
     }
 
-    /** The assets whose terms name the custodian. */
+    /** The assets whose terms name the custodian, and its former ones that it has yet to reconcile. */
     public CompletableFuture<List<FundedAsset>> assets(final int custodianId)
     {
-        return funding.assets(custodianId)
-            .thenApply(all -> all.stream().filter(each -> each.terms().custodianId() == custodianId).toList());
+        return funding.assets(custodianId).thenApply(all -> all.stream()
+            .filter(each -> each.terms().custodianId() == custodianId || each.isAskerDue()).toList());
     }
 
     /** A page of the payments that have changed since a cursor. The kind and the symbol are null for all. */
@@ -54,8 +75,25 @@ public final class Custody
     public CompletableFuture<Payment> reportDeposit(final int custodianId, final String reference, final long accountId,
         final String trader, final String symbol, final BigDecimal amount, final PaymentStatus status)
     {
-        return funding.change(custodianId, null, symbol,
-            (desk, asset) -> desk.ofTrader(trader).reportDeposit(reference, accountId, symbol, amount, status));
+        return reportDeposit(
+            custodianId, new DepositReport(reference, accountId, trader, symbol, amount, status, null));
+    }
+
+    public CompletableFuture<Payment> reportDeposit(final int custodianId, final DepositReport own)
+    {
+        return book(custodianId, own.asset, own.assetVersion, (desk, asset) -> desk.ofTrader(own.trader)
+            .reportDeposit(own.reference, own.accountId, asset.symbol(), own.amount, own.status));
+    }
+
+    // The custodian's list may have the symbol from before a rename.
+    private CompletableFuture<Payment> book(final int custodianId, final String symbol, final Integer version,
+        final BiFunction<FundingDesk, Asset, CompletableFuture<AdminReport>> command)
+    {
+        return funding.change(custodianId, null, null, (desk, none) ->
+            desk.atAssetVersion(version == null ? 0 : version).resolve(symbol)
+            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+            failure.getCause() instanceof UnknownSymbolException ? VenueLink.rejected(UNKNOWN_ASSET) : failure))
+            .thenCompose(meant -> command.apply(meant.desk(), meant.asset())));
     }
 
     public CompletableFuture<Payment> take(final int custodianId, final long paymentId)
@@ -76,7 +114,7 @@ public final class Custody
 
     public CompletableFuture<Payment> restate(final int custodianId, final long paymentId, final Restatement own)
     {
-        return funding.change(custodianId, null, own.asset, (desk, asset) -> desk.ofTrader(own.trader).restate(
+        return book(custodianId, own.asset, own.assetVersion, (desk, asset) -> desk.ofTrader(own.trader).restate(
             new Payment(paymentId, 0, 0, 0, PaymentKind.WITHDRAWAL, own.status, 0, own.accountId, asset, own.amount,
             own.fee, custodianId, own.reference, own.clientId, own.address, own.tag), own.status, own.reference));
     }

@@ -10,7 +10,6 @@ import io.gavel.trading.http.Requests;
 import io.gavel.trading.service.Custody;
 import io.gavel.trading.service.TradingService;
 
-import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -28,11 +27,6 @@ record CustodianRoutes(TradingService service)
     private static final String ROOT = "/v1/custodian";
     private static final String WITHDRAWAL = ROOT + "/withdrawals/{paymentId}";
     private static final String FILTERS = "kind asset cursor";
-
-    record DepositReport(
-        String reference, Long accountId, String trader, String asset, BigDecimal amount, PaymentStatus status)
-    {
-    }
 
     record WithdrawalOutcome(String reference)
     {
@@ -90,11 +84,22 @@ record CustodianRoutes(TradingService service)
 
     private CompletableFuture<Payment> reportDeposit(final Call call)
     {
-        final DepositReport told = call.body(DepositReport.class);
-        return custody().reportDeposit(call.participantId(), required("reference", told.reference),
-            required("accountId", told.accountId), told.trader, required("asset", told.asset),
-            required("amount", told.amount),
-            oneOf("status", told.status, PaymentStatus.PENDING, PaymentStatus.CREDITED, PaymentStatus.REVERSED));
+        final Custody.DepositReport told = call.body(Custody.DepositReport.class);
+        required("reference", told.reference());
+        required("accountId", told.accountId());
+        required("asset", told.asset());
+        required("amount", told.amount());
+        oneOf("status", told.status(), PaymentStatus.PENDING, PaymentStatus.CREDITED, PaymentStatus.REVERSED);
+        return explainingVersion(custody().reportDeposit(call.participantId(), told));
+    }
+
+    private static CompletableFuture<Payment> explainingVersion(final CompletableFuture<Payment> booking)
+    {
+        final CompletableFuture<Payment> explained = Errors.advising(booking, RejectReason.NOT_RECONCILED,
+            "this assetVersion follows a corporate action that the venue lacks: after a restore, end your " +
+            "reconciliation all the same, and send it again until staff has repeated the action");
+        return Errors.advising(explained, RejectReason.CORPORATE_ACTION_MISSED,
+            "the asset has had a corporate action since this payment: check assetVersion, or ask staff to book it");
     }
 
     private CompletableFuture<Payment> take(final Call call)
@@ -103,7 +108,9 @@ record CustodianRoutes(TradingService service)
         {
             throw ApiException.invalidParameter("this request has no body");
         }
-        return custody().take(call.participantId(), call.paymentId());
+        return Errors.advising(custody().take(call.participantId(), call.paymentId()),
+            RejectReason.ACCOUNT_NOT_VERIFIED,
+            "the account is not verified, or its trader has a debt: don't pay, and try the take later");
     }
 
     private CompletableFuture<Payment> restate(final Call call)
@@ -116,7 +123,7 @@ record CustodianRoutes(TradingService service)
         required("address", told.address());
         required("clientId", told.clientId());
         oneOf("status", told.status(), PaymentStatus.TAKEN, PaymentStatus.COMPLETED, PaymentStatus.FAILED);
-        return custody().restate(call.participantId(), call.paymentId(), told);
+        return explainingVersion(custody().restate(call.participantId(), call.paymentId(), told));
     }
 
     private CompletableFuture<?> endReconciliation(final Call call)

@@ -77,6 +77,7 @@ public final class FundingDocuments
         return of("asset", funded.asset().symbol(), "decimals", funded.asset().decimals(),
             "dayLimit", funded.terms().custodianDayLimit(), "creditedToday", funded.creditedToday(),
             "paidToday", funded.withdrawnToday(),
+            "assetVersion", funded.assetVersion() == 0 ? null : funded.assetVersion(),
             "unreconciledEpoch", funded.isUnreconciled() ? funded.unreconciledEpoch() : null);
     }
 

@@ -4,6 +4,7 @@ import io.gavel.client.Payment;
 import io.gavel.client.Withdrawal;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.RejectReason;
+import io.gavel.trading.http.Errors;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.service.Funding;
 import io.gavel.trading.service.TradingService;
@@ -68,9 +69,11 @@ record FundingRoutes(TradingService service)
     {
         Funding.requireRightToWithdraw(call.key());
         final WithdrawalRequest asked = call.body(WithdrawalRequest.class);
-        return service.funding().withdraw(call.key(), new Withdrawal(required("clientId", asked.clientId),
+        final Withdrawal wanted = new Withdrawal(required("clientId", asked.clientId),
             asked.accountId == null ? 0 : asked.accountId, required("asset", asked.asset),
-            required("amount", asked.amount), required("address", asked.address), asked.tag))
+            required("amount", asked.amount), required("address", asked.address), asked.tag);
+        return Errors.advising(service.funding().withdraw(call.key(), wanted), RejectReason.INSUFFICIENT_BALANCE,
+            "the amount and the fee are not available, or one of your accounts has a debt: see GET /v1/accounts")
             .thenApply(FundingDocuments::payment);
     }
 

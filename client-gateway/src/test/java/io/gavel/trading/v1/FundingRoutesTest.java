@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTier;
 import io.gavel.client.FeeTiers;
+import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.schema.AccountStatus;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -17,6 +19,7 @@ import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TextSocket;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.groups.ParticipantSet;
+import io.gavel.trading.keys.NewKey;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -137,6 +141,39 @@ class FundingRoutesTest
         assertTrue(refused.body().toString().contains("UNKNOWN_ACCOUNT"), refused.body().toString());
         bank.done(deposit.replace("}", ",`trader`:`" + signedUp.text("name") + "`}"));
         assertEquals(7, account().at("/balances/0/balance").asDouble());
+    }
+
+    @Test
+    void shouldBookADepositByItsVersionAndItsFormerSymbol() throws Exception
+    {
+        final NewKey key = OutsideSystems.add(venue, "depot", Role.CUSTODIAN);
+        final Api depot = new Api(venue.url(), key);
+        done(venue.operator().addAsset("OLD", 0));
+        done(venue.funding().setTerms(new FundingTerms(
+            "OLD", key.key().participantId(), BigDecimal.ONE, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
+        final String deposit = deposit("in", 5, "CREDITED").replace("USD", "OLD");
+        assertEquals(1, depot.done("GET /v1/custodian/assets").body().findValue("assetVersion").asInt());
+        depot.refused(422, "NOT_RECONCILED", deposit.replace("}", ",`assetVersion`:2}"));
+        depot.refused(400, "INVALID_PARAMETER", deposit.replace("}", ",`assetVersion`:-1}"));
+        depot.refused(422, "UNKNOWN_ASSET", deposit.replace("OLD", "NEW"));
+
+        done(venue.operator().corporateActions().changeSymbol("OLD", "NEW", 0));
+
+        final Answer booked = depot.done(deposit.replace("}", ",`assetVersion`:1}"));
+        assertEquals("NEW", booked.text("asset"));
+        assertEquals(booked, depot.done(deposit));
+    }
+
+    @Test
+    void shouldNameTheDebtThatHoldsAWithdrawalBack() throws Exception
+    {
+        fund(100);
+        final String id = alice.done(withdrawal("a", 59)).text("paymentId");
+        bank.done(deposit("wire", 100, "REVERSED"));
+        done(venue.operator().risk().setAccountStatus(Long.parseLong(accountId), AccountStatus.VERIFIED));
+
+        assertDetail("has a debt", bank, OF_BANK + id + "/take");
+        assertDetail("has a debt", alice, withdrawal("b", 10));
     }
 
     @Test

@@ -44,7 +44,7 @@ class OpenApiTest
     @ValueSource(classes = { OrderRequest.class, OrderChange.class, TradingRoutes.TransferRequest.class,
         TradingRoutes.KeyRequest.class, TradingRoutes.KillSwitch.class, TradingRoutes.DeadMansTimer.class,
         FundingRoutes.DestinationRequest.class, FundingRoutes.WithdrawalRequest.class,
-        CustodianRoutes.DepositReport.class, CustodianRoutes.WithdrawalOutcome.class, Custody.Restatement.class,
+        Custody.DepositReport.class, CustodianRoutes.WithdrawalOutcome.class, Custody.Restatement.class,
         CustodianRoutes.Reconciliation.class, OnboardingRoutes.SignUp.class, OnboardingRoutes.IdentityCheck.class })
     void shouldListEveryFieldOfABody(final Class<?> body)
     {

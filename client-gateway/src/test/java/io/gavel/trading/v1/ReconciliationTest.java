@@ -1,8 +1,10 @@
 package io.gavel.trading.v1;
 
+import io.gavel.client.FundingTerms;
 import io.gavel.cluster.TestCluster;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.schema.Role;
 import io.gavel.trading.OutsideSystems;
 import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TradedVenue;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,11 +54,19 @@ class ReconciliationTest
 
             awaitWithdrawals(alice, "RECONCILING");
             alice.refused(422, "NOT_RECONCILED", WITHDRAWAL);
+            // The bank is replaced before it has reconciled.
+            final int nextId = OutsideSystems.add(venue, "next-bank", Role.CUSTODIAN).key().participantId();
+            TradedVenue.done(venue.funding().setTerms(
+                new FundingTerms("USD", nextId, BigDecimal.ONE, BigDecimal.ONE, null, null, Duration.ZERO, null)));
+            assertEquals("USD", bank.done("GET /v1/custodian/assets").body().findValue("asset").asText());
             final int epoch = bank.done("GET /v1/custodian/assets").body().findValue("unreconciledEpoch").asInt();
             final Answer restated = bank.done("POST /v1/custodian/withdrawals/" + id + "/restate {`accountId`:" +
                 trader.accountId() + ",`asset`:`USD`,`amount`:100,`fee`:1,`address`:`token-1`,`clientId`:`a`," +
-                "`status`:`COMPLETED`,`reference`:`out-1`}");
+                "`status`:`COMPLETED`,`reference`:`out-1`,`assetVersion`:1}");
             bank.done("POST /v1/custodian/reconciliations {`asset`:`USD`,`epoch`:" + epoch + "}");
+            TradedVenue.done(venue.funding().forCustodian(nextId).endReconciliation("USD", epoch));
+            awaitWithdrawals(alice, "RECONCILING");
+            TradedVenue.done(venue.funding().forStaff().endReconciliation("USD", epoch));
 
             awaitWithdrawals(alice, "OPEN");
             assertEquals(id + " COMPLETED", restated.text("paymentId") + " " + restated.text("status"));
