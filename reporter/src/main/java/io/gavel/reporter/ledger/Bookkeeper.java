@@ -8,6 +8,7 @@ import io.gavel.reporter.ledger.Entry.Kind;
 import io.gavel.reporter.ledger.Entry.Party;
 import io.gavel.reporter.ledger.Entry.Terms;
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.CorporateActionBeganDecoder;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
@@ -54,10 +55,12 @@ final class Bookkeeper
             book(new Funds(came.accountId(), came.assetId(), came.shardId(), false), came.amountMinor()))
         .on(new DebtChangedDecoder(), debt ->
             adjust(Kind.DEBT, Kind.DEBT_PAID, debt.accountId(), debt.assetId(), debt.deltaMinor()))
+        .on(new CorporateActionBeganDecoder(), this::keepAsHalf)
         .on(new SnapshotFundsDecoder(), held -> held.rows().forEach(this::bringForward))
         .on(new SnapshotBalancesDecoder(), held -> held.rows().forEach(row ->
             move(Kind.BROUGHT_FORWARD, Entry.OUTSIDE, row.accountId(), row.assetId(), row.balanceMinor())));
-    // The event whose entry needs a later one: a trade's first execution, a bust, a correction or a payment.
+    // The event whose entry needs a later one: a trade's first execution, a bust, a correction or a payment. Or the
+    // beginning of a corporate action, which the changes of its debts follow.
     private byte[] half;
     private int length;
 
@@ -84,7 +87,38 @@ final class Bookkeeper
     void onMessage(final DirectBuffer buffer, final int offset, final int messageLength)
     {
         length = messageLength;
+        if (null != half && !movesBalance(header.wrap(buffer, offset).templateId()) && mayStandAlone())
+        {
+            half = null;
+        }
         events.onMessage(buffer, offset);
+    }
+
+    private static boolean movesBalance(final int templateId)
+    {
+        return BalanceAdjustedDecoder.TEMPLATE_ID == templateId || TransferredDecoder.TEMPLATE_ID == templateId ||
+            DebtChangedDecoder.TEMPLATE_ID == templateId;
+    }
+
+    // A reversal moves nothing where a reverse split has left nothing of its deposit.
+    private boolean mayStandAlone()
+    {
+        return isHalf(CorporateActionBeganDecoder.TEMPLATE_ID) || isHalf(PaymentChangedDecoder.TEMPLATE_ID) &&
+            PaymentStatus.REVERSED == payment(new UnsafeBuffer(half)).status();
+    }
+
+    private boolean isHalf(final int templateId)
+    {
+        return null != half && templateId == header.wrap(new UnsafeBuffer(half), 0).templateId();
+    }
+
+    /** Those of the corporate action that has just begun for an asset; else none. */
+    private Terms termsOfAction(final int assetId)
+    {
+        final CorporateActionBeganDecoder action = !isHalf(CorporateActionBeganDecoder.TEMPLATE_ID) ? null :
+            new CorporateActionBeganDecoder().wrapAndApplyHeader(new UnsafeBuffer(half), 0, header);
+        return null == action || assetId != action.assetId() ? Terms.NONE :
+            new Terms(action.actionId(), 0, 0, action.newShares(), action.oldShares());
     }
 
     private void keepAsHalf(final MessageDecoderFlyweight event)
@@ -172,7 +206,7 @@ final class Bookkeeper
         return new PaymentChangedDecoder().wrapAndApplyHeader(event, 0, header);
     }
 
-    // Without a payment before it, an operator has booked it by hand.
+    // Without a payment or a split before it, an operator has booked it by hand.
     private void onAdjusted(final BalanceAdjustedDecoder event)
     {
         if (null == half)
@@ -180,34 +214,42 @@ final class Bookkeeper
             adjust(Kind.DEPOSIT, Kind.WITHDRAWAL, event.accountId(), event.assetId(), event.deltaMinor());
             return;
         }
+        if (isHalf(CorporateActionBeganDecoder.TEMPLATE_ID))
+        {
+            adjust(Kind.DEBT_SPLIT, Kind.DEBT_SPLIT, event.accountId(), event.assetId(), event.deltaMinor());
+            return;
+        }
         final PaymentChangedDecoder payment = payment(new UnsafeBuffer(half));
         // The fee account pays itself no fee, so no Transferred follows its own withdrawal.
         if (0 == payment.feeMinor() || payment.accountId() == catalog.get().feeAccountId())
         {
-            book(payment(takeHalf()), 0);
+            // After a split, a reversal takes another amount than the deposit had.
+            book(payment(takeHalf()), Math.abs(event.deltaMinor()), 0);
         }
     }
 
     // Behind a payment it is the withdrawal's fee, unless it comes from another account to pay a debt.
     private void onTransferred(final TransferredDecoder event)
     {
-        if (null == half || payment(new UnsafeBuffer(half)).accountId() != event.fromAccountId())
+        if (!isHalf(PaymentChangedDecoder.TEMPLATE_ID) ||
+            payment(new UnsafeBuffer(half)).accountId() != event.fromAccountId())
         {
             move(Kind.TRANSFER, event.fromAccountId(), event.toAccountId(), event.assetId(), event.amountMinor());
         }
         else
         {
-            book(payment(takeHalf()), event.amountMinor());
+            final PaymentChangedDecoder payment = payment(takeHalf());
+            book(payment, payment.amountMinor(), event.amountMinor());
         }
     }
 
-    private void book(final PaymentChangedDecoder payment, final long feeMinor)
+    private void book(final PaymentChangedDecoder payment, final long amountMinor, final long feeMinor)
     {
         final Kind kind = PaymentStatus.CREDITED == payment.status() ? Kind.DEPOSIT :
             PaymentStatus.REVERSED == payment.status() ? Kind.DEPOSIT_REVERSED : Kind.WITHDRAWAL;
         final Party account = new Party(payment.accountId(), 0, payment.reference(), null, feeMinor);
         final Party outside = Party.of(Entry.OUTSIDE, 0);
-        book.add(kind, new Terms(payment.paymentId(), 0, 0, 0, 0), new Amount(payment.assetId(), payment.amountMinor()),
+        book.add(kind, new Terms(payment.paymentId(), 0, 0, 0, 0), new Amount(payment.assetId(), amountMinor),
             new Amount(payment.assetId(), 0), Kind.DEPOSIT == kind ? account : outside,
             Kind.DEPOSIT == kind ? outside : account);
     }
@@ -269,7 +311,8 @@ final class Bookkeeper
     {
         if (0 != minor)
         {
-            book.add(kind, Terms.NONE, new Amount(assetId, minor), Amount.NONE, Party.of(toId, 0), Party.of(fromId, 0));
+            book.add(kind, termsOfAction(assetId), new Amount(assetId, minor), Amount.NONE,
+                Party.of(toId, 0), Party.of(fromId, 0));
         }
     }
 }

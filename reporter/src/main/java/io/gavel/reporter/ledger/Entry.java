@@ -33,7 +33,9 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
         /** What an account is lent because it has spent what it must give back, and what it repays. */
         DEBT, DEBT_PAID,
         /** The custodian has taken a credited deposit back. */
-        DEPOSIT_REVERSED;
+        DEPOSIT_REVERSED,
+        /** A split of owed shares. It cancels out the DEBT or DEBT_PAID beside it, so only the debt changes. */
+        DEBT_SPLIT;
 
         /** Whether it only changes which shard has an amount. */
         public boolean isBetweenShards()
@@ -140,6 +142,12 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
     public long paymentId()
     {
         return Kind.DEPOSIT == kind || Kind.WITHDRAWAL == kind || Kind.DEPOSIT_REVERSED == kind ? terms.matchId : 0;
+    }
+
+    /** Whether it is one of the entries by which a split converts a debt. */
+    public boolean splitsDebt()
+    {
+        return (Kind.DEBT_SPLIT == kind || Kind.DEBT == kind || Kind.DEBT_PAID == kind) && 0 != terms.newShares;
     }
 
     /** Whether it counts still: a restore has neither made it nor taken it back. */

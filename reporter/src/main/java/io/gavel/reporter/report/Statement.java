@@ -169,7 +169,7 @@ public final class Statement implements Report
             case WITHDRAWAL -> posting.isFee() ? "of a withdrawal" : null;
             case FUNDS_SENT -> "to shard " + entry.terms().matchId();
             case FUNDS_RECEIVED -> "from shard " + entry.terms().matchId();
-            case SPLIT -> entry.terms().newShares() + " for " + entry.terms().oldShares();
+            case SPLIT, DEBT_SPLIT -> entry.terms().newShares() + " for " + entry.terms().oldShares();
             case DIVIDEND, CASH_IN_LIEU -> "on " + selection.catalog().asset(entry.base().assetId()).symbol();
             default -> null;
         };

@@ -209,7 +209,7 @@ public final class Journal implements Report
             case DEPOSIT, DEPOSIT_REVERSED -> DEPOSITS;
             case WITHDRAWAL -> group.contains(entry.from().accountId()) ? DEPOSITS : FEES;
             case BROUGHT_FORWARD -> OPENING;
-            case TRANSFER, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID -> TRANSFERS;
+            case TRANSFER, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID, DEBT_SPLIT -> TRANSFERS;
             case SPLIT, CASH_IN_LIEU -> ACTIONS;
             case DIVIDEND -> DIVIDENDS;
             case TRADE, BUST, CORRECTION ->

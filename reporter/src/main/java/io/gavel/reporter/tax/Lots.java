@@ -105,14 +105,14 @@ final class Lots
         {
             changedTrades.add(new Books.Match(entry));
         }
-        if (entry.holds())
+        if (entry.holds() && !entry.splitsDebt())
         {
             switch (entry.kind())
             {
                 case TRADE -> onTrade();
                 case DEPOSIT -> onDeposit();
                 case DEPOSIT_REVERSED -> onDepositReversed();
-                case TRANSFER, BROUGHT_FORWARD, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID -> onMove();
+                case TRANSFER, BROUGHT_FORWARD, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID, DEBT_SPLIT -> onMove();
                 case CASH_IN_LIEU -> onCashInLieu();
                 case SPLIT -> onSplit();
                 case DIVIDEND, WITHDRAWAL -> post(entry.postings());
@@ -283,6 +283,10 @@ final class Lots
             fractions.get(fractions.size() - 1).quantityMinor = size;
         });
         share(cashMinor, fractions);
+        // What the split has changed beyond the lots belongs to the deposits that are reversed later.
+        final long beyondMinor = entry.base().minor() + change.taken.get(balance) -
+            position.lots.stream().mapToLong(lot -> lot.quantityMinor).sum();
+        voidMinor.computeIfPresent(balance, (key, minor) -> 0 == minor ? 0 : Math.max(0, minor + beyondMinor));
         // Below 0 where a lot went into one of unknown basis.
         change.addedBasisMinor = knownBasisMinor(
             Stream.concat(position.lots.stream(), fractions.stream().map(sale -> sale.lot))).subtract(beforeMinor);
@@ -302,7 +306,7 @@ final class Lots
         change.taken.merge(balance, takenMinor, Long::sum);
         if (takenMinor < quantityMinor)
         {
-            takeVoid(balance, quantityMinor - takenMinor);
+            position(balance).cover(takeVoid(balance, quantityMinor - takenMinor));
             taken.add(new Lot(date, 0, quantityMinor - takenMinor, null));
         }
         return taken;

@@ -51,6 +51,12 @@ final class Position
         }
     }
 
+    /** So much of what was just taken beyond the lots was there all the same, in no lot. */
+    void cover(final long quantityMinor)
+    {
+        shortMinor -= quantityMinor;
+    }
+
     /** Takes the oldest lots out. Those that it gives have less where there was less. */
     List<Lot> take(final long quantityMinor)
     {
