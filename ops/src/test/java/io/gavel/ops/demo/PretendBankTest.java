@@ -1,10 +1,12 @@
 package io.gavel.ops.demo;
 
 import io.gavel.client.GavelClient;
+import io.gavel.client.Payment;
 import io.gavel.sandbox.Custodian;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.TestVenue;
 import io.gavel.sandbox.Trader;
+import io.gavel.schema.PaymentStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,6 +80,24 @@ class PretendBankTest
 
         assertEquals(List.of("take " + id + ": UNKNOWN_DESTINATION"), steps);
         assertFalse(Files.exists(folder.resolve("paid.txt")));
+    }
+
+    @Test
+    void shouldCompleteWhatItHasPaidAlsoForADebtorAndAsAFormerCustodian() throws IOException
+    {
+        final Payment deposit = custodian.deposit(alice.accountId(), "USD", "200");
+        final long id = alice.withdraw("USD", "200", "iban-1").resultId();
+        custodian.funding().take(id).join();
+        // As release 0.3.0 wrote it.
+        Files.writeString(folder.resolve("paid.txt"), id + " " + alice.accountId() + " USD 200 0 rent iban-1 \n");
+        custodian.funding()
+            .reportDeposit(deposit.reference(), alice.accountId(), "USD", deposit.amount(), PaymentStatus.REVERSED)
+            .join();
+        venue.custodian("next-bank", "USD");
+
+        live(steps::add);
+
+        assertEquals(List.of("complete " + id + ": done"), steps);
     }
 
     @Test

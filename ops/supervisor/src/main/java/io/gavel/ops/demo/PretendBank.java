@@ -7,40 +7,42 @@ import io.gavel.client.Payment;
 import io.gavel.client.PaymentPage;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
 
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
+import static io.gavel.schema.RejectReason.NONE;
 
-/** A custodian whose bank is two files. It may die at any step, as it keeps nothing else and repeats are safe. */
+/** A custodian's program. It may die at any step, as it keeps only the {@link BankFiles} and repeats are safe. */
 public final class PretendBank
 {
-    private final Map<String, Instant> nextTries = new HashMap<>();     // by step; MAX for one that is done
+    private final Map<String, Answer> answers = new HashMap<>();        // by step
     private final Map<Long, Payment> open = new TreeMap<>();
+    private final Set<String> waitsSeen = new HashSet<>();
     private final GavelClient client;
-    private final Path folder;
+    private final BankFiles files;
     private final Consumer<String> log;
     private long cursor;
-    private int epoch;
+
+    private record Answer(RejectReason reason, Instant nextTry)
+    {
+    }
 
     public PretendBank(final GavelClient client, final Path folder, final Consumer<String> log)
     {
         this.client = client;
-        this.folder = folder;
+        this.files = new BankFiles(folder, client.funding());
         this.log = log;
     }
 
@@ -53,96 +55,85 @@ public final class PretendBank
     /** Does what is due. Call it some times a second, from one thread. */
     public void work() throws IOException
     {
-        final List<FundedAsset> waiting = client.funding().assets().join().stream()
-            .filter((each) -> each.isUnreconciled() && each.terms().custodianId() == client.participantId()).toList();
-        if (!waiting.isEmpty() && waiting.get(0).unreconciledEpoch() != epoch)
+        final List<FundedAsset> waiting =
+            client.funding().assets().join().stream().filter(FundedAsset::isUnreconciled).toList();
+        // A restore may have lost any step, so begin again. Do so too when staff has repeated a lost corporate action.
+        if (waitsSeen.addAll(waiting.stream()
+            .map((each) -> each.unreconciledEpoch() + " " + each.asset() + " " + each.assetVersion()).toList()))
         {
-            epoch = waiting.get(0).unreconciledEpoch();     // a restore may have lost any step, so begin again
-            nextTries.clear();
+            answers.clear();
             open.clear();
             cursor = 0;
         }
         // Deposits come first, or a restated withdrawal could make a debt.
-        rows("deposits.txt").forEach((row) -> step("report " + String.join(" ", row), () -> report(row)));
+        files.deposits().forEach((row) -> step("report " + String.join(" ", row), () -> files.report(row)));
         for (final FundedAsset each : waiting)
         {
-            final String asset = each.asset().symbol();
-            if (rows("paid.txt").stream().filter((row) -> row[2].equals(asset)).allMatch((row) -> restate(row, each)))
-            {
-                step("reconcile " + asset, () -> client.funding().endReconciliation(asset, epoch));
-            }
+            reconcile(each);
         }
         final PaymentPage page = client.funding().changes(PaymentKind.WITHDRAWAL, null, cursor).join();
         cursor = page.nextCursor();
         page.payments().forEach((each) -> open.put(each.paymentId(), each));
-        open.values().removeIf((it) -> it.status() != PaymentStatus.REQUESTED && it.status() != PaymentStatus.TAKEN);
-        for (final long id : open.keySet())
+        open.values().removeIf((it) -> it.status() != PaymentStatus.REQUESTED && !isTakenHere(it));
+        for (final Payment it : open.values())
         {
-            if (step("take " + id, () -> client.funding().take(id)))    // only now the trader can't cancel
+            if (waiting.stream().noneMatch((each) -> each.asset().assetId() == it.asset().assetId()))
             {
-                payOnce(Long.toString(id), open.get(id));
-                step("complete " + id, () -> client.funding().complete(id, "wire-" + id));
+                pay(it.paymentId(), it);
             }
         }
     }
 
-    private CompletableFuture<AdminReport> report(final String[] row)
+    private boolean isTakenHere(final Payment withdrawal)
     {
-        if (row.length < 5 || row.length > 6 || !row[4].matches("PENDING|CREDITED|REVERSED"))
-        {
-            throw new IllegalArgumentException(
-                "expected reference account asset amount PENDING|CREDITED|REVERSED, and perhaps the trader's name");
-        }
-        return client.funding().ofTrader(row.length == 6 ? row[5] : null).reportDeposit(
-            row[0], Long.parseLong(row[1]), row[2], new BigDecimal(row[3]), PaymentStatus.valueOf(row[4]));
+        return withdrawal.status() == PaymentStatus.TAKEN && withdrawal.custodianId() == client.participantId();
     }
 
-    // The line is the payment. A real bank gets the id as its key against double payments.
-    private void payOnce(final String id, final Payment it) throws IOException
+    private void reconcile(final FundedAsset funded) throws IOException
     {
-        if (rows("paid.txt").stream().noneMatch((row) -> row[0].equals(id)))
+        final String asset = funded.asset().symbol();
+        // Staff can repeat a lost corporate action only after this end, so the payments that follow one don't delay it.
+        final boolean isWhole = files.paidIn(funded.asset()).stream()
+            .map((row) -> step("restate " + row[0], () -> files.restate(row)))
+            .allMatch((reason) -> reason == NONE || reason == RejectReason.NOT_RECONCILED);
+        if (isWhole && (funded.isAskerDue() || funded.terms().custodianId() == client.participantId()))
         {
-            Files.writeString(folder.resolve("paid.txt"), String.join(" ", id, Long.toString(it.accountId()),
-                it.asset().symbol(), it.amount().toPlainString(), it.fee().toPlainString(), it.clientId(),
-                it.address(), it.tag()) + "\n", CREATE, APPEND, SYNC);
-            log.accept("pay " + id + ": done");
+            step("reconcile " + asset, () -> client.funding().endReconciliation(asset, funded.unreconciledEpoch()));
         }
     }
 
-    private boolean restate(final String[] row, final FundedAsset funded)
+    // What is paid needs no new take, which a debt of the trader would hold back.
+    private void pay(final long id, final Payment withdrawal) throws IOException
     {
-        final Payment paid = new Payment(Long.parseLong(row[0]), 0, 0, 0, PaymentKind.WITHDRAWAL,
-            PaymentStatus.COMPLETED, 0, Long.parseLong(row[1]), funded.asset(), new BigDecimal(row[3]),
-            new BigDecimal(row[4]), 0, "wire-" + row[0], row[5], row[6], row.length > 7 ? row[7] : "");
-        return step("restate " + row[0], () -> client.funding().restate(paid, paid.status(), paid.reference()));
+        final boolean isPaid = files.isPaid(id);
+        if (isPaid && isTakenHere(withdrawal) || step("take " + id, () -> client.funding().take(id)) == NONE)
+        {
+            if (!isPaid)
+            {
+                files.pay(withdrawal);
+                log.accept("pay " + id + ": done");
+            }
+            step("complete " + id, () -> client.funding().complete(id, "wire-" + id));
+        }
     }
 
-    /** Whether the venue has accepted a step. One that it refuses, as under a kill switch, is tried again later. */
-    private boolean step(final String name, final Supplier<CompletableFuture<AdminReport>> command)
+    /** Gives NONE once the venue has accepted a step. One that it refuses, as under a kill switch, is tried later. */
+    private RejectReason step(final String name, final Supplier<CompletableFuture<AdminReport>> command)
     {
-        if (nextTries.getOrDefault(name, Instant.MIN).isBefore(Instant.now()))
+        if (!answers.containsKey(name) || answers.get(name).nextTry.isBefore(Instant.now()))
         {
             try
             {
-                final AdminReport report = command.get().join();
-                nextTries.put(name, report.isRejected() ? Instant.now().plusSeconds(10) : Instant.MAX);
-                log.accept(name + ": " + (report.isRejected() ? report.rejectReason() : "done"));
+                final RejectReason reason = command.get().join().rejectReason();
+                answers.put(name, new Answer(reason, reason == NONE ? Instant.MAX : Instant.now().plusSeconds(10)));
+                log.accept(name + ": " + (reason == NONE ? "done" : reason));
             }
             catch (final IllegalArgumentException e)
             {
-                nextTries.put(name, Instant.now().plusSeconds(60));
+                answers.put(name, new Answer(RejectReason.MALFORMED_COMMAND, Instant.now().plusSeconds(60)));
                 log.accept(name + ": " + e.getMessage());
             }
         }
-        return nextTries.get(name).equals(Instant.MAX);
-    }
-
-    /** The words of each whole line of a file. */
-    private List<String[]> rows(final String file) throws IOException
-    {
-        final Path path = folder.resolve(file);
-        final String text = Files.exists(path) ? Files.readString(path, ISO_8859_1) : "";
-        return text.substring(0, text.lastIndexOf('\n') + 1).lines().filter((line) -> !line.isBlank())
-            .map((line) -> line.strip().split("\\s+")).toList();
+        return answers.get(name).reason;
     }
 }
