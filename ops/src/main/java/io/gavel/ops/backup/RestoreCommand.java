@@ -108,7 +108,7 @@ public final class RestoreCommand extends GavelCommand
             "\nthis is shard " + result.shardId().getAsInt() + ": it refuses orders and payments until you run " +
             "./gavel shard reconcile, with all shards running") + (!beginsEpoch || result.shardId().orElse(0) > 0 ? "" :
             "\nif assets have funding terms, their withdrawals wait: let each custodian reconcile, or see " +
-            "./gavel funding reconcile"));
+            "./gavel funding reconcile\nthen end staff's part of that wait: see ./gavel funding review"));
         return 0;
     }
 

@@ -129,6 +129,7 @@ public final class Examples
         account status 5 SUSPENDED --why "identity in doubt"
         account debts
         account settle 5 USD --why "reversed deposit"
+        account settle 5 USD --from 1 --why "the venue bears the loss"
         funding set USD --custodian bank --minimum 10 --fee 1 --approval-above 10000 --why "new bank"
         funding set USD --custodian none --why "the bank is down"
         funding terms
@@ -148,7 +149,10 @@ public final class Examples
         funding complete 4711 --reference wire-88-2 --why "by hand"
         funding fail 4711 --why "no such account"
         funding reconcile USD bank.csv --why "restore of 3 March"
-        funding reconcile USD bank.csv --end --why "restore of 3 March"
+        funding reconcile USD bank.csv --custodian bank --end --why "restore of 3 March"
+        funding reconcile USD by-hand.csv --own --why "restore of 3 March"
+        funding review
+        funding review USD --end --why "nothing was paid by hand"
         participant add bob
         participant add bank --role CUSTODIAN
         participant add alice-copy --role DROP_COPY_READER --of alice

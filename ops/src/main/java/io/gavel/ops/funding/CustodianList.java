@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 
 import static io.gavel.schema.PaymentStatus.COMPLETED;
 import static io.gavel.schema.PaymentStatus.CREDITED;
+import static io.gavel.schema.PaymentStatus.DECLINED;
 import static io.gavel.schema.PaymentStatus.FAILED;
 import static io.gavel.schema.PaymentStatus.PENDING;
 import static io.gavel.schema.PaymentStatus.REVERSED;
@@ -39,7 +40,8 @@ import static io.gavel.schema.RestateWithdrawalEncoder.tagLength;
 final class CustodianList
 {
     // What brings money to an account comes first, so that it gets no debt for money that it has.
-    private static final List<PaymentStatus> ORDER = List.of(PENDING, CREDITED, FAILED, REVERSED, TAKEN, COMPLETED);
+    private static final List<PaymentStatus> ORDER =
+        List.of(PENDING, CREDITED, FAILED, DECLINED, REVERSED, TAKEN, COMPLETED);
     private static final int ROWS_MAX = 1_000_000;
 
     private final Path file;
@@ -48,9 +50,10 @@ final class CustodianList
     /**
      * A deposit has no id, as the venue knows it by its reference.
      *
-     * @param trader whose account it must be; null where the row names nobody.
+     * @param trader       whose account it must be; null where the row names nobody.
+     * @param assetVersion when the payment was made; 0 for not given.
      */
-    record Row(long line, Payment payment, String trader)
+    record Row(long line, Payment payment, String trader, int assetVersion)
     {
     }
 
@@ -147,7 +150,10 @@ final class CustodianList
             "the row says " + line.doubt() + ": give it the true status, or name that column in --ignore-columns");
         final String trader = line.names().trader();
         check(trader.matches("[a-zA-Z0-9._-]{0,32}"), line, "trader is wrong, expected a participant's name");
-        return new Row(line.number(), payment(line), trader.isEmpty() ? null : trader);
+        final long version =
+            all.stream().mapToLong(each -> each.names().assetVersion()).filter(given -> given > 0).min().orElse(0);
+        check(version <= Integer.MAX_VALUE, line, "assetVersion is too high: see ./gavel funding terms");
+        return new Row(line.number(), payment(line), trader.isEmpty() ? null : trader, (int)version);
     }
 
     private Payment payment(final PaymentLine line) throws TextException

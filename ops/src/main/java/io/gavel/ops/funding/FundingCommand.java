@@ -4,12 +4,17 @@ import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.Role;
 import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Money that comes in and goes out through a custodian. */
 @Command(
@@ -30,6 +35,7 @@ import java.util.Optional;
         PaymentCommands.Complete.class,
         PaymentCommands.Fail.class,
         ReconcileCommand.class,
+        ReviewCommand.class,
     })
 public final class FundingCommand extends CommandGroup
 {
@@ -45,5 +51,30 @@ public final class FundingCommand extends CommandGroup
     {
         return VenueOptions.await(desk(client).assets()).stream()
             .filter(each -> each.asset().symbol().equals(symbol)).findAny();
+    }
+
+    /** The same, but it refuses an asset without terms. */
+    static FundedAsset requireFunded(final GavelClient client, final String symbol) throws InterruptedException
+    {
+        return funded(client, symbol)
+            .orElseThrow(() -> new CommandFailure(symbol + " has no funding terms: see ./gavel funding terms"));
+    }
+
+    /** Makes a desk act for the custodian that {@code --custodian} names. For null it changes nothing. */
+    static UnaryOperator<FundingDesk> standingInFor(final GavelClient client, final String name, final Output output)
+        throws InterruptedException
+    {
+        if (name == null)
+        {
+            return UnaryOperator.identity();
+        }
+        Behaviours.require(client, SchemaVersion.OWNED_PAYMENTS, "--custodian");
+        final int id = Participants.idOf(client, name, output, "--custodian");
+        if (VenueOptions.await(client.operator().participants()).stream()
+            .noneMatch(each -> each.participantId() == id && each.role() == Role.CUSTODIAN))
+        {
+            throw output.wrongArgument("--custodian " + name + ": expected a participant of the role CUSTODIAN");
+        }
+        return desk -> desk.forCustodian(id);
     }
 }

@@ -1,10 +1,13 @@
 package io.gavel.ops.funding;
 
+import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.Payment;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentStatus;
@@ -13,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.math.BigDecimal;
+import java.util.function.UnaryOperator;
 
 /** The commands of staff and of custodians on one payment. An operator may stand in for a custodian. */
 final class PaymentCommands
@@ -111,7 +115,7 @@ final class PaymentCommands
     }
 
     @Command(name = "deposit", description = "As the custodian or an operator, report a deposit. It is safe to repeat.")
-    static final class Deposit extends ChangeCommand
+    static final class Deposit extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
         private long accountId;
@@ -123,17 +127,33 @@ final class PaymentCommands
         private String asset;
 
         @Option(names = "--reference", required = true, paramLabel = "TEXT",
-            description = "The bank's or the chain's, which no other deposit of the asset has.")
+            description = "The bank's or the chain's, which none of its other deposits of the asset has.")
         private String reference;
 
         @Option(names = "--status", defaultValue = "CREDITED", paramLabel = "STATUS",
             description = "One of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
         private DepositStatus status;
 
+        @Option(names = "--custodian", paramLabel = "NAME",
+            description = "As an operator: whose deposit it is, where two custodians have the same reference.")
+        private String custodian;
+
         @Override
-        protected Change change()
+        protected String plan()
         {
-            return FundingChanges.deposit(reference, accountId, asset, amount, PaymentStatus.valueOf(status.name()));
+            return change(UnaryOperator.identity()).plan();
+        }
+
+        @Override
+        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+        {
+            change(FundingCommand.standingInFor(client, custodian, output)).run(client, operator, output);
+        }
+
+        private Change change(final UnaryOperator<FundingDesk> whose)
+        {
+            return FundingChanges.deposit(
+                reference, accountId, asset, amount, PaymentStatus.valueOf(status.name()), whose);
         }
     }
 }

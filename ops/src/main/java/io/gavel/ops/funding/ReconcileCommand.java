@@ -1,17 +1,19 @@
 package io.gavel.ops.funding;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.AdminReport;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.Identity;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentPage;
 import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.action.PaymentList;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.OperatorCommand;
@@ -22,16 +24,22 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 
-/** Tells a restored venue what the custodian has done, so that nothing is paid twice and no deposit is lost. */
-@Command(name = "reconcile", description = "After a restore, book the custodian's own list of an asset's payments.",
+/** Tells a restored venue what a custodian or staff has done, so that nothing is paid twice and no deposit is lost. */
+@Command(name = "reconcile", description = "After a restore, book a custodian's or staff's list of payments.",
     footer = {
         "",
         "It is safe to repeat. Run it without --end first, and check that the withdrawals which it lists as unpaid",
@@ -52,50 +60,132 @@ final class ReconcileCommand extends OperatorCommand
         description = "Columns of the file that change no row's meaning.")
     private String ignoredColumns = "";
 
-    @Option(names = "--end", description = "The list is whole: let the asset's withdrawals go on afterwards.")
+    @Option(names = "--own", description = "It is staff's list, of what it has booked, paid or declined by hand.")
+    private boolean isOwn;
+
+    @Option(names = "--custodian", paramLabel = "NAME", description = "It is this custodian's list.")
+    private String custodian;
+
+    @Option(names = "--end", description = "The list is whole: end its owner's part of the wait. Without --own " +
+        "or --custodian, an operator ends the wait for everybody.")
     private boolean ends;
 
     @Override
     protected void check()
     {
+        if (isOwn && custodian != null)
+        {
+            throw new IllegalArgumentException("give --own or --custodian, not both");
+        }
         output.checkReadable(file.toString(), file);
     }
 
     @Override
     protected String plan()
     {
-        return "The payments in " + file + " will be booked." + (ends ?
-            " Then withdrawals of " + symbol + " go on. One that was paid and is not in the file may be paid again." :
-            "");
+        final String awaited = isOwn ? "staff" : custodian != null ? custodian : "anybody, neither staff nor custodian";
+        return "The payments in " + file + " will be booked." + (!ends ? "" : " Then withdrawals of " + symbol +
+            " no longer wait for " + awaited + ". One that was paid and is not booked may be paid again.");
     }
 
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        final FundedAsset funded = FundingCommand.funded(client, symbol).filter(FundedAsset::isUnreconciled)
-            .orElseThrow(() -> new CommandFailure(
-                "no withdrawals of " + symbol + " wait after a restore: see ./gavel funding terms"));
-        final FundingDesk desk = client.funding().because(operator.why());
+        final Identity sender = VenueOptions.await(client.shard(0).self());
+        final FundedAsset funded = FundingCommand.requireFunded(client, symbol);
         final List<CustodianList.Row> rows = read(client, funded);
+        requireBehaviour(client, funded, rows);
+        final FundingDesk desk = (isOwn ? client.funding().forStaff() :
+            FundingCommand.standingInFor(client, custodian, output).apply(client.funding())).because(operator.why());
+        final List<Long> left = new ArrayList<>();
         for (final CustodianList.Row row : rows)
         {
-            book(desk.ofTrader(row.trader()), row);
+            if (!book(desk.ofTrader(row.trader()).atAssetVersion(row.assetVersion()), row))
+            {
+                left.add(row.line());
+            }
         }
+        Collections.sort(left);
         final PaymentPage unpaid = PaymentList.read(cursor -> desk.open(PaymentKind.WITHDRAWAL, symbol, cursor), 0,
             payment -> payment.status() != PaymentStatus.TAKEN, SHOWN_MAX);
         if (ends)
         {
-            AdminReports.accepted(desk.endReconciliation(symbol, funded.unreconciledEpoch()));
+            end(desk, sender, left);
         }
-        final ObjectNode document = Output.object().put("asset", symbol).put("payments", rows.size()).put("ended", ends)
-            .put("moreUnpaid", unpaid.hasMore());
-        final ArrayNode open = document.putArray("unpaid");
-        unpaid.payments().forEach(payment -> open.add(FundingChanges.document(payment)));
-        done(document, "the venue has the " + rows.size() + (rows.size() == 1 ? " payment" : " payments") +
-            " of the list\n" + (open.isEmpty() ? "" : "it takes these withdrawals to be unpaid:\n" +
-            PaymentListCommand.table(unpaid.payments(), Participants.names(client)) + "\n") +
-            (unpaid.hasMore() ? "./gavel funding list may have more\n" : "") + "withdrawals of " + symbol +
-            (ends ? " go on" : " still wait: if the list is whole, repeat this with --end"));
+        print(client, rows.size() - left.size(), left, unpaid);
+    }
+
+    private void requireBehaviour(
+        final GavelClient client, final FundedAsset funded, final List<CustodianList.Row> rows)
+    {
+        final String need = isOwn ? "--own" :
+            !funded.isUnreconciled() ? "no withdrawals of " + symbol + " wait after a restore. To book a list now" :
+            rows.stream().anyMatch(row -> row.assetVersion() != 0) ? "the column assetVersion" :
+            rows.stream().anyMatch(row -> row.payment().status() == PaymentStatus.DECLINED) ? "a DECLINED row" : null;
+        if (need != null)
+        {
+            Behaviours.require(client, SchemaVersion.OWNED_PAYMENTS, need);
+        }
+    }
+
+    // A lost action can be repeated only after the custodians' parts. So staff's part covers the rows that are left.
+    private void end(final FundingDesk desk, final Identity sender, final List<Long> left) throws InterruptedException
+    {
+        if (!left.isEmpty() && custodian == null && sender.role() != Role.CUSTODIAN)
+        {
+            throw new CommandFailure("the wait was not ended, as " + describe(left));
+        }
+        final CompletableFuture<AdminReport> answer = desk.endReconciliation(symbol, sender.epoch());
+        if (VenueOptions.await(answer).rejectReason() == RejectReason.UNKNOWN_PARTICIPANT)
+        {
+            throw new CommandFailure("the list is booked, but the venue does not know " + custodian +
+                " as a custodian of " + symbol + ", so no wait was ended");
+        }
+        AdminReports.accepted(answer);
+    }
+
+    private static String describe(final List<Long> left)
+    {
+        return "line " + left.get(0) + (left.size() == 1 ? " follows" : " and " + (left.size() - 1) + " more follow") +
+            " a corporate action that the venue lacks: end each custodian's part by --custodian NAME --end, " +
+            "repeat the action, and give the file again";
+    }
+
+    private void print(final GavelClient client, final int booked, final List<Long> left, final PaymentPage unpaid)
+        throws InterruptedException
+    {
+        final FundedAsset funded = FundingCommand.requireFunded(client, symbol);
+        final ObjectNode document = Output.object().put("asset", symbol).put("payments", booked).put("ended", ends)
+            .put("moreUnpaid", unpaid.hasMore()).put("awaitsStaff", funded.awaitsStaff())
+            .put("awaitsCustodian", funded.awaitsCustodian());
+        left.forEach(document.putArray("linesLeft")::add);
+        document.putArray("unpaid").addAll(unpaid.payments().stream().map(FundingChanges::document).toList());
+        final StringJoiner text = new StringJoiner("\n").add("the venue has " + (left.isEmpty() ? "the " : "") +
+            booked + (booked == 1 ? " payment" : " payments") + " of the list");
+        if (!left.isEmpty())
+        {
+            text.add(describe(left));
+        }
+        if (!unpaid.payments().isEmpty())
+        {
+            text.add("it takes these withdrawals to be unpaid:")
+                .add(PaymentListCommand.table(unpaid.payments(), Participants.names(client)).toString());
+        }
+        if (unpaid.hasMore())
+        {
+            text.add("./gavel funding list may have more");
+        }
+        done(document, text.add(FundingTexts.afterRestore(funded) + (left.isEmpty() ? advice(funded) : "")).toString());
+    }
+
+    private String advice(final FundedAsset funded)
+    {
+        if (ends || !(isOwn ? funded.awaitsStaff() : funded.awaitsCustodian()))
+        {
+            return funded.awaitsStaff() ? ": see ./gavel funding review" : "";
+        }
+        final boolean wouldSkipStaff = !isOwn && custodian == null && funded.awaitsStaff();
+        return ": if the list is whole, repeat this with " + (wouldSkipStaff ? "--custodian NAME --end" : "--end");
     }
 
     private List<CustodianList.Row> read(final GavelClient client, final FundedAsset funded) throws InterruptedException
@@ -111,20 +201,27 @@ final class ReconcileCommand extends OperatorCommand
         }
     }
 
-    // The first refusal stops all: without a deposit, the withdrawals after it would make debts.
-    private void book(final FundingDesk desk, final CustodianList.Row row) throws InterruptedException
+    // Gives false for a row that follows a lost action. Any other refusal stops all: without a deposit, the
+    // withdrawals after it would make debts.
+    private boolean book(final FundingDesk desk, final CustodianList.Row row) throws InterruptedException
     {
         final Payment it = row.payment();
         final AdminReport report = VenueOptions.await(it.kind() == PaymentKind.DEPOSIT ?
             desk.reportDeposit(it.reference(), it.accountId(), symbol, it.amount(), it.status()) :
             desk.restate(it, it.status(), it.reference()));
-        if (report.isRejected())
+        if (report.isRejected() && report.rejectReason() != RejectReason.NOT_RECONCILED)
         {
-            final String cause = report.rejectReason() == RejectReason.ACCOUNT_NOT_OWNED ?
-                "account " + it.accountId() + " does not belong to " + row.trader() + ": see ./gavel account list" :
-                Rejections.sentence(report.rejectReason());
+            final String cause = switch (report.rejectReason())
+            {
+                case ACCOUNT_NOT_OWNED ->
+                    "account " + it.accountId() + " does not belong to " + row.trader() + ": see ./gavel account list";
+                case CORPORATE_ACTION_MISSED -> symbol + " may have had a corporate action since this payment: give " +
+                    "it in today's shares, with the assetVersion of ./gavel funding terms";
+                default -> Rejections.sentence(report.rejectReason());
+            };
             throw new CommandFailure(file + " line " + row.line() + ": " + cause +
-                ". Withdrawals still wait: mend that, and give the file again");
+                ". No wait was ended: mend that, and give the file again");
         }
+        return !report.isRejected();
     }
 }

@@ -44,7 +44,9 @@ final class TermsCommands
             .put("fee", plain(terms.fee())).put("dayLimit", plain(terms.dayLimit()))
             .put("approvalAbove", plain(terms.approvalAbove()))
             .put("destinationWait", FundingTexts.of(terms.destinationWait()))
-            .put("custodianDayLimit", plain(terms.custodianDayLimit())).put("unreconciled", funded.isUnreconciled());
+            .put("custodianDayLimit", plain(terms.custodianDayLimit())).put("unreconciled", funded.isUnreconciled())
+            .put("awaitsStaff", funded.awaitsStaff()).put("awaitsCustodian", funded.awaitsCustodian())
+            .put("assetVersion", funded.assetVersion() == 0 ? null : funded.assetVersion());
     }
 
     private static String plain(final BigDecimal amount)
@@ -144,7 +146,7 @@ final class TermsCommands
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("assets");
             final Table table = new Table("ASSET", "CUSTODIAN", ">MINIMUM", ">FEE", ">DAY LIMIT", ">APPROVAL ABOVE",
-                ">WAIT", ">CUSTODIAN'S LIMIT", "WITHDRAWALS");
+                ">WAIT", ">CUSTODIAN'S LIMIT", "WITHDRAWALS", ">VERSION");
             for (final FundedAsset funded : VenueOptions.await(FundingCommand.desk(client).assets()))
             {
                 final FundingTerms terms = funded.terms();
@@ -153,7 +155,7 @@ final class TermsCommands
                     terms.custodianId() < 0 ? null : Participants.shown(names, terms.custodianId()),
                     plain(terms.minimum()), plain(terms.fee()), plain(terms.dayLimit()), plain(terms.approvalAbove()),
                     FundingTexts.of(terms.destinationWait()), plain(terms.custodianDayLimit()),
-                    FundingTexts.withdrawals(funded));
+                    FundingTexts.withdrawals(funded), funded.assetVersion() == 0 ? null : funded.assetVersion());
             }
             output.print(document, rows.isEmpty() ? "no asset has funding terms" : table.toString());
         }

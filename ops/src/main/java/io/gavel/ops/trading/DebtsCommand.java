@@ -56,7 +56,8 @@ final class DebtsCommand extends QueryCommand
             });
         }
         output.print(document, rows.isEmpty() ? "no debts" :
-            table + "\ncollect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT");
+            table + "\ncollect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT" +
+            (Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS) ? ", or add --from ACCOUNT or --write-off" : ""));
     }
 
     private static List<Account> debtors(final GavelClient client) throws InterruptedException

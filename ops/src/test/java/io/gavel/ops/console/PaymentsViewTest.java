@@ -7,9 +7,13 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Withdrawal;
+import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.backup.Restore;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
+import io.gavel.trading.OutsideSystems;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.keys.NewKey;
 import org.agrona.CloseHelper;
@@ -17,9 +21,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -117,17 +124,44 @@ class PaymentsViewTest
         assertEquals(List.of("0|20.00"), rita.rows(view, "What a trader pays", 1, 4));
     }
 
-    @Test
-    void shouldShowADebtWithTheBalances()
+    @ParameterizedTest
+    @ValueSource(strings = {"pay-debt", "write-off-debt"})
+    void shouldShowADebtWithTheBalancesAndLetAnOperatorEndIt(final String action)
     {
         final TradedVenue.Trader trader = rig.venue.trader();
         final long id = trader.accountId();
-        done(olga.funding().reportDeposit("wire", id, "USD", BigDecimal.TEN, PaymentStatus.CREDITED));
+        done(olga.funding().reportDeposit(action, id, "USD", BigDecimal.TEN, PaymentStatus.CREDITED));
         done(olga.operator().withdraw(id, "USD", BigDecimal.valueOf(1_000_003)));
-        done(olga.funding().reportDeposit("wire", id, "USD", BigDecimal.TEN, PaymentStatus.REVERSED));
+        done(olga.funding().reportDeposit(action, id, "USD", BigDecimal.TEN, PaymentStatus.REVERSED));
 
         assertEquals("3.0000", json(rita.get("/api/views/participants?participant=" + ConsoleVenue.name(trader)))
             .at("/panels/1/facts/Debt in USD/0/text").asText());
+
+        new Visitor(rig.console).logOn("olga").carryOut(action, Map.of("account", Long.toString(id), "asset", "USD",
+            "payer", Long.toString(rig.venue.trader().accountId())), action);
+        assertEquals(0, Call.await(olga.account(id)).balance("USD").debt().signum());
+    }
+
+    @Test
+    void shouldLetAnOperatorEndStaffsPartAfterARestore() throws IOException
+    {
+        try (ConsoleVenue restored = ConsoleVenue.onANode())
+        {
+            OutsideSystems.addTo(restored.venue);
+            final TestCluster cluster = restored.venue.cluster();
+            cluster.stopAll();
+            Restore.run(Files.move(cluster.dataDir(0), cluster.dir().resolve("old")), List.of(cluster.dataDir(0)),
+                Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+            cluster.startAll();
+            final Visitor operator = new Visitor(restored.console).logOn("olga");
+            final String epoch = json(operator.get("/api/views/payments")).findValue("epoch").asText();
+
+            operator.carryOut("end-staffs-wait", Map.of("asset", "USD", "epoch", epoch), "nothing by hand");
+
+            assertEquals(List.of(
+                "USD|wait after a restore for a custodian", "BTC|wait after a restore for a custodian and staff"),
+                operator.rows("payments", "After the restore", 0, 1));
+        }
     }
 
     @Test

@@ -6,11 +6,14 @@ import io.gavel.schema.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -120,12 +123,87 @@ class FundingCommandsTest extends FundingFixture
             run("account show @alice --json").json().at("/balances/0/debt").asText());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, --write-off, was written off, 700.00", "2, --from @house, was paid by account @house, 100.00"})
+    void shouldLetStaffEndADebt(final int shards, final String option, final String outcome, final String ofHouse)
+        throws Exception
+    {
+        start(shards);
+        owe700();
+        done("account deposit @alice 100 USD");
+        done("account deposit @alice 5 AAPL");
+        refused("account withdraw @alice 5 AAPL", "a debt of its trader holds it back");
+        refused("account settle @alice USD --from @house --write-off --why test", "not both");
+        refused("account settle @alice USD --from @alice --why test", "somebody else's account");
+
+        says("account settle @alice USD --why test " + option, "the debt of 600.00 USD on account @alice " + outcome);
+        says("account settle @alice USD --why test " + option, "owes no USD");
+
+        assertEquals("no debts", done("account debts"));
+        says("account show @house", "USD " + ofHouse);
+    }
+
+    @Test
+    void shouldSettleWithWhatASecondAccountHasOnAnotherShard() throws Exception
+    {
+        start(2);
+        final long savings = sandbox.operator()
+            .addAccount(run("account show @alice --json").json().path("participantId").asInt()).join().resultId();
+        done("account deposit " + savings + " 750 USD");
+        sandbox.operator().shards().moveFunds(savings, "USD", BigDecimal.valueOf(750), 0, 1).join();
+        owe700();
+        says("account debts", "USD 700.00");
+
+        says("account settle @alice USD --why test", "has paid its debt");
+
+        says("account show " + savings, "USD 50.00");
+    }
+
+    @Test
+    void shouldTellApartTheDepositsOfTwoCustodians() throws Exception
+    {
+        start(1);
+        sandbox.custodian("vault", "USD");
+        final String deposit = "funding deposit @alice 1000 USD --reference wire-1 --why test";
+
+        done(deposit);
+        says("account show @alice", "USD 1000.00");
+        done(deposit + " --custodian vault");
+        says("account show @alice", "USD 2000.00");
+        done(deposit + " --custodian bank --status reversed");
+        says(deposit + " --custodian vault", "is CREDITED");
+        refused(deposit + " --custodian rita", "expected a participant of the role CUSTODIAN");
+    }
+
+    @Test
+    void shouldAskForBehaviourTwelveAndDoTheOldThingsWithoutIt() throws Exception
+    {
+        connect(Sandbox.start(Sandbox.START, 0, 11));
+        applyMarket();
+        fundAlice();
+        owe700();
+        for (final String line : List.of("account settle @alice USD --write-off",
+            "funding deposit @alice 5 USD --reference wire-2 --custodian bank"))
+        {
+            refused(line + " --why test", "needs behaviour 12: run ./gavel activate 12");
+        }
+        says("funding terms", "open -");
+        says("funding review --end --why test", "no withdrawals wait");
+        done("account deposit @alice 700 USD");
+        says("account settle @alice USD --why test", "has paid its debt");
+    }
+
+    private void owe700()
+    {
+        done("account transfer @alice @house 700 USD --why spent");
+        done("funding deposit @alice 1000 USD --reference wire-1 --status reversed" + BANK);
+    }
+
     @Test
     void shouldNameTheDebtOfAReversedDepositAmongThoseOfTheShards() throws Exception
     {
         start(2);
-        done("account transfer @alice @house 700 USD --why spent");
-        done("funding deposit @alice 1000 USD --reference wire-1 --status reversed" + BANK);
+        owe700();
 
         says("shard reconcile", "accounts owe 700.00 USD for payments");
         assertEquals("700.00", run("shard reconcile --json").json().at("/paymentDebts/0/amount").asText());
@@ -137,7 +215,7 @@ class FundingCommandsTest extends FundingFixture
         start(2);
         done("funding set AAPL --custodian bank --why test");
         done("funding deposit @alice 10 AAPL --reference in-1 --status PENDING" + BANK);
-        refused("corporate-action split AAPL 2:1 --why test", "AAPL has open payments or debts");
+        refused("corporate-action split AAPL 2:1 --why test", "AAPL has open payments, which");
 
         done("halt AAPL --why test");
         done("shard move AAPL 1 --why test");

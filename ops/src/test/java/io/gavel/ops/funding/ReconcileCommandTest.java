@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
+import io.gavel.ops.demo.PretendBank;
 import io.gavel.ops.released.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +46,8 @@ class ReconcileCommandTest extends FundingFixture
                 "TAKEN;2;200;;" + lost + ";1;lost;token-1\r\n" +
                 "CREDITED;2;50;wire-2;;;;\r\nCREDITED;2;1000;wire-1;;;;\r\n");
             final String reconcile = "funding reconcile USD " + list + " --why restore";
-            refused(reconcile, "no withdrawals of USD wait after a restore");
+            // Nothing is lost yet, so the venue knows better than a list whether a withdrawal was taken.
+            refused(reconcile, "line 3: WRONG_PAYMENT_STATUS");
 
             restore(cluster, position);
             await().atMost(Duration.ofMinutes(1)).until(() -> run("status").out().contains(WARNING));
@@ -70,10 +73,97 @@ class ReconcileCommandTest extends FundingFixture
             says("account show 2", "USD 949.00 222.00 727.00");
             refused("funding take " + paid + BANK, "WRONG_PAYMENT_STATUS");
             assertEquals(lost, withdraw("200", "lost"));
+            says("funding take " + lost + BANK, "is TAKEN");
             says("funding complete " + lost + " --reference out-2" + BANK, "is COMPLETED");
             says("funding take " + unpaid + BANK, "is TAKEN");
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertFalse(done("status").contains(WARNING)));
         }
+    }
+
+    @Test
+    void shouldWaitForWhatStaffHasPaidAndDeclined() throws Exception
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            connect(GavelClient::connect, cluster.membersText(), TestCluster.OPERATOR_PASSWORD);
+            applyMarket();
+            fundAlice();
+            final String stolen = withdraw("20", "stolen");
+            final String taken = withdraw("30", "taken");
+            final long position = cluster.statusLong(0, "commitPosition");
+            final String byHand = withdraw("400", "rent");
+            final String declined = withdraw("10", "declined");
+            final String forgotten = withdraw("15", "forgotten");
+            restore(cluster, position);
+
+            says("funding terms", "wait after a restore for a custodian and staff");
+            says("funding decline " + stolen + " --why again", "is DECLINED");
+            says(reconcile("USD", "TAKEN,2,30,," + taken + ",1,taken,token-1") + " --custodian bank --end",
+                "still wait for staff");
+            await().atMost(Duration.ofMinutes(1)).until(() -> run("status").out(),
+                text -> text.contains("Staff has not reconciled USD yet.") && !text.contains(WARNING));
+            refused("funding withdraw 400 USD token-1 --id rent" + ALICE, "NOT_RECONCILED");
+            done(reconcile("USD", "COMPLETED,2,400,out-1," + byHand + ",1,rent,token-1",
+                "DECLINED,2,10,," + declined + ",1,declined,token-1") + " --own");
+            refused("funding review --end", "add --why");
+            says("funding review", "30.00 USD TAKEN token-1 -\nwithdrawals of USD still wait for staff");
+            says("funding review --end --why restore", "withdrawals of USD go on");
+
+            says("funding withdraw 400 USD token-1 --id rent" + ALICE, "is COMPLETED");
+            says("funding withdraw 10 USD token-1 --id declined" + ALICE, "is DECLINED");
+            says("funding take " + taken + BANK, "is TAKEN");
+            final String repeat = withdraw("15", "forgotten");
+            says(reconcile("USD", "COMPLETED,2,15,out-2," + forgotten + ",1,forgotten,token-1") + " --own --end",
+                "withdrawals of USD go on");
+            says("funding show " + repeat, "is DECLINED");
+            says("account show 2", "USD 583.00 31.00 552.00");
+        }
+    }
+
+    @Test
+    void shouldBookEachPaymentOnItsSideOfALostSplit() throws Exception
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            connect(GavelClient::connect, cluster.membersText(), TestCluster.OPERATOR_PASSWORD);
+            applyMarket();
+            fundAlice();
+            done("funding set AAPL --custodian bank --destination-wait 0s --why test");
+            done("funding destination add AAPL depot" + ALICE);
+            final long position = cluster.statusLong(0, "commitPosition");
+            Files.writeString(folder.resolve("deposits.txt"), "in-1 2 AAPL 100@1 CREDITED\n");
+            runBank(cluster);
+            done("corporate-action split AAPL 2:1 --why test");
+            done("funding withdraw 150 AAPL depot" + ALICE);
+            runBank(cluster);
+            restore(cluster, position);
+
+            final String own = reconcile("AAPL", "CREDITED,2,10,in-2,,,,,1", "CREDITED,2,7,in-3,,,,,2") + " --own";
+            says(own, "1 payment of the list\nline 3 follows a corporate action");
+            refused(own + " --end", "the wait was not ended");
+            runBank(cluster);
+            done("corporate-action split AAPL 2:1 --why again");
+            runBank(cluster);
+            says(own + " --end", "withdrawals of AAPL go on");
+
+            says("account show 2", "AAPL 77 0 77");
+            refused(reconcile("AAPL", "CREDITED,2,1,in-4,,,,,1"), "give it in today's shares");
+        }
+    }
+
+    private void runBank(final TestCluster cluster) throws IOException
+    {
+        try (GavelClient client = PretendBank.connect(new GavelClient.Context().members(cluster.membersText())
+            .participant("bank").password(TestCluster.OPERATOR_PASSWORD.toCharArray())))
+        {
+            new PretendBank(client, folder, step -> {}).work();
+        }
+    }
+
+    private String reconcile(final String asset, final String... rows) throws IOException
+    {
+        return "funding reconcile " + asset + " --why restore " + Files.writeString(folder.resolve("list.csv"),
+            "status,account,amount,reference,paymentId,fee,clientId,address,assetVersion\n" + String.join("\n", rows));
     }
 
     private void restore(final TestCluster cluster, final long position) throws Exception

@@ -30,6 +30,7 @@ enum Column
     CLIENT_ID("clientid"),
     ADDRESS("address"),
     TAG("tag"),
+    ASSET_VERSION("assetversion"),
     DATE("(booking|value|posting|posted|post|transaction|entry|settlement)?date|datetime|timestamp|datum|" +
         "buchungstag|valuta"),
     /** Free text, which is searched for words such as "returned". */

@@ -98,7 +98,8 @@ final class Movement
         final PaymentLine.Names names = new PaymentLine.Names(cells.text(Column.REFERENCE),
             cells.id(Column.PAYMENT_ID, "all digits of the withdrawal's id"),
             cells.id(Column.ACCOUNT, "an account's id at the venue: name a column of the bank's in --ignore-columns"),
-            cells.text(Column.TRADER), new PaymentLine.Instruction(cells.amount(Column.FEE),
+            cells.text(Column.TRADER), cells.id(Column.ASSET_VERSION, "the asset's version, such as 1"),
+            new PaymentLine.Instruction(cells.amount(Column.FEE),
             cells.text(Column.CLIENT_ID), cells.text(Column.ADDRESS), cells.text(Column.TAG)));
         if (names.reference().isEmpty() && 0 == names.paymentId())
         {

@@ -40,7 +40,8 @@ public record PaymentLine(
     }
 
     /** Which payment it is. What the row lacks is 0 or empty, and the venue's fee null. */
-    public record Names(String reference, long paymentId, long accountId, String trader, Instruction instruction)
+    public record Names(
+        String reference, long paymentId, long accountId, String trader, long assetVersion, Instruction instruction)
     {
     }
 

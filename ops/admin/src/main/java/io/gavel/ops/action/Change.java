@@ -61,6 +61,12 @@ public record Change(String sentence, List<String> reach, Step step)
         });
     }
 
+    /** The sentence and the reach as one text. */
+    public String plan()
+    {
+        return (sentence + " " + String.join(" ", reach)).strip();
+    }
+
     /** Makes the change for a command, and prints its outcome. */
     public void run(final GavelClient client, final GavelOperator operator, final Output output)
         throws InterruptedException

@@ -28,7 +28,7 @@ public abstract class ChangeCommand extends OperatorCommand
     @Override
     protected String plan()
     {
-        return (change.sentence() + " " + String.join(" ", change.reach())).strip();
+        return change.plan();
     }
 
     @Override

@@ -111,8 +111,10 @@ public final class CorporateChanges
             report.commandTemplateId() == SplitAssetDecoder.TEMPLATE_ID &&
             newest(home(client, symbol)).filter(CorporateAction::isUnderWay).isEmpty())
         {
-            throw new CommandFailure(reason + ": " + symbol + " has open payments or debts, which count in the old " +
-                "shares: end those of ./gavel funding list --asset " + symbol + ", and settle the debts");
+            final boolean debtsBlock = !Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS);
+            throw new CommandFailure(reason + ": " + symbol + " has open payments" + (debtsBlock ? " or debts" : "") +
+                ", which count in the old shares: end those of ./gavel funding list --asset " + symbol +
+                (debtsBlock ? ", and settle the debts" : ""));
         }
     }
 

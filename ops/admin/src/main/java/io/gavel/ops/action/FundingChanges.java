@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** What staff and custodians do to payments. Each outcome is the payment as the venue has it afterwards. */
 public final class FundingChanges
@@ -61,10 +62,31 @@ public final class FundingChanges
     public static Change deposit(final String reference, final long accountId, final String asset,
         final BigDecimal amount, final PaymentStatus status)
     {
+        return deposit(reference, accountId, asset, amount, status, UnaryOperator.identity());
+    }
+
+    /** The last argument may make it the deposit of another custodian than the asset's. */
+    public static Change deposit(final String reference, final long accountId, final String asset,
+        final BigDecimal amount, final PaymentStatus status, final UnaryOperator<FundingDesk> whose)
+    {
         return change("The deposit " + reference + " of " + amount + " " + asset + " into account " + accountId +
             " will be " + status + ".", status == PaymentStatus.REVERSED ?
             "What the account has spent of it becomes a debt, and suspends the account." : "It is safe to repeat.",
-            desk -> desk.reportDeposit(reference, accountId, asset, amount, status));
+            desk -> whose.apply(desk).reportDeposit(reference, accountId, asset, amount, status));
+    }
+
+    /** Ends staff's part of the wait after the restore that began an epoch. */
+    public static Change endStaffsWait(final String asset, final int epoch)
+    {
+        return new Change("Withdrawals of " + asset + " will no longer wait for staff.", List.of(
+            "One that staff has paid by hand or stopped may then be paid, if the venue has lost that."), actor ->
+        {
+            Behaviours.require(actor.client(), SchemaVersion.OWNED_PAYMENTS, "staff's part of the wait");
+            final FundingDesk desk = actor.client().funding();
+            actor.send(operator -> desk.because(operator.why()).forStaff().endReconciliation(asset, epoch));
+            return new Outcome(Output.object().put("asset", asset),
+                "the withdrawals of " + asset + " no longer wait for staff");
+        });
     }
 
     private static Change change(

@@ -59,7 +59,26 @@ public final class FundingTexts
     /** Whether traders can withdraw an asset now, in a few words. */
     public static String withdrawals(final FundedAsset funded)
     {
-        return funded.isUnreconciled() ? "wait after a restore" : funded.terms().custodianId() < 0 ? "stopped" : "open";
+        return waits(funded) ? "wait after a restore for " + awaited(funded) :
+            funded.terms().custodianId() < 0 ? "stopped" : "open";
+    }
+
+    /** How an asset's withdrawals stand after a restore, as a sentence without its full stop. */
+    public static String afterRestore(final FundedAsset funded)
+    {
+        return "withdrawals of " + funded.asset().symbol() + (waits(funded) ? " still wait for " + awaited(funded) :
+            funded.terms().custodianId() < 0 ? " go on once it has a custodian" : " go on");
+    }
+
+    // A custodian that has yet to reconcile sees an asset as unreconciled also after the wait.
+    private static boolean waits(final FundedAsset funded)
+    {
+        return funded.awaitsStaff() || funded.awaitsCustodian();
+    }
+
+    private static String awaited(final FundedAsset funded)
+    {
+        return !funded.awaitsStaff() ? "a custodian" : funded.awaitsCustodian() ? "a custodian and staff" : "staff";
     }
 
     /** All terms in a line. The custodian is a name, or {@link #NONE}. */

@@ -36,7 +36,7 @@ final class ParticipantsView implements View
     @Override
     public List<Action> actions()
     {
-        return Stream.concat(RiskActions.all().stream(), ParticipantActions.all().stream()).toList();
+        return Stream.of(RiskActions.all(), ParticipantActions.all(), DebtActions.all()).flatMap(List::stream).toList();
     }
 
     @Override
@@ -123,7 +123,10 @@ final class ParticipantsView implements View
             panel.row(each.asset().symbol(), each.balance(), each.held(), each.available());
             if (each.debt().signum() > 0)
             {
-                panel.fact("Debt in " + each.asset().symbol(), Cell.badge(each.debt(), Tone.BAD));
+                final String symbol = each.asset().symbol();
+                panel.fact("Debt in " + symbol, List.of(Cell.badge(each.debt(), Tone.BAD),
+                    Cell.button("Pay", "pay-debt", "account", id, "asset", symbol),
+                    Cell.button("Write off", "write-off-debt", "account", id, "asset", symbol)));
             }
         }
     }

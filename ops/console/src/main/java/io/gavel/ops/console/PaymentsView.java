@@ -45,7 +45,9 @@ final class PaymentsView implements View
             new Action("approve-withdrawal", "Approve a withdrawal", Role.RISK_OFFICER, List.of(),
                 call -> plan(call, true)),
             new Action("decline-withdrawal", "Decline a withdrawal", Role.RISK_OFFICER, List.of(),
-                call -> plan(call, false)));
+                call -> plan(call, false)),
+            new Action("end-staffs-wait", "End staff's part of the wait", Role.OPERATOR, List.of(),
+                PaymentsView::endStaffsWait));
     }
 
     @Override
@@ -60,13 +62,7 @@ final class PaymentsView implements View
         final FundingDesk desk = call.client().funding();
         final Map<Integer, String> names = Participants.names(call.client());
         final List<FundedAsset> assets = Call.await(desk.assets());
-        final List<String> waiting =
-            assets.stream().filter(FundedAsset::isUnreconciled).map(each -> each.asset().symbol()).toList();
-        if (!waiting.isEmpty())
-        {
-            page.banner(Tone.WARN, "Withdrawals wait since a restore.", List.of("Nobody can approve or decline those " +
-                "of " + String.join(", ", waiting) + " until the custodian has reconciled."));
-        }
+        waiting(page, call, assets.stream().filter(FundedAsset::isUnreconciled).toList());
         final PaymentPage awaiting = PaymentList.read(cursor -> desk.open(PaymentKind.WITHDRAWAL, null, cursor), 0,
             payment -> payment.status() == AWAITING_APPROVAL, ROWS);
         rows(page.panel("Awaiting approval").note(awaiting.hasMore() ? "These are the oldest. More may wait." : null),
@@ -74,6 +70,36 @@ final class PaymentsView implements View
         payments(page, call, names);
         terms(page, assets, names);
         return page;
+    }
+
+    private static void waiting(final Page page, final Call call, final List<FundedAsset> assets)
+    {
+        if (assets.isEmpty())
+        {
+            return;
+        }
+        page.banner(Tone.WARN, "Withdrawals wait since a restore.", List.of(
+            Behaviours.has(call.client(), SchemaVersion.OWNED_PAYMENTS) ?
+            "Decline those that must not be paid, and book what staff has paid by hand. Approvals wait." :
+            "Nobody can approve or decline them until the custodian has reconciled."));
+        final Page.Panel panel = page.panel("After the restore").columns("Asset", "Withdrawals", "");
+        for (final FundedAsset each : assets)
+        {
+            final String symbol = each.asset().symbol();
+            panel.row(symbol, FundingTexts.withdrawals(each), !each.awaitsStaff() ? null :
+                Cell.button("End staff's part", "end-staffs-wait", "asset", symbol, "epoch", each.unreconciledEpoch()));
+        }
+    }
+
+    // The epoch is that of the page, so a page from before a second restore ends nothing.
+    private static Plan endStaffsWait(final Call call) throws InterruptedException
+    {
+        final String asset = call.text("asset");
+        final Change change = FundingChanges.endStaffsWait(asset, (int)call.number("epoch", 1, Integer.MAX_VALUE));
+        final PaymentPage open = PaymentList.read(
+            cursor -> call.client().funding().open(PaymentKind.WITHDRAWAL, asset, cursor), 0, payment -> true, ROWS);
+        return call.plan(change, "pay " + asset, outcome -> outcome,
+            "Open withdrawals: " + open.payments().size() + (open.hasMore() ? " or more." : "."));
     }
 
     private static void payments(final Page page, final Call call, final Map<Integer, String> names)
