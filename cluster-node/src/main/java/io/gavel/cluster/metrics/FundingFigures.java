@@ -4,9 +4,11 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
+import io.gavel.venue.Feature;
 
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Which withdrawals wait and for how long, noted by the service's thread and read by any. */
@@ -16,6 +18,8 @@ public final class FundingFigures
 
     private final WithdrawalAges ages = new WithdrawalAges();
     private volatile List<String> unreconciled = List.of();
+    private volatile List<String> awaitingStaff = List.of();
+    private volatile List<String> awaitingCustodian = List.of();
     private int epochSeen = -1;
     private int assetsSeen;
 
@@ -31,10 +35,21 @@ public final class FundingFigures
         {
             epochSeen = epoch;
             assetsSeen = custody.assetCount();
-            unreconciled = IntStream.of(venue.assets().ids().all())
-                .filter((id) -> null != custody.asset(id) && custody.asset(id).reconciledEpoch != epoch)
-                .limit(SYMBOLS_MAX).mapToObj(venue.assets().symbols()::symbol).toList();
+            final boolean hasParts = venue.behaviour().has(Feature.OWNED_PAYMENTS);
+            awaitingStaff = symbols(venue, (asset) -> hasParts && asset.payers.awaitsStaff(epoch));
+            awaitingCustodian = symbols(venue,
+                (asset) -> hasParts ? asset.payers.awaitsCustodian(epoch) : asset.reconciledEpoch != epoch);
+            unreconciled = symbols(venue, (asset) -> asset.reconciledEpoch != epoch);
         }
+    }
+
+    private static List<String> symbols(final Venue venue, final Predicate<Custody.FundedAsset> waits)
+    {
+        final Custody custody = venue.custody();
+
+        return IntStream.of(venue.assets().ids().all())
+            .filter((id) -> null != custody.asset(id) && waits.test(custody.asset(id)))
+            .limit(SYMBOLS_MAX).mapToObj(venue.assets().symbols()::symbol).toList();
     }
 
     /** The clock gives the venue's time, in nanoseconds since 1970. */
@@ -54,13 +69,15 @@ public final class FundingFigures
         return json;
     }
 
-    /** Adds the field {@code unreconciledAssets}, with the first symbols, where any asset waits. */
+    /** Where any asset waits, adds the first symbols of all that do, and of those that wait for each party. */
     public void appendTo(final JsonObject json)
     {
         final List<String> symbols = unreconciled;
         if (!symbols.isEmpty())
         {
             json.put("unreconciledAssets", symbols);
+            json.put("assetsAwaitingStaff", awaitingStaff);
+            json.put("assetsAwaitingCustodian", awaitingCustodian);
         }
     }
 

@@ -48,11 +48,27 @@ final class FundingFindings
 
     private static Stream<Verdict> unreconciled(final Sample sample)
     {
-        return sample.leader().stream().map(leader -> leader.document().path("unreconciledAssets"))
-            .filter(assets -> !assets.isEmpty())
-            .map(assets -> new Verdict(Verdict.Level.WARNING, "Withdrawals wait since a restore.",
-                List.of("No custodian has reconciled " + StreamSupport.stream(assets.spliterator(), false)
-                .map(symbol -> symbol.asText()).collect(Collectors.joining(", ")) + " yet."),
-                "Let each custodian reconcile, or give its list to ./gavel funding reconcile."));
+        return sample.leader().stream().map(leader -> leader.document())
+            .filter(status -> !status.path("unreconciledAssets").isEmpty())
+            .map(status -> new Verdict(Verdict.Level.WARNING, "Withdrawals wait since a restore.", awaited(status),
+                "Let each custodian reconcile, or give its list to ./gavel funding reconcile." +
+                (status.path("assetsAwaitingStaff").isEmpty() ? "" : " For staff, see ./gavel funding review.")));
+    }
+
+    private static List<String> awaited(final JsonNode status)
+    {
+        // A node of an older release waits only for custodians.
+        final String field = status.has("assetsAwaitingCustodian") ? "assetsAwaitingCustodian" : "unreconciledAssets";
+
+        return Stream.concat(sentence("No custodian has", status.path(field)),
+            sentence("Staff has not", status.path("assetsAwaitingStaff"))).toList();
+    }
+
+    private static Stream<String> sentence(final String subject, final JsonNode assets)
+    {
+        final String symbols =
+            StreamSupport.stream(assets.spliterator(), false).map(JsonNode::asText).collect(Collectors.joining(", "));
+
+        return assets.isEmpty() ? Stream.empty() : Stream.of(subject + " reconciled " + symbols + " yet.");
     }
 }
