@@ -65,6 +65,8 @@ class ReleasedNamesTest
                 }
             }
         }
+        // It writes the fields of "account settle".
+        scan(list, "ops.trading", WRITTEN_FIELD, sources("ops/admin", "ops/action/DebtChanges.java"));
         // These write fields for benchmarks of other packages.
         for (final String part : List.of("broker", "fix", "rest"))
         {
