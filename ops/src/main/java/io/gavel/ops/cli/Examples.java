@@ -202,6 +202,7 @@ public final class Examples
         collar list
         fees set --maker 0.20 --taker 0.50 --auction 0.30 --why "fee schedule"
         fees set --maker-rebate 0.10 --taker 0.50 --auction 0.30 --why "fee schedule"
+        fees remove --for bob --why "his contract has ended"
         fees show --participant bob
         fees account 1 --why "fee schedule"
         fees list
