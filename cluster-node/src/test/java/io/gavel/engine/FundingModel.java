@@ -493,6 +493,11 @@ final class FundingModel
         }
         if (null != known)
         {
+            if (COMPLETED == status && COMPLETED != known.status && mayRepeatActions(holding.assetId))
+            {
+                needsActionsUpTo(holding.assetId, command.assetVersion());
+            }
+
             return TAKEN == known.status ? restateTaken(known, status, namedId, reference) :
                 restate(known, status, payer(holding.assetId, namedId), reference);
         }
@@ -503,6 +508,7 @@ final class FundingModel
             repeat.holding.equals(holding) && repeat.amount == lost.amount;
         rule(venue.lineage().events().isLost(id), UNKNOWN_PAYMENT);
         lost.isCounted = !RELEASED.contains(status);
+        needsActionsUpTo(holding.assetId, command.assetVersion());
         if (lost.isCounted)
         {
             needsVersion(holding.assetId, given(command.assetVersion()));
@@ -578,12 +584,26 @@ final class FundingModel
         }
     }
 
-    private void needsVersion(final int assetId, final int version)
+    private boolean mayRepeatActions(final int assetId)
+    {
+        return !isReconciled(assetId) || -1 == terms.get(assetId).custodianId;
+    }
+
+    private long version(final int assetId)
     {
         final String symbol = venue.assets().symbols().symbol(assetId);
-        final long present = 1 + actions.stream().filter((each) -> each.symbol.equals(symbol)).count();
-        rule(version <= present, NOT_RECONCILED);
-        rule(0 == version || version >= present, CORPORATE_ACTION_MISSED);
+
+        return 1 + actions.stream().filter((each) -> each.symbol.equals(symbol)).count();
+    }
+
+    private void needsActionsUpTo(final int assetId, final int version)
+    {
+        rule(version <= version(assetId), NOT_RECONCILED);
+    }
+
+    private void needsVersion(final int assetId, final int version)
+    {
+        rule(0 == version || version >= version(assetId), CORPORATE_ACTION_MISSED);
     }
 
     // Only with a payer or as a write-off: else it moves nothing but between a debtor's own accounts.
@@ -664,6 +684,10 @@ final class FundingModel
         rule(REVERSED == status || AccountStatus.CLOSED != status(holding) || row.amount <= debt(holding) ||
             !isReconciled(holding.assetId), ACCOUNT_CLOSED);
         rule(delta <= AMOUNT_MAX - venue.accounts().balances().total(holding.assetId), BALANCE_OVERFLOW);
+        if (null == known || CREDITED == status && mayRepeatActions(holding.assetId))
+        {
+            needsActionsUpTo(holding.assetId, command.assetVersion());
+        }
         needsVersion(holding.assetId, null == known && REVERSED != status ? given(command.assetVersion()) : 0);
         if (CREDITED == status || CREDITED == row.status)
         {

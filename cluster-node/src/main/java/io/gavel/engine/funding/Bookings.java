@@ -168,6 +168,24 @@ public final class Bookings
             version > present ? RejectReason.NOT_RECONCILED : RejectReason.CORPORATE_ACTION_MISSED;
     }
 
+    /** The same for one that moves nothing. It misses no action, but a later version may be another asset's. */
+    RejectReason checkNotAhead(final int assetId, final int version)
+    {
+        return version > venue.assets().actionLog().versionOf(assetId) ? RejectReason.NOT_RECONCILED : NONE;
+    }
+
+    /**
+     * Whether the money of a known payment moved after an action that a restore has lost. It waits only while staff
+     * may be repeating actions, as its version could also be that of an earlier symbol.
+     */
+    boolean awaitsAction(final Payment known, final int version)
+    {
+        final int assetId = known.instruction().assetId();
+
+        return NONE != checkNotAhead(assetId, version) &&
+            (isUnreconciled(assetId) || FundingTerms.NONE == custody.custodianOf(assetId));
+    }
+
     /** Why an account is not the one that a custodian means; else NONE. The trader's name may be empty. */
     RejectReason checkAccount(final long accountId, final String trader)
     {

@@ -137,8 +137,7 @@ public final class DepositCommands
         final int accountId = (int)command.accountId();
         final int assetId = null == known ? command.assetId() : known.instruction().assetId();
         final long amountMinor = null == known ? command.amountMinor() : known.instruction().amountMinor();
-        final RejectReason version =
-            null == known && REVERSED != status ? bookings.checkVersion(assetId, command.assetVersion()) : NONE;
+        final RejectReason version = checkVersion(assetId, command.assetVersion(), known, status);
         final boolean isCredit = CREDITED == status;
         final boolean hasRoom = null == known ? bookings.hasRoomForPayment(accountId, assetId) :
             !isCredit || bookings.hasRoomForBalance(accountId, assetId);
@@ -148,6 +147,17 @@ public final class DepositCommands
             isCredit && bookings.exceedsCustodiansDay(assetId, amountMinor, true) ? RejectReason.CUSTODIAN_DAY_LIMIT :
             isCredit && !venue.accounts().canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
             hasRoom ? NONE : RejectReason.TOO_MANY;
+    }
+
+    private RejectReason checkVersion(
+        final int assetId, final int version, final Payment known, final PaymentStatus status)
+    {
+        if (null != known)
+        {
+            return CREDITED == status && bookings.awaitsAction(known, version) ? RejectReason.NOT_RECONCILED : NONE;
+        }
+
+        return REVERSED == status ? bookings.checkNotAhead(assetId, version) : bookings.checkVersion(assetId, version);
     }
 
     // After a restore, staff may have closed an account again before its lost payments are booked.

@@ -72,6 +72,11 @@ public final class Restatements
         {
             restateLost(command, outcome);
         }
+        else if (COMPLETED == status && status != known.status() &&
+            bookings.awaitsAction(known, command.assetVersion()))
+        {
+            context.answer(0, RejectReason.NOT_RECONCILED);
+        }
         else if (!known.holdsFunds())
         {
             restateEnded(known, outcome);
@@ -195,7 +200,8 @@ public final class Restatements
             paymentId <= 0 || !venue.lineage().events().isLost(paymentId) ? UNKNOWN_PAYMENT :
             null != repeat && !bookings.arePaymentsOwned() ? RejectReason.REQUEST_KEY_REUSED :
             !bookings.hasRoomForPayment(accountId, lost.assetId()) ? RejectReason.TOO_MANY :
-            outcome.takesMoney() ? checkLost(lost, outcome, command.assetVersion()) : NONE;
+            outcome.takesMoney() ? checkLost(lost, outcome, command.assetVersion()) :
+            bookings.checkNotAhead(lost.assetId(), command.assetVersion());
         if (!context.answer(paymentId, reason))
         {
             return;
