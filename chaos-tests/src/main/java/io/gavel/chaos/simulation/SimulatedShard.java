@@ -28,16 +28,15 @@ final class SimulatedShard
     /** The events of the log that has survived, oldest first. */
     final List<byte[]> events = new ArrayList<>();
 
-    private static final int BEHAVIOUR = NodeBuild.newestBehaviour();
-
     private final ShardScene scene;
     private final String name;
+    private final int behaviour;
     private final List<Consumer<Exchange>> log = new ArrayList<>();
     private final Map<Long, ShardLink> sessions = new TreeMap<>();
     private final Leader leader = new Leader();
     private final Replica follower = new Replica();
-    private Exchange engine = new Exchange(leader, BEHAVIOUR);
-    private Exchange replica = new Exchange(follower, BEHAVIOUR);
+    private Exchange engine;
+    private Exchange replica;
     private long lastSessionId;
     private long upAtNs;
     private int restores;
@@ -94,8 +93,17 @@ final class SimulatedShard
     /** An empty cluster. Its venue id is the time, so no other may begin in this millisecond. */
     SimulatedShard(final ShardScene scene, final String name)
     {
+        this(scene, name, NodeBuild.newestBehaviour());
+    }
+
+    /** The same with the rules of a behaviour. */
+    SimulatedShard(final ShardScene scene, final String name, final int behaviour)
+    {
         this.scene = scene;
         this.name = name;
+        this.behaviour = behaviour;
+        engine = new Exchange(leader, behaviour);
+        replica = new Exchange(follower, behaviour);
         beginTerm(0);
         scene.clusters.put(venueId(), this);
         scene.pass(2 * VirtualTime.MILLISECOND);
@@ -142,7 +150,7 @@ final class SimulatedShard
 
     private void beginTerm(final int restoreCount)
     {
-        append((exchange, nowNs) -> exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR, restoreCount));
+        append((exchange, nowNs) -> exchange.onNewLeadershipTerm(nowNs, behaviour, restoreCount));
     }
 
     private void fireAt(final long timerId, final long deadlineNs, final int ofRestores)
@@ -221,7 +229,7 @@ final class SimulatedShard
     {
         final FrozenSnapshot frozen = new FrozenSnapshot(from.venue());
         from.freezeSnapshot(frozen);
-        engine = new Exchange(leader, BEHAVIOUR);
+        engine = new Exchange(leader, behaviour);
         frozen.write(engine::onSnapshotRecord);
         compare();
     }
@@ -246,7 +254,7 @@ final class SimulatedShard
         log.clear();
         log.addAll(kept);
         events.clear();
-        replica = new Exchange(follower, BEHAVIOUR);
+        replica = new Exchange(follower, behaviour);
         log.forEach((entry) -> entry.accept(replica));
         load(replica);
         leader.said.reset();

@@ -1,0 +1,128 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.Behaviour;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Seeds of {@link WorldFlow}. {@code -Dworld.seed=N} begins with that seed, and prints all that happens in it. */
+class WorldTest
+{
+    private static final Long TRACED_SEED = Long.getLong("world.seed");
+    private static final int FAILURES_MAX = 10;
+    private static final int OLD_RULES_SEEDS_MAX = 60;
+    private static final Set<WorldFlow.Ingredient> EVERYTHING = EnumSet.allOf(WorldFlow.Ingredient.class);
+
+    // In how many seeds each has happened.
+    private final Map<World.Sight, Integer> counts = new EnumMap<>(World.Sight.class);
+
+    @Test
+    void shouldGiveEachCustomerWhatTheWorldsBooksSay()
+    {
+        assertSeedsHold(1, 30);
+        assertSeedsHold(2, 15);
+
+        assertEquals(List.of(), rarerThan(1));
+    }
+
+    @Test
+    @Tag("long")
+    void shouldHoldForThousandsOfSeedsOnOneShard()
+    {
+        assertSeedsHold(1, 2_000);
+
+        assertEquals(List.of(), rarerThan(50), counts::toString);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldHoldForThousandsOfSeedsOnTwoShards()
+    {
+        assertSeedsHold(2, 2_000);
+
+        // Shard 0 gets its customers back from shard 1, and a backup follows each rename.
+        assertEquals(List.of(World.Sight.CUSTOMER_LOST, World.Sight.RENAME_LOST), rarerThan(50), counts::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "after a restore, RESTORES PAYMENTS_BY_HAND,   is paid twice",
+        "after a restore, RESTORES OBJECTIONS,         although staff has declined it",
+        "ids come twice,  RESTORES SIGN_UPS,           names two things",
+        "debts,           REVERSALS,                   is paid to a debtor",
+        "symbols,         RENAMES,                     has more than he owns",
+        "whose payment,   CUSTODIANS,                  although another payer has taken it" })
+    void shouldFailOnTheRulesOfBehaviour11(final String kind, final String names, final String fault)
+    {
+        final Set<WorldFlow.Ingredient> ingredients =
+            EnumSet.copyOf(Stream.of(names.split(" ")).map(WorldFlow.Ingredient::valueOf).toList());
+
+        final long seed = LongStream.rangeClosed(1, OLD_RULES_SEEDS_MAX)
+            .filter((each) -> failure(each, 1, Behaviour.ELEVENTH, ingredients).contains(fault)).findFirst()
+            .orElseThrow(() -> new AssertionError("no seed shows a fault of the kind '" + kind + "'"));
+
+        assertEquals("", failure(seed, 1, NodeBuild.newestBehaviour(), ingredients));
+    }
+
+    @Test
+    void shouldHoldOnTheRulesOfBehaviour11WithOnlyEverydaySteps()
+    {
+        for (int seed = 1; seed <= 3; seed++)
+        {
+            assertEquals("", failure(seed, 1, Behaviour.ELEVENTH, Set.of()));
+        }
+    }
+
+    private void assertSeedsHold(final int shardCount, final int seeds)
+    {
+        final long first = null == TRACED_SEED ? 1 : TRACED_SEED;
+
+        assertEquals(List.of(), LongStream.range(first, first + seeds)
+            .mapToObj((seed) -> failure(seed, shardCount, NodeBuild.newestBehaviour(), EVERYTHING))
+            .filter((each) -> !each.isEmpty()).limit(FAILURES_MAX).toList());
+    }
+
+    private List<World.Sight> rarerThan(final int seeds)
+    {
+        return Stream.of(World.Sight.values()).filter((each) -> counts.getOrDefault(each, 0) < seeds).toList();
+    }
+
+    // Empty where the seed holds.
+    private String failure(
+        final long seed, final int shardCount, final int behaviour, final Set<WorldFlow.Ingredient> ingredients)
+    {
+        final Trace trace = Objects.equals(TRACED_SEED, seed) ? Trace.on(System.out) : Trace.off();
+        final ShardScene scene = new ShardScene(seed, trace, UnaryOperator.identity());
+        final Set<World.Sight> sights = EnumSet.noneOf(World.Sight.class);
+        final String where = "seed " + seed + " on " + shardCount + " shard(s): ";
+        try
+        {
+            new WorldFlow(new World(new WorldVenue(scene, shardCount, behaviour), sights), ingredients).run();
+        }
+        catch (final SimulationFailure e)
+        {
+            return where + e.getMessage();
+        }
+        catch (final RuntimeException e)
+        {
+            throw new AssertionError(where + e, e);
+        }
+        sights.forEach((each) -> counts.merge(each, 1, Integer::sum));
+
+        return "";
+    }
+}
