@@ -24,7 +24,8 @@ class RunbooksTest
     private static final Set<String> WITHOUT_A_DRILL = Set.of(
         "DNS is down", "A machine's clock is wrong", "The venue's clock is ahead", "Another server's clock was ahead",
         "Shared memory was deleted", "Messages are given up", "Messages are late", "The notifier's database is away",
-        "No gateway watches some price alerts");
+        "No gateway watches some price alerts",
+        "A withdrawal is stuck");
     private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
     private static final List<String> PARTS = List.of("Seen", "safe", "type", "over");
 
