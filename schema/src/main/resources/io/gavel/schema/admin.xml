@@ -232,7 +232,7 @@
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="participantId" id="2" type="int32" description="-1 for those who have no rates of their own"/>
         <field name="feeClass" id="3" type="int32" description="0..63"/>
-        <field name="makerRate" id="4" type="int32"/>
+        <field name="makerRate" id="4" type="int32" description="from version 13, -1 in all three rates removes a participant&apos;s own"/>
         <field name="takerRate" id="5" type="int32"/>
         <field name="auctionRate" id="6" type="int32"/>
         <field name="why" id="7" type="Why"/>

@@ -371,7 +371,7 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="participantId" id="3" type="int32"/>
         <field name="feeClass" id="4" type="int32"/>
-        <field name="makerRate" id="5" type="int32"/>
+        <field name="makerRate" id="5" type="int32" description="from version 13, -1 in all three rates removes a participant&apos;s own"/>
         <field name="takerRate" id="6" type="int32"/>
         <field name="auctionRate" id="7" type="int32"/>
         <field name="makerRebateRate" id="8" type="int32" sinceVersion="11"/>
