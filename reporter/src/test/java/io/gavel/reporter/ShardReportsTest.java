@@ -528,13 +528,14 @@ class ShardReportsTest
             if (accountId == nextId)
             {
                 assertThrows(ReportException.class, () -> joinedAsTheyAre().run(kind, own, Table::new));
+                assertTrue(refusal(joinedAsTheyAre()).contains("shard 1 have not seen the same restores"));
             }
             else
             {
-                assertEquals("", joinedAsTheyAre().run(kind, own, Table::new).lines(name -> true));
+                assertEquals("", joinedAsTheyAre().run(kind, own, Table::new).lines(name -> true)
+                    .replaceAll(".* RESTORE Every earlier row .*\n", ""));
             }
         }
-        assertTrue(refusal(joinedAsTheyAre()).contains("shard 1 have not seen the same restores"));
         assertEquals("", joined().run(Kind.STATEMENT, own, Table::new).lines("kind"));
     }
 

@@ -148,6 +148,7 @@ class RestoredIdsTest extends TwoShards
         load.done(staff.risk().kill(Scope.PARTICIPANT, buyer.id));
         assertEquals(0, third.venue().accounts().openOrders(buyer.accountId));
         load.done(staff.corporateActions().payDividend(symbol, fromAccountOne(), 0));
+        load.done(staff.ledger().removeFees(buyer.id, 0));
         load.done(staff.closeDay());
         assertShardsAgree();
 

@@ -123,7 +123,7 @@ public final class FeeSchedule
     {
         if (isSet(participantId, feeClass))
         {
-            put(own[participantId], feeClass, NONE, NONE, NONE);
+            put(ownRates(participantId), feeClass, NONE, NONE, NONE);
         }
     }
 
