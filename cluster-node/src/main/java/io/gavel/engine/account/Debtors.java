@@ -1,16 +1,19 @@
 package io.gavel.engine.account;
 
+import io.gavel.engine.Ints;
 import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntArrayQueue;
-import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Finds the accounts that have debts, by trader. It follows from {@link Funds}, and is in no snapshot. */
 public final class Debtors
 {
+    private static final int ALL_TRADERS = -1;
+
     private final Accounts accounts;
-    // By trader and asset.
-    private final Long2ObjectHashMap<IntHashSet> accountIds = new Long2ObjectHashMap<>();
+    // By trader and asset, and once more under ALL_TRADERS. Each list ascends, and none is empty.
+    private final Long2ObjectHashMap<IntArrayList> accountIds = new Long2ObjectHashMap<>();
     private final Int2IntCounterMap debtsByTrader = new Int2IntCounterMap(0);
     // Rows of the ledger. Invariant: empty between two inputs of the engine.
     private final IntArrayQueue freedRows = new IntArrayQueue(Ledger.NIL);
@@ -26,17 +29,32 @@ public final class Debtors
     private void set(final int accountId, final int assetId, final boolean owes)
     {
         final int traderId = accounts.participantId(accountId);
-        final long key = Ledger.key(traderId, assetId);
-        final IntHashSet ids = accountIds.computeIfAbsent(key, (absent) -> new IntHashSet());
-        if (owes ? ids.add(accountId) : ids.remove(accountId))
+        debtsByTrader.addAndGet(traderId, list(Ledger.key(traderId, assetId), accountId, owes));
+        list(Ledger.key(ALL_TRADERS, assetId), accountId, owes);
+        isAny = !accountIds.isEmpty();
+    }
+
+    // Gives by how much the list has grown.
+    private int list(final long key, final int accountId, final boolean owes)
+    {
+        final IntArrayList ids = accountIds.computeIfAbsent(key, (absent) -> new IntArrayList());
+        final int before = ids.size();
+        final int at = Ints.countUpTo(before, ids::getInt, accountId - 1L);
+        final boolean isListed = at < before && accountId == ids.getInt(at);
+        if (owes && !isListed)
         {
-            debtsByTrader.addAndGet(traderId, owes ? 1 : -1);
+            ids.addInt(at, accountId);
+        }
+        else if (!owes && isListed)
+        {
+            ids.removeAt(at);
         }
         if (ids.isEmpty())
         {
             accountIds.remove(key);
         }
-        isAny = !accountIds.isEmpty();
+
+        return ids.size() - before;
     }
 
     boolean isAny()
@@ -53,16 +71,15 @@ public final class Debtors
     /** A trader's accounts that owe an asset, ascending. */
     public int[] accountsOf(final int traderId, final int assetId)
     {
-        final IntHashSet ids = accountIds.get(Ledger.key(traderId, assetId));
+        final IntArrayList ids = accountIds.get(Ledger.key(traderId, assetId));
 
-        return null == ids ? new int[0] : ids.stream().mapToInt(Integer::intValue).sorted().toArray();
+        return null == ids ? new int[0] : ids.toIntArray();
     }
 
     /** All accounts that owe an asset, ascending. */
     public int[] accountsIn(final int assetId)
     {
-        return accountIds.keySet().stream().filter((key) -> assetId == key.intValue())
-            .flatMap((key) -> accountIds.get(key).stream()).mapToInt(Integer::intValue).sorted().toArray();
+        return accountsOf(ALL_TRADERS, assetId);
     }
 
     /** Notes that more of a balance is available, if its trader owes that asset. */

@@ -1,5 +1,7 @@
 package io.gavel.engine.account;
 
+import io.gavel.engine.Lists;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,7 +39,7 @@ public final class Payers
 
     private Payer find(final int id)
     {
-        return rows.stream().filter((each) -> id == each.id).findFirst().orElse(
+        return Lists.first(rows, (each) -> id == each.id,
             STAFF == id || asset.terms.custodianId() == id ? new Payer(id, asset.reconciledEpoch, false) : null);
     }
 
@@ -46,7 +48,7 @@ public final class Payers
         rows.removeIf((each) -> payer.id == each.id);
         if (PAYERS_MAX == rows.size())
         {
-            rows.remove(rows.stream().filter(this::isRetired).findFirst().orElseThrow());
+            rows.remove(Lists.all(rows, this::isRetired).get(0));
         }
         rows.add(payer);
     }
@@ -59,7 +61,7 @@ public final class Payers
     /** Whether the custodian can be replaced once more before the replaced ones have reconciled. */
     public boolean hasRoomForChange()
     {
-        return rows.stream().filter(Payer::isAwaited).count() < PAYERS_MAX / 2;
+        return Lists.all(rows, Payer::isAwaited).size() < PAYERS_MAX / 2;
     }
 
     public boolean contains(final int id)
@@ -88,7 +90,7 @@ public final class Payers
     /** Whether withdrawals wait for a custodian. */
     public boolean awaitsCustodian(final int epoch)
     {
-        return awaitsPresentCustodian(epoch) || rows.stream().anyMatch(Payer::isAwaited);
+        return awaitsPresentCustodian(epoch) || !Lists.all(rows, Payer::isAwaited).isEmpty();
     }
 
     private boolean awaitsPresentCustodian(final int epoch)
@@ -112,7 +114,7 @@ public final class Payers
     public void appoint()
     {
         final int id = asset.terms.custodianId();
-        if (FundingTerms.NONE != id && rows.stream().noneMatch((each) -> id == each.id))
+        if (FundingTerms.NONE != id && Lists.all(rows, (each) -> id == each.id).isEmpty())
         {
             put(new Payer(id, 0, false));
         }

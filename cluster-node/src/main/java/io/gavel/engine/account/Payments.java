@@ -2,6 +2,7 @@ package io.gavel.engine.account;
 
 import io.gavel.engine.Ints;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.Lists;
 import io.gavel.engine.SaltedHash;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
@@ -72,7 +73,7 @@ public final class Payments
     /** The oldest of {@link #deposits}; null where there is none. */
     public Payment deposit(final int assetId, final String reference)
     {
-        return deposits(assetId, reference).stream().findFirst().orElse(null);
+        return Lists.first(deposits(assetId, reference), (each) -> true, null);
     }
 
     /** An asset's deposits with a reference, oldest first. Each of its custodians may have one. */
@@ -89,10 +90,11 @@ public final class Payments
      */
     public Payment withdrawal(final int participantId, final String clientId)
     {
-        return find(hash(clientId, salts.applyAsLong(participantId)),
+        final List<Payment> found = find(hash(clientId, salts.applyAsLong(participantId)),
             (each) -> !each.isDeposit() && each.instruction().participantId() == participantId &&
-            each.instruction().clientId().equals(clientId))
-            .stream().reduce((older, newer) -> newer.isTakenOrPaid() ? newer : older).orElse(null);
+            each.instruction().clientId().equals(clientId));
+
+        return found.isEmpty() ? null : Lists.last(found, Payment::isTakenOrPaid, found.get(0));
     }
 
     private List<Payment> find(final long hash, final Predicate<Payment> isWanted)

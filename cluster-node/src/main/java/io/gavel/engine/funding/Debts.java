@@ -1,5 +1,6 @@
 package io.gavel.engine.funding;
 
+import io.gavel.engine.Ints;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Debtors;
@@ -9,8 +10,9 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.venue.Feature;
 import io.gavel.venue.ShardMap;
+import org.agrona.collections.IntArrayList;
 
-import java.util.stream.IntStream;
+import java.util.List;
 
 import static io.gavel.schema.RejectReason.NONE;
 
@@ -47,12 +49,12 @@ public final class Debts
     void collect(final int accountId, final int assetId)
     {
         collectFrom(accountId, assetId);
-        accountsOfOwner(accountId).forEach((id) -> collectFrom(id, assetId));
+        accountsOfOwner(accountId).forEachInt((id) -> collectFrom(id, assetId));
     }
 
-    private IntStream accountsOfOwner(final int accountId)
+    private IntArrayList accountsOfOwner(final int accountId)
     {
-        return venue.participants().get(accounts.participantId(accountId)).accountIds().intStream();
+        return venue.participants().get(accounts.participantId(accountId)).accountIds();
     }
 
     private void collectFrom(final int accountId, final int assetId)
@@ -119,13 +121,17 @@ public final class Debts
     private void settle(final int accountId, final int assetId)
     {
         final boolean isOfTrader = venue.behaviour().has(Feature.TRADER_DEBTS);
-        final int[] ids = isOfTrader ? accountsOfOwner(accountId).toArray() : new int[]{accountId};
-        final long owedMinor = IntStream.of(ids).mapToLong((id) -> debtMinor(id, assetId)).sum();
-        final long leftMinor =
-            Math.max(0, owedMinor - IntStream.of(ids).mapToLong((id) -> availableMinor(id, assetId)).sum());
+        long owedMinor = 0;
+        long freeMinor = 0;
+        for (final int id : isOfTrader ? accountsOfOwner(accountId) : List.of(accountId))
+        {
+            owedMinor += debtMinor(id, assetId);
+            freeMinor += availableMinor(id, assetId);
+        }
+        final long leftMinor = Math.max(0, owedMinor - freeMinor);
         // Whoever pays in and then settles finds the debt paid already, and that is no failure.
-        final boolean mayHavePaid = isOfTrader && IntStream.range(0, ShardMap.SHARDS_MAX)
-            .anyMatch((shardId) -> Ledger.NIL != accounts.funds().find(accountId, assetId, shardId));
+        final boolean mayHavePaid = isOfTrader && 0 != Ints.all(0, ShardMap.SHARDS_MAX,
+            (shardId) -> Ledger.NIL != accounts.funds().find(accountId, assetId, shardId)).length;
         final RejectReason reason =
             0 == owedMinor ? (mayHavePaid ? NONE : RejectReason.ALREADY_SO) :
             leftMinor == owedMinor || leftMinor > 0 && context.mayAskForFunds() ?

@@ -1,5 +1,6 @@
 package io.gavel.engine.funding;
 
+import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
@@ -10,6 +11,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReportDepositDecoder;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -74,13 +76,14 @@ public final class DepositCommands
         // What staff has booked for no custodian may be in any custodian's list.
         final Predicate<Payment> isOwn = (each) -> !bookings.arePaymentsOwned() || payerId == each.custodianId() ||
             !bookings.isCustodian(each.custodianId());
-        final List<Payment> named = bookings.namesakesOf(command.assetId()).stream()
-            .flatMap((id) -> venue.custody().payments().deposits(id, command.reference()).stream()).toList();
+        final List<Payment> named = new ArrayList<>();
+        bookings.namesakesOf(command.assetId())
+            .forEach((id) -> named.addAll(venue.custody().payments().deposits(id, command.reference())));
+        final List<Payment> same = Lists.all(named, (each) -> isSame(command, each));
+        final Payment clashing =
+            Lists.first(named, isOwn.and((each) -> command.assetId() == each.instruction().assetId()), null);
 
-        return named.stream().filter(isOwn).filter((each) -> isSame(command, each)).findFirst()
-            .or(() -> named.stream().filter((each) -> isForAnybody && isSame(command, each)).findFirst())
-            .or(() -> named.stream().filter(isOwn)
-            .filter((each) -> command.assetId() == each.instruction().assetId()).findFirst()).orElse(null);
+        return Lists.first(same, isOwn, isForAnybody && !same.isEmpty() ? same.get(0) : clashing);
     }
 
     private boolean isSame(final ReportDepositDecoder command, final Payment deposit)

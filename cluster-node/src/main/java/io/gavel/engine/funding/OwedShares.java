@@ -12,7 +12,6 @@ import io.gavel.venue.Feature;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.stream.IntStream;
 
 import static io.gavel.schema.RejectReason.NONE;
 
@@ -64,8 +63,12 @@ public final class OwedShares
             return RejectReason.TOO_MANY;
         }
         final long owedMinor = accounts.funds().debtMinorIn(terms.assetId());
-        final long cashMinor = IntStream.of(ids).mapToObj((id) -> cashMinor(terms, id))
-            .reduce(BigDecimal.ZERO, BigDecimal::add).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact();
+        BigDecimal cash = BigDecimal.ZERO;
+        for (final int accountId : ids)
+        {
+            cash = cash.add(cashMinor(terms, accountId));
+        }
+        final long cashMinor = cash.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact();
 
         return fits(terms.assetId(), Math.max(owedMinor, terms.quantity(owedMinor, RoundingMode.DOWN))) &&
             fits(terms.cashAssetId(), cashMinor) ? NONE : RejectReason.BALANCE_OVERFLOW;
@@ -114,6 +117,9 @@ public final class OwedShares
     /** Pays debts with the shares that were freed while an action kept them from moving. */
     public void onEnd(final int assetId)
     {
-        IntStream.of(debtors(assetId)).forEach((accountId) -> bookings.debts.collect(accountId, assetId));
+        for (final int accountId : debtors(assetId))
+        {
+            bookings.debts.collect(accountId, assetId);
+        }
     }
 }

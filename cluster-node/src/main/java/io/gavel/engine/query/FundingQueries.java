@@ -1,5 +1,6 @@
 package io.gavel.engine.query;
 
+import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
@@ -91,9 +92,8 @@ final class FundingQueries
     // The asker's own, else the newest. A custodian must not take another's for a deposit that it has reported.
     private Payment deposit(final int assetId, final String reference)
     {
-        return custody.payments().deposits(assetId, reference).stream()
-            .filter((each) -> isShown(each, Role.CUSTODIAN == venue.participants().get(each.custodianId()).role()))
-            .reduce((older, newer) -> newer).orElse(null);
+        return Lists.last(custody.payments().deposits(assetId, reference),
+            (each) -> isShown(each, Role.CUSTODIAN == venue.participants().get(each.custodianId()).role()), null);
     }
 
     private boolean isShown(final Payment payment, final boolean isOnlyForItsCustodian)
