@@ -102,7 +102,8 @@ public final class FundingDesk
     /**
      * The same calls, where {@link #reportDeposit} and {@link #restate} book a payment only at its place among the
      * corporate actions. One that the venue does not know is rejected as {@code NOT_RECONCILED} while an action before
-     * it is missing, and as {@code CORPORATE_ACTION_MISSED} after a later one.
+     * it is missing, and as {@code CORPORATE_ACTION_MISSED} after a later one. After a restore, an open
+     * payment waits for a missing action too, also with {@link #complete}.
      *
      * @param version {@link FundedAsset#assetVersion()} when the payment was made; 0 for not given.
      */
@@ -292,7 +293,7 @@ public final class FundingDesk
     private CommandFuture<AdminReport> report(final long paymentId, final PaymentStatus status, final String reference)
     {
         return client.submit(message(new ReportWithdrawalEncoder()).paymentId(paymentId).status(status)
-            .reference(reference).why(why), null);
+            .reference(reference).assetVersion(assetVersion).why(why), null);
     }
 
     /**

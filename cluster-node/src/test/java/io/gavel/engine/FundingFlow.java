@@ -325,7 +325,8 @@ final class FundingFlow
             final PaymentStatus status = 0 == dice(3) ? PaymentStatus.get((short)(5 + dice(4))) :
                 found.isUntaken() ? PaymentStatus.TAKEN : PaymentStatus.COMPLETED;
             send(custodian(found.instruction().assetId()), begin(new ReportWithdrawalEncoder()).paymentId(paymentId)
-                .status(status).reference(0 == dice(8) ? "" : "p" + dice(2)).why(encoder.why));
+                .status(status).reference(0 == dice(8) ? "" : "p" + dice(2)).assetVersion(assetVersion())
+                .why(encoder.why));
             note(custody().payments().get(paymentId));
         }
     }

@@ -421,6 +421,10 @@ final class FundingModel
         needsOutcome(status, command.reference());
         rule(TAKEN != status || !hasDebtor(row.holding), ACCOUNT_NOT_VERIFIED);
         rule(TAKEN != row.status || isOperator() || row.takerId == sender.participantId(), WRONG_PAYMENT_STATUS);
+        if (COMPLETED == status && COMPLETED != row.status && mayRepeatActions(row.holding.assetId))
+        {
+            needsActionsUpTo(row.holding.assetId, command.assetVersion());
+        }
         if (TAKEN == status && TAKEN == row.status && row.takerId == sender.participantId())
         {
             needsReconciled(row.holding.assetId);

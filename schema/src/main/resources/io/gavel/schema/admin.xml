@@ -494,6 +494,7 @@
         <field name="status" id="3" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED"/>
         <field name="reference" id="4" type="Reference" description="the custodian&apos;s own, which COMPLETED needs"/>
         <field name="why" id="5" type="Why"/>
+        <field name="assetVersion" id="6" type="int32" sinceVersion="13" description="for COMPLETED: as the funding terms gave it when the payment was made; 0 for not given"/>
     </sbe:message>
 
     <sbe:message name="RestateWithdrawal" id="63" sinceVersion="11" description="After a restore: a withdrawal that the custodian has taken, as its own list has it; safe to repeat; resultId the paymentId">

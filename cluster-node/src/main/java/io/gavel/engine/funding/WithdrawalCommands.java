@@ -234,6 +234,7 @@ public final class WithdrawalCommands
             TAKEN == status ? checkTake(found) :
             status == found.status() ? checkRepeat(found, command.reference()) :
             isTakenByAnother(found) ? WRONG_PAYMENT_STATUS :
+            COMPLETED == status && bookings.awaitsAction(found, command.assetVersion()) ? NOT_RECONCILED :
             TAKEN == found.status() ? checkFee(found.instruction(), status) :
             FAILED != status || REQUESTED != found.status() ? WRONG_PAYMENT_STATUS :
             bookings.isUnreconciled(found.instruction().assetId()) ? NOT_RECONCILED : NONE;
