@@ -103,7 +103,15 @@ public final class Custody
 
     public CompletableFuture<Payment> complete(final int custodianId, final long paymentId, final String reference)
     {
-        return funding.change(custodianId, null, null, (desk, none) -> desk.complete(paymentId, reference));
+        return complete(custodianId, paymentId, reference, 0);
+    }
+
+    /** The same with the asset's version at the time of the payment; 0 for none. */
+    public CompletableFuture<Payment> complete(
+        final int custodianId, final long paymentId, final String reference, final int assetVersion)
+    {
+        return funding.change(custodianId, null, null,
+            (desk, none) -> desk.atAssetVersion(assetVersion).complete(paymentId, reference));
     }
 
     /** The reference may be null. */

@@ -28,7 +28,7 @@ record CustodianRoutes(TradingService service)
     private static final String WITHDRAWAL = ROOT + "/withdrawals/{paymentId}";
     private static final String FILTERS = "kind asset cursor";
 
-    record WithdrawalOutcome(String reference)
+    record WithdrawalOutcome(String reference, Integer assetVersion)
     {
     }
 
@@ -50,10 +50,8 @@ record CustodianRoutes(TradingService service)
             payment(call -> service.funding().payment(call.participantId(), call.paymentId())));
         routes.add(POST, ROOT + "/deposits", TRADE, "", payment(this::reportDeposit));
         routes.add(POST, WITHDRAWAL + "/take", TRADE, "", payment(this::take));
-        routes.add(POST, WITHDRAWAL + "/complete", TRADE, "", payment(call ->
-            custody().complete(call.participantId(), call.paymentId(), required("reference", reference(call)))));
-        routes.add(POST, WITHDRAWAL + "/fail", TRADE, "",
-            payment(call -> custody().fail(call.participantId(), call.paymentId(), reference(call))));
+        routes.add(POST, WITHDRAWAL + "/complete", TRADE, "", payment(this::complete));
+        routes.add(POST, WITHDRAWAL + "/fail", TRADE, "", payment(this::fail));
         routes.add(POST, WITHDRAWAL + "/restate", TRADE, "", payment(this::restate));
         routes.add(POST, ROOT + "/reconciliations", TRADE, "", this::endReconciliation);
     }
@@ -77,9 +75,23 @@ record CustodianRoutes(TradingService service)
         return kind == null ? null : PaymentKind.valueOf(oneOf("kind", kind, "DEPOSIT", "WITHDRAWAL"));
     }
 
-    private static String reference(final Call call)
+    private static WithdrawalOutcome outcome(final Call call)
     {
-        return Requests.isBlank(call.body()) ? null : call.body(WithdrawalOutcome.class).reference;
+        return Requests.isBlank(call.body()) ? new WithdrawalOutcome(null, null) : call.body(WithdrawalOutcome.class);
+    }
+
+    private CompletableFuture<Payment> complete(final Call call)
+    {
+        final WithdrawalOutcome told = outcome(call);
+        return explainingVersion(custody().complete(call.participantId(), call.paymentId(),
+            required("reference", told.reference), told.assetVersion == null ? 0 : told.assetVersion));
+    }
+
+    private CompletableFuture<Payment> fail(final Call call)
+    {
+        final WithdrawalOutcome told = outcome(call);
+        ApiException.check(told.assetVersion == null, "assetVersion: leave it out, as a failure moves no money");
+        return custody().fail(call.participantId(), call.paymentId(), told.reference);
     }
 
     private CompletableFuture<Payment> reportDeposit(final Call call)

@@ -60,9 +60,13 @@ class ReconciliationTest
                 new FundingTerms("USD", nextId, BigDecimal.ONE, BigDecimal.ONE, null, null, Duration.ZERO, null)));
             assertEquals("USD", bank.done("GET /v1/custodian/assets").body().findValue("asset").asText());
             final int epoch = bank.done("GET /v1/custodian/assets").body().findValue("unreconciledEpoch").asInt();
-            final Answer restated = bank.done("POST /v1/custodian/withdrawals/" + id + "/restate {`accountId`:" +
-                trader.accountId() + ",`asset`:`USD`,`amount`:100,`fee`:1,`address`:`token-1`,`clientId`:`a`," +
-                "`status`:`COMPLETED`,`reference`:`out-1`,`assetVersion`:1}");
+            final String step = "POST /v1/custodian/withdrawals/" + id;
+            final String restate = step + "/restate {`accountId`:" + trader.accountId() +
+                ",`asset`:`USD`,`amount`:100,`fee`:1,`address`:`token-1`,`clientId`:`a`,`assetVersion`:1,";
+            bank.done(restate + "`status`:`TAKEN`}");
+            bank.refused(422, "NOT_RECONCILED", step + "/complete {`reference`:`out-1`,`assetVersion`:2}");
+            bank.refused(400, "INVALID_PARAMETER", step + "/fail {`assetVersion`:1}");
+            final Answer restated = bank.done(restate + "`status`:`COMPLETED`,`reference`:`out-1`}");
             bank.done("POST /v1/custodian/reconciliations {`asset`:`USD`,`epoch`:" + epoch + "}");
             TradedVenue.done(venue.funding().forCustodian(nextId).endReconciliation("USD", epoch));
             awaitWithdrawals(alice, "RECONCILING");
