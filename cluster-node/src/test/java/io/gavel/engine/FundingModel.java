@@ -507,9 +507,7 @@ final class FundingModel
         }
         final Row lost = new Row(holding, command.amountMinor(), command.feeMinor(), command.clientId(),
             new Place(owner(holding), holding.assetId, command.address(), command.tag()));
-        final Row repeat = withdrawal(lost.place.ownerId, lost.name);
-        final boolean endsRepeat = null != repeat && UNTAKEN.contains(repeat.status) && FAILED != status &&
-            repeat.holding.equals(holding) && repeat.amount == lost.amount;
+        final Row repeat = FAILED == status ? null : repeatOf(lost);
         rule(venue.lineage().events().isLost(id), UNKNOWN_PAYMENT);
         lost.isCounted = !RELEASED.contains(status);
         needsActionsUpTo(holding.assetId, command.assetVersion());
@@ -520,15 +518,10 @@ final class FundingModel
                 CorporateActionType.SPLIT == each.type && each.assetId == holding.assetId), CORPORATE_ACTION_MISSED);
             needsRoomOnceReconciled(lost);
         }
-        final long freed = endsRepeat ? Math.max(0, repeat.amount + repeat.fee - debt(holding)) : 0;
-        final Runnable expectSuspension = takeFrom(holding, lost.isCounted ? lost.amount + lost.fee - freed : 0);
+        final Runnable expectSuspension = takeFrom(holding, lost.isCounted ? lost.amount + lost.fee : 0, repeat);
 
         return (result) ->
         {
-            if (endsRepeat)
-            {
-                repeat.status = DECLINED;
-            }
             advance(make(lost, id), status, payer(holding.assetId, namedId), reference);
             lost.epoch = -1;
             expectSuspension.run();
@@ -569,7 +562,7 @@ final class FundingModel
             return (result) -> advance(known, status, payerId, reference);
         }
         rule(!known.isBeforeSplit, CORPORATE_ACTION_MISSED);
-        final Runnable expectSuspension = takeFrom(known.holding, known.amount + known.fee);
+        final Runnable expectSuspension = takeFrom(known.holding, known.amount + known.fee, repeatOf(known));
 
         return (result) ->
         {
@@ -636,6 +629,26 @@ final class FundingModel
         };
     }
 
+    private Row repeatOf(final Row first)
+    {
+        final Row repeat = withdrawal(first.place.ownerId, first.name);
+        return null != repeat && UNTAKEN.contains(repeat.status) && repeat.holding.equals(first.holding) &&
+            repeat.amount == first.amount ? repeat : null;
+    }
+
+    // The trader's repeat, if there is one, is declined first.
+    private Runnable takeFrom(final Holding holding, final long amount, final Row repeat)
+    {
+        final long freed = null == repeat ? 0 : Math.max(0, repeat.amount + repeat.fee - debt(holding));
+        final Runnable expectSuspension = takeFrom(holding, amount - freed);
+
+        return null == repeat ? expectSuspension : () ->
+        {
+            repeat.status = DECLINED;
+            expectSuspension.run();
+        };
+    }
+
     // What is not available is lent. Gives the check of what that does to the account.
     private Runnable takeFrom(final Holding holding, final long amount)
     {
@@ -666,7 +679,8 @@ final class FundingModel
         final int payerId = payer(holding.assetId, namedId);
         final Predicate<Row> isNamed =
             (each) -> null == each.place && each.holding.assetId == holding.assetId && each.name.equals(reference);
-        final Predicate<Row> isOwn = (each) -> each.takerId == payerId || !isCustodian(each.takerId);
+        final Predicate<Row> isOwn =
+            (each) -> each.takerId == payerId || !payersEpochs.containsKey(new Payer(holding.assetId, each.takerId));
         final Predicate<Row> isSame = (each) -> each.holding.equals(holding) && each.amount == command.amountMinor();
         final Row known = Stream.of(isOwn.and(isSame), isSame.and((each) -> isOperator() && namedId <= 0), isOwn)
             .map((fits) -> find(isNamed.and(fits))).filter(Objects::nonNull).findFirst().orElse(null);

@@ -62,6 +62,12 @@ public final class Custody
         return null == asset(assetId) ? FundingTerms.NONE : asset(assetId).terms.custodianId();
     }
 
+    /** Whether a deposit is that of its asset's present custodian, or of one that {@link Payers} remembers. */
+    public boolean isOfKnownCustodian(final Payment deposit)
+    {
+        return asset(deposit.instruction().assetId()).payers.contains(deposit.custodianId());
+    }
+
     public Payments payments()
     {
         return payments;

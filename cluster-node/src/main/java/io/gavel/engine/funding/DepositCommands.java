@@ -73,9 +73,10 @@ public final class DepositCommands
     {
         final int payerId = bookings.payerId(command.assetId(), command.custodianId());
         final boolean isForAnybody = !bookings.isOfCustodian() && Bookings.given(command.custodianId()) <= 0;
-        // What staff has booked for no custodian may be in any custodian's list.
+        // What staff has booked for no custodian may be in any custodian's list. So may the deposits of one that was
+        // replaced under the earlier rules, by which its successor took its references over.
         final Predicate<Payment> isOwn = (each) -> !bookings.arePaymentsOwned() || payerId == each.custodianId() ||
-            !bookings.isCustodian(each.custodianId());
+            !venue.custody().isOfKnownCustodian(each);
         final List<Payment> named = new ArrayList<>();
         bookings.namesakesOf(command.assetId())
             .forEach((id) -> named.addAll(venue.custody().payments().deposits(id, command.reference())));

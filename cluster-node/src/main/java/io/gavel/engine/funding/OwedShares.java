@@ -9,6 +9,7 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.shard.FundsMoves;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;
+import org.agrona.collections.IntHashSet;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -90,7 +91,8 @@ public final class OwedShares
     public void onBegin(final Terms terms)
     {
         final int assetId = terms.assetId();
-        for (final int accountId : debtors(assetId))
+        final int[] ids = debtors(assetId);
+        for (final int accountId : ids)
         {
             final long cashMinor = cashMinor(terms, accountId).longValueExact();
             final long owedMinor = accounts.funds().debtMinor(accountId, assetId);
@@ -109,17 +111,30 @@ public final class OwedShares
             {
                 bookings.lend(accountId, terms.cashAssetId(), cashMinor);
                 bookings.transfer(accountId, terms.payerAccountId(), terms.cashAssetId(), cashMinor);
-                bookings.debts.collect(accountId, terms.cashAssetId());
             }
+        }
+        if (terms.paysCash())
+        {
+            collect(ids, terms.cashAssetId());
         }
     }
 
     /** Pays debts with the shares that were freed while an action kept them from moving. */
     public void onEnd(final int assetId)
     {
-        for (final int accountId : debtors(assetId))
+        collect(debtors(assetId), assetId);
+    }
+
+    // Once for each trader, as that visits all of his accounts.
+    private void collect(final int[] accountIds, final int assetId)
+    {
+        final IntHashSet traders = new IntHashSet();
+        for (final int accountId : accountIds)
         {
-            bookings.debts.collect(accountId, assetId);
+            if (traders.add(accounts.participantId(accountId)))
+            {
+                bookings.debts.collect(accountId, assetId);
+            }
         }
     }
 }

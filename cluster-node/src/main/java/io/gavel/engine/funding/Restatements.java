@@ -174,6 +174,7 @@ public final class Restatements
             COMPLETED == status ? WithdrawalCommands.checkRepeat(known, outcome.reference) : WRONG_PAYMENT_STATUS;
         if (context.answer(known.paymentId(), reason) && isTakenAfterAll)
         {
+            declineRepeatOf(known.instruction());
             charge(bookings.change(known, status, outcome.payerId, outcome.reference));
         }
     }
@@ -206,16 +207,25 @@ public final class Restatements
         {
             return;
         }
-        if (null != repeat && repeat.isUntaken() && FAILED != outcome.status &&
-            repeat.instruction().moves(accountId, lost.assetId(), lost.amountMinor()))
+        if (FAILED != outcome.status)
         {
-            // The trader has asked again for what was paid or declined already.
-            withdrawals.advance(repeat, DECLINED, FundingTerms.NONE, "");
+            declineRepeatOf(lost);
         }
         final Payment restated = bookings.add(paymentId, lost, outcome.status, outcome.payerId, outcome.reference);
         if (outcome.takesMoney())
         {
             charge(restated);
+        }
+    }
+
+    // The trader may have asked again for what was paid or declined already.
+    private void declineRepeatOf(final Payment.Instruction first)
+    {
+        final Payment repeat = custody.payments().withdrawal(first.participantId(), first.clientId());
+        if (null != repeat && repeat.isUntaken() &&
+            repeat.instruction().moves(first.accountId(), first.assetId(), first.amountMinor()))
+        {
+            withdrawals.advance(repeat, DECLINED, FundingTerms.NONE, "");
         }
     }
 

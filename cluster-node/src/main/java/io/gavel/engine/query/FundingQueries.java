@@ -93,7 +93,7 @@ final class FundingQueries
     private Payment deposit(final int assetId, final String reference)
     {
         return Lists.last(custody.payments().deposits(assetId, reference),
-            (each) -> isShown(each, Role.CUSTODIAN == venue.participants().get(each.custodianId()).role()), null);
+            (each) -> isShown(each, custody.isOfKnownCustodian(each)), null);
     }
 
     private boolean isShown(final Payment payment, final boolean isOnlyForItsCustodian)
