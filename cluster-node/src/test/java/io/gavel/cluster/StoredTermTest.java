@@ -221,7 +221,9 @@ class StoredTermTest
         try
         {
             peer.announce(oldTermId, logEnd, oldTermId + 5, logEnd);
-            await().atMost(BOUND).until(() -> cluster.status(node).contains("takes no part in a new term"));
+            // The failed sync, the refused term and the next election's sync. Either of the last two may come last.
+            await().atMost(BOUND).until(() -> cluster.statusLong(node, "errors") >= 3);
+            assertTrue(cluster.status(node).contains("cannot be synced to its disk"));
             assertEquals(oldTermId, lastStoredTermId(), "as a follower");
             awaitState("CANVASS");
 
