@@ -16,6 +16,8 @@ final class OutageRetries
     private static final int SECONDS_MAX = 60;
     /** Aeron ends a process that finds that it did nothing for so long. */
     private static final int FATAL_SECONDS = 10;
+    /** Such a node gives its parts 10 s to close, and only then ends its process. */
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(13);
 
     private OutageRetries()
     {
@@ -64,7 +66,7 @@ final class OutageRetries
         stage.faultEnds("SIGCONT of the nodes " + paused);
         for (final int node : paused)
         {
-            if (seconds >= FATAL_SECONDS - 1 && stage.hasEndedWithin(node, Duration.ofSeconds(FATAL_SECONDS)))
+            if (seconds >= FATAL_SECONDS - 1 && stage.hasEndedWithin(node, END_TIMEOUT))
             {
                 stage.startNode(node);
             }
