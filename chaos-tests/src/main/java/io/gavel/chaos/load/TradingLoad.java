@@ -327,6 +327,12 @@ public final class TradingLoad implements AutoCloseable
         }
     }
 
+    /** Moves no cash between the shards until {@link #trade()} is called again. The brokers go on. */
+    public void stopSweepingCash() throws InterruptedException
+    {
+        sweeper.rest();
+    }
+
     /** No more commands; waits until every one that was sent is answered: false where some have no answer. */
     public boolean rest(final Duration timeout) throws InterruptedException
     {

@@ -97,6 +97,7 @@ class EveryDrillTest
         @Override
         public void testFailed(final ExtensionContext drill, final Throwable cause)
         {
+            System.out.println("drill: " + cause);
             print(drill, "FAILED");
         }
 

@@ -5,10 +5,13 @@ import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.chaos.upgrade.Build;
+import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.Shares;
 
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * A venue under load gets this build and a second shard, and one of its shares moves there. One broker keeps its SDK
@@ -49,9 +52,15 @@ public final class ShardSplit
         }
         steps.reconnectBrokers();
 
+        // Cash that left before the first courier has started would not come back in time for an order.
+        stage.load().stopSweepingCash();
         stage.fault("a second shard is added");
         stage.venue().addShard();
         stage.awaitNewAnswer();
+        final Path courierLog = stage.venue().couriers().get(0).log();
+        steps.await("the courier to serve",
+            () -> UncheckedIo.call(() -> Files.readString(courierLog)).contains("courier serving"));
+        stage.load().trade();
         steps.spread();
 
         final BigDecimal before = shares(stage);
