@@ -27,7 +27,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -45,7 +44,6 @@ import java.util.TreeSet;
 final class NaiveBooks
 {
     private static final int TICK_DECIMALS = 12;
-    private static final int DAY_SECONDS = 86_400;
 
     /** By asset id, as they are at the end. */
     final Map<Integer, String> symbols = new HashMap<>();
@@ -62,7 +60,6 @@ final class NaiveBooks
     private final List<Line> lines = new ArrayList<>();
     private long feeAccountId;
     private ZoneId zone = ZoneOffset.UTC;
-    private int rollSecond;
     private Instant now;
     private Action action;
     private Change change;
@@ -169,12 +166,11 @@ final class NaiveBooks
         return BigDecimal.valueOf(minor, decimals.get(assetId));
     }
 
-    /** Moves the time to an event's, and gives its date. */
+    /** Moves the time to an event's, and gives its calendar date in the venue's zone. */
     private LocalDate at(final long timeNs)
     {
         now = Instant.EPOCH.plusNanos(timeNs);
-        return LocalDateTime.ofInstant(now, zone)
-            .plusSeconds(rollSecond < DAY_SECONDS / 2 ? -rollSecond : DAY_SECONDS - rollSecond).toLocalDate();
+        return LocalDate.ofInstant(now, zone);
     }
 
     private void post(final long accountId, final int assetId, final String kind, final Trade trade,
@@ -187,7 +183,6 @@ final class NaiveBooks
     private void onRoll(final DayRollSetDecoder set)
     {
         zone = set.secondOfDay() < 0 ? ZoneOffset.UTC : ZoneId.of(set.zone());
-        rollSecond = Math.max(0, set.secondOfDay());
     }
 
     private void onInstrument(final InstrumentAddedDecoder added)
