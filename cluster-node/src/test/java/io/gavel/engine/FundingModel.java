@@ -718,6 +718,10 @@ final class FundingModel
             assertEquals(result, (null == known ? make(row, result) : row).id);
             row.status = status;
             row.reference = reference;
+            if (null == known && namedId > 0)
+            {
+                payersEpochs.putIfAbsent(new Payer(holding.assetId, namedId), 0);
+            }
             row.takerId = null == known ? payerId : row.takerId;
             moves.put(holding, delta);
             movedByCustodians.add(moved(row, delta > 0, Math.abs(delta)));

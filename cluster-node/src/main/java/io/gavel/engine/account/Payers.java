@@ -120,6 +120,15 @@ public final class Payers
         }
     }
 
+    /** Staff has booked a deposit of a custodian whose time in office a restore may have lost. */
+    public void remember(final int id)
+    {
+        if (!contains(id))
+        {
+            put(new Payer(id, 0, false));
+        }
+    }
+
     /** One of them has told all that its list has. Withdrawals go on if they waited for nobody else. */
     public void onReconciled(final int id, final int epoch)
     {

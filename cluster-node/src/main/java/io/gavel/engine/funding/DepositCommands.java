@@ -52,6 +52,10 @@ public final class DepositCommands
             return;
         }
         final int accountId = (int)command.accountId();
+        if (null == known && command.custodianId() > 0)
+        {
+            venue.custody().asset(command.assetId()).payers.remember(command.custodianId());
+        }
         final Payment deposit = null != known ?
             bookings.change(known, status,
             bookings.arePaymentsOwned() ? known.custodianId() : context.participantId(), known.reference()) :
