@@ -48,19 +48,19 @@
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
-    <asm.version>9.9.1</asm.version>
-    <netty.version>4.2.16.Final</netty.version>
+    <asm.version>9.11.1</asm.version>
+    <netty.version>4.2.22.Final</netty.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
     <chronicle-core.version>2026.3</chronicle-core.version>
     <slf4j.version>2.0.17</slf4j.version>
     <nassau.version>1.0.0</nassau.version>
     <juncture.version>1.0.0</juncture.version>
-    <jackson.version>2.18.3</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <javalin.version>7.3.0</javalin.version>
     <!-- The one that Javalin brings. -->
     <jetty.version>12.1.15</jetty.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <micrometer.version>1.17.2</micrometer.version>
