@@ -63,7 +63,7 @@ public final class ReportedLedger implements AutoCloseable
         for (final JsonNode row : new ObjectMapper().readTree(text(kind, query, Format.JSON)).get("rows"))
         {
             final Map<String, String> cells = new LinkedHashMap<>();
-            row.fields().forEachRemaining(cell -> cells.put(cell.getKey(), cell.getValue().asText("")));
+            row.properties().forEach(cell -> cells.put(cell.getKey(), cell.getValue().asText("")));
             rows.add(cells);
         }
         return rows;

@@ -8,6 +8,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.sandbox.Sandbox;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,8 +61,10 @@ final class RoutedVenue implements AutoCloseable
 
     private long status(final String field) throws IOException
     {
-        return new ObjectMapper()
-            .readTree(marketData.resolve("/v1/status").toURL()).required(field).asLong();
+        try (InputStream status = marketData.resolve("/v1/status").toURL().openStream())
+        {
+            return new ObjectMapper().readTree(status).required(field).asLong();
+        }
     }
 
     void stopMarketData()

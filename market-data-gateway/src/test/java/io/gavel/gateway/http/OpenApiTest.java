@@ -44,7 +44,7 @@ class OpenApiTest
         document = GatewayRig.parse(new String(
             OpenApiTest.class.getResourceAsStream("/openapi.json").readAllBytes(), "UTF-8"));
         final Set<String> documented = new TreeSet<>();
-        document.get("paths").fields().forEachRemaining((path) -> path.getValue().fieldNames()
+        document.get("paths").properties().forEach((path) -> path.getValue().fieldNames()
             .forEachRemaining((method) -> documented.add(method.toUpperCase() + " " + path.getKey())));
         final Set<String> served = new TreeSet<>();
         try (HttpServer server = new HttpServer("127.0.0.1", 0, new Republisher(), new FeedCounters()))
@@ -83,7 +83,7 @@ class OpenApiTest
 
     private void assertAnswersFit(final GatewayRig rig)
     {
-        document.get("paths").fields().forEachRemaining((path) ->
+        document.get("paths").properties().forEach((path) ->
         {
             if (!path.getValue().has("get"))
             {
