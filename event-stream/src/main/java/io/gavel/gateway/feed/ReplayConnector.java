@@ -18,6 +18,7 @@ import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import io.gavel.venue.PackedEvents;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -47,6 +48,7 @@ final class ReplayConnector
     private static final int RECORDINGS_MAX = 100;
     private static final int SNAPSHOTS_TRIED = 3;
     private static final long PARK_NS = 200_000;
+    private static final long PARK_MAX_NS = 4_000_000;
 
     private final Aeron aeron;
     private final ArchiveCredentials credentials;
@@ -78,6 +80,8 @@ final class ReplayConnector
             .aeron(aeron)
             .ownsAeronClient(false)
             .messageTimeoutNs(timeoutNs)
+            // Aeron's default spins. When many feeds connect at once, that starves the driver for which they wait.
+            .idleStrategy(new BackoffIdleStrategy(0, 0, PARK_NS, PARK_MAX_NS))
             .credentialsSupplier(credentials)
             .controlRequestChannel("aeron:udp?endpoint=" + node.archiveEndpoint())
             .controlResponseChannel("aeron:udp?endpoint=" + localHost(node.host()) + ":0");
@@ -91,7 +95,7 @@ final class ReplayConnector
                 {
                     return archive;
                 }
-                LockSupport.parkNanos(PARK_NS);
+                context.idleStrategy().idle();
             }
             return null;
         }
