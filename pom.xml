@@ -692,6 +692,12 @@
 
   <profiles>
     <profile>
+      <id>shaded</id>
+      <modules>
+        <module>shaded</module>
+      </modules>
+    </profile>
+    <profile>
       <id>jdk-21</id>
       <activation>
         <jdk>[21,)</jdk>

@@ -22,8 +22,16 @@ import io.gavel.client.transport.Message;
 import io.gavel.client.transport.TlsTransport;
 import io.gavel.client.transport.Transport;
 import io.gavel.proof.PasswordLogon;
+import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.ScramSha256;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
+import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -35,12 +43,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import io.gavel.venue.ScramSha256;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** What stands behind a client's calls: takes commands and queries of any thread to the client's thread. */
 final class ClientCore implements ShardCore
@@ -145,6 +147,10 @@ final class ClientCore implements ShardCore
     /** A core over TLS or UDP, as the settings say. */
     static ClientCore of(final ClientSettings settings, final int mtuLength)
     {
+        if (settings.gateways() == null)
+        {
+            AeronNeeds.checkForSdk();
+        }
         final Listeners listeners = new Listeners(settings);
         final SessionJournal journal = openJournal(settings);
         final PasswordLogon logon = new PasswordLogon(settings.participant(), settings.password());

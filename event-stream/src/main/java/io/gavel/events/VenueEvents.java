@@ -7,12 +7,14 @@ import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
 import io.gavel.venue.NamedConsumer;
 import io.gavel.venue.Sleeper;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -26,8 +28,8 @@ public final class VenueEvents implements EventSource, AutoCloseable
 {
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final FeedDriver driver = new FeedDriver(DriverDirectory.create(), "gavel-events");
-    private final Sleeper sleeper = driver.feeds(new Sleeper());
+    private final FeedDriver driver;
+    private final Sleeper sleeper;
     private final List<NamedConsumer> consumers = new CopyOnWriteArrayList<>();
     private final Members members;
     private final ArchiveCredentials credentials;
@@ -47,6 +49,9 @@ public final class VenueEvents implements EventSource, AutoCloseable
     /** Starts a media driver, and connects to nothing yet. */
     public VenueEvents(final Members members, final ArchiveCredentials credentials)
     {
+        AeronNeeds.checkForEvents();
+        driver = new FeedDriver(DriverDirectory.create(), "gavel-events");
+        sleeper = driver.feeds(new Sleeper());
         this.members = members;
         this.credentials = credentials;
         search = new EventSearch(driver.aeron(), members, credentials, ANSWER_TIMEOUT_NS, () -> true);

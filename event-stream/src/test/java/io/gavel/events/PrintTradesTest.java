@@ -59,7 +59,7 @@ class PrintTradesTest
         }
     }
 
-    private static void trade(final TestCluster cluster)
+    static void trade(final TestCluster cluster)
     {
         try (GavelClient admin = connect(cluster, "operator"))
         {

@@ -5,6 +5,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.gavel.packet.Packets;
+import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
 import io.gavel.venue.DriverSignals;
@@ -29,6 +30,7 @@ public final class FeedDriver implements AutoCloseable
     /** Starts both in a directory, which is closed with them. */
     public FeedDriver(final DriverDirectory directory, final String clientName)
     {
+        AeronNeeds.checkForEvents();
         this.directory = directory;
         final MediaDriver.Context context = Packets.ofReader(ReceiveBuffers.widen(new MediaDriver.Context()));
         final Sleeper conductor = new Sleeper();
