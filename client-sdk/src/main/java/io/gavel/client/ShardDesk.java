@@ -43,7 +43,7 @@ public final class ShardDesk
     private final int onBehalfOf;
     private final String why;
 
-    /** What an account owes on a shard since that was restored. */
+    /** What an account owes on a shard. */
     public record Debt(int shardId, long accountId, int assetId, long amountMinor)
     {
     }
@@ -230,12 +230,19 @@ public final class ShardDesk
             .collect(Collectors.toMap(AssetTotal::assetId, (each) -> each, AssetTotal::plus, TreeMap::new)).values()));
     }
 
-    /** The debts on a shard. It reads every total of funds that the shard has. */
+    /** The debts on a shard; before behaviour 13, only those of restores. It reads all its totals of funds. */
     public CompletableFuture<List<Debt>> debts(final int shardId)
+    {
+        return status(shardId).thenCompose((status) -> debts(shardId, !status.debtVersions().isEmpty()));
+    }
+
+    // Shard 0 has the debts of payments in its totals with itself.
+    private CompletableFuture<List<Debt>> debts(final int shardId, final boolean withPayments)
     {
         final List<Debt> debts = new ArrayList<>();
         CompletableFuture<Void> last = completedFuture(null);
-        for (final int id : IntStream.range(0, cores.count()).filter((other) -> other != shardId).toArray())
+        for (final int id : IntStream.range(0, cores.count())
+            .filter((other) -> other != shardId || other == 0 && withPayments).toArray())
         {
             final long[] cursor = {0};
             last = last.thenCompose(

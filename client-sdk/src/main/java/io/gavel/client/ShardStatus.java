@@ -13,10 +13,22 @@ import java.util.List;
  * @param receivedSeqs by shard: up to which of that shard's sendings it has credited all.
  * @param volumeRollNs the log time at which it last added up the volumes for the fee tiers; 0 for never.
  * @param rollsNs      by shard: the same time of that shard's newest volumes that it has whole.
+ * @param debtVersions by shard, with itself: the version of that shard's debts that it has. Empty before behaviour 13.
  */
 public record ShardStatus(int shardId, long venueId, int epoch, long eventSeq, long copyCursor, boolean isRestored,
-    Move move, int strayAssets, List<Long> sentSeqs, List<Long> receivedSeqs, long volumeRollNs, List<Long> rollsNs)
+    Move move, int strayAssets, List<Long> sentSeqs, List<Long> receivedSeqs, long volumeRollNs, List<Long> rollsNs,
+    List<Long> debtVersions)
 {
+    /** Of a venue whose shards don't know each other's debts. */
+    @SuppressWarnings("checkstyle:ParameterNumber")
+    public ShardStatus(final int shardId, final long venueId, final int epoch, final long eventSeq,
+        final long copyCursor, final boolean isRestored, final Move move, final int strayAssets,
+        final List<Long> sentSeqs, final List<Long> receivedSeqs, final long volumeRollNs, final List<Long> rollsNs)
+    {
+        this(shardId, venueId, epoch, eventSeq, copyCursor, isRestored, move, strayAssets, sentSeqs, receivedSeqs,
+            volumeRollNs, rollsNs, List.of());
+    }
+
     /** Of a venue without fee tiers. */
     public ShardStatus(final int shardId, final long venueId, final int epoch, final long eventSeq,
         final long copyCursor, final boolean isRestored, final Move move, final int strayAssets,
@@ -30,6 +42,15 @@ public record ShardStatus(int shardId, long venueId, int epoch, long eventSeq, l
     public boolean lacksVolumesOf(final ShardStatus source)
     {
         return source.shardId < rollsNs.size() && rollsNs.get(source.shardId) < source.volumeRollNs;
+    }
+
+    /** Whether another shard's debts have changed since this one got them. */
+    public boolean lacksDebtsOf(final ShardStatus source)
+    {
+        final int id = source.shardId;
+
+        return id < debtVersions.size() && id < source.debtVersions.size() &&
+            debtVersions.get(id) < source.debtVersions.get(id);
     }
 
     /** @param termsCursor on the target, how much it has of the terms of the instruments. */

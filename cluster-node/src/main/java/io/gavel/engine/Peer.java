@@ -8,6 +8,10 @@ public final class Peer
     public final int firstSlot;
     /** Only shard 0 has any. */
     public final Runs runs = new Runs();
+    /** Empty for the own shard. */
+    public final PeerDebts debts = new PeerDebts();
+    /** Only for the own shard: counts the changes of its debts. */
+    public long debtChanges;
     public String members;
     /** Deliveries of its earlier epochs are refused. */
     public int fencedEpoch;

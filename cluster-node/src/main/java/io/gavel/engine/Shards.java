@@ -178,6 +178,25 @@ public final class Shards
         return length;
     }
 
+    /** Whether another shard may have debts of which this one has not heard, as after its restore. */
+    public boolean awaitsDebts()
+    {
+        for (int id = 0; id < count(); id++)
+        {
+            if (0 != get(id).debts.awaitedVersion && !get(id).isJoining)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public void askForDebtsAgain()
+    {
+        peers.forEach((each) -> each.debts.askAgain());
+    }
+
     public boolean isAnyJoining()
     {
         return isSharded() && get(count() - 1).isJoining;

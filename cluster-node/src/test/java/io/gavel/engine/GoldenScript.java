@@ -278,7 +278,8 @@ public final class GoldenScript implements EngineOutput
             case "groups?" -> encoder.groupQuery((int)number(named, "after", -1));
             case "assets?" -> encoder.assetQuery((int)number(named, "after", 0));
             case "participants?" -> encoder.participantQuery((int)number(named, "after", -1));
-            default -> word.endsWith("Query") ? SchemaMessage.named(word).encode(encoder, 0, named) : -1;
+            default -> word.matches(".*Query|Receive.*|ShardStep") ?
+                SchemaMessage.named(word).encode(encoder, 0, named) : -1;
         };
     }
 

@@ -494,7 +494,8 @@ class ShardReportsTest
             reconcile(broken, snapshots()).lines("participant", "asset", "ours", "theirs", "what", "shard"));
         shards.reconcile();
         assertEquals("", reconcile(joined(), snapshots()).lines(name -> true));
-        assertEquals("DEPOSIT 100000.00\nSELL 100100.00\nRESTORE 100000.00\nDEBT 100100.00\nCLOSING 100100.00\n",
+        assertEquals("DEPOSIT 100000.00\nSELL 100100.00\nRESTORE 100000.00\nDEBT 100100.00\n" +
+            "DEBT_PAID 100000.00\nCLOSING 100000.00\n",
             run(joined(), Kind.STATEMENT, "participant", "bob", "asset", "USD").lines("kind", "balance"));
         assertEquals("-1000000001 DEPOSIT 5\n-1000000001 RESTORE 0\n",
             run(joined(), Kind.STATEMENT, "participant", "(lost)").lines("account", "kind", "balance")

@@ -20,6 +20,8 @@ public enum Feature
     OWNED_PAYMENTS(12),
     /** A debt binds all accounts of its trader, is paid by freed money, and follows corporate actions. */
     TRADER_DEBTS(12),
+    /** A debt binds its trader on all shards, his money on any of them pays it, and the capacity counts it. */
+    SHARED_DEBTS(13),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
     /** Staff can ask what a participant pays, and remove its own rates. */

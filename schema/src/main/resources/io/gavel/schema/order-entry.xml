@@ -655,6 +655,7 @@
             <field name="sentSeq" id="15" type="int64" description="of the last funds sent to that shard"/>
             <field name="receivedSeq" id="16" type="int64" description="up to which all funds from it are credited"/>
             <field name="volumeRollNs" id="18" type="int64" sinceVersion="11" description="of that shard&apos;s volumes, once it has all of them"/>
+            <field name="debtsVersion" id="19" type="int64" sinceVersion="14" description="of that shard&apos;s debts, once it has all of them; in its own row, of its own; -1 before behaviour 13"/>
         </group>
     </sbe:message>
 
@@ -754,6 +755,35 @@
 
     <sbe:message name="FeeTierQuery" id="25" sinceVersion="11" description="Answered by FeeTierReply, for everybody">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+    </sbe:message>
+
+    <sbe:message name="DebtQuery" id="26" sinceVersion="14" description="Asks what traders owe on this shard, and has what they have here pay it; for operators; answered by DebtReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterKey" id="2" type="int64" description="page cursor; 0 first"/>
+    </sbe:message>
+
+    <sbe:message name="ReceiveDebts" id="27" sinceVersion="14" description="Hands a DebtReply to another shard; for operators; answered by ShardResult with the afterKey of the page that it takes next">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="debtsVersion" id="2" type="int64"/>
+        <field name="afterKey" id="3" type="int64"/>
+        <field name="sourceShardId" id="4" type="int32"/>
+        <field name="more" id="5" type="uint8"/>
+        <field name="restored" id="6" type="uint8"/>
+        <group name="debts" id="10" dimensionType="groupSizeEncoding" description="by ascending key">
+            <field name="debtKey" id="11" type="int64" description="the trader&apos;s id in the upper half, and the asset&apos;s in the lower"/>
+            <field name="wantedMinor" id="12" type="int64" description="what another shard is to send for it; may be 0"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="DebtReply" id="89" sinceVersion="14" description="One page of a shard&apos;s debts">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="debtsVersion" id="2" type="int64" description="grows with each change of them, and with each restore"/>
+        <field name="more" id="3" type="uint8" description="1 where another page follows"/>
+        <field name="restored" id="4" type="uint8" description="1 until the shard is reconciled, which may add debts"/>
+        <group name="debts" id="10" dimensionType="groupSizeEncoding" description="by ascending key">
+            <field name="debtKey" id="11" type="int64" description="the trader&apos;s id in the upper half, and the asset&apos;s in the lower"/>
+            <field name="wantedMinor" id="12" type="int64" description="what another shard is to send for it; may be 0"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="VolumeReply" id="84" sinceVersion="11" description="One page of the volumes of 30 days, as of the shard&apos;s last roll">

@@ -458,6 +458,12 @@
         <field name="members" id="13" type="MemberList"/>
         <field name="keptSeq" id="14" type="int64" description="of the MergePoint that began mergedEpoch"/>
         <field name="keptEpoch" id="15" type="int32" description="the same"/>
+        <field name="debtChanges" id="16" type="int64" sinceVersion="14" description="of the own shard"/>
+        <field name="wholeDebtsVersion" id="17" type="int64" sinceVersion="14"/>
+        <field name="awaitedDebtsVersion" id="18" type="int64" sinceVersion="14"/>
+        <field name="firstDebtPageVersion" id="19" type="int64" sinceVersion="14"/>
+        <field name="lastDebtPageVersion" id="20" type="int64" sinceVersion="14"/>
+        <field name="afterDebtKey" id="21" type="int64" sinceVersion="14"/>
     </sbe:message>
 
     <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">
@@ -465,6 +471,14 @@
         <group name="runs" id="2" dimensionType="groupSizeEncoding">
             <field name="firstSeq" id="3" type="int64"/>
             <field name="shift" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotPeerDebts" id="58" sinceVersion="14" description="What traders owe on another shard">
+        <field name="shardId" id="1" type="int32"/>
+        <group name="debts" id="10" dimensionType="groupSizeEncoding" description="by ascending key">
+            <field name="debtKey" id="11" type="int64" description="the trader&apos;s id in the upper half, and the asset&apos;s in the lower"/>
+            <field name="wantedMinor" id="12" type="int64" description="what another shard is to send for it; may be 0"/>
         </group>
     </sbe:message>
 

@@ -35,6 +35,7 @@ final class LedgerModel
     private final PublicBooks books;
     private final Violations violations;
     private long feeAccountId;
+    private long loans;
 
     /** An account's balance of one asset. */
     record Holding(long accountId, int assetId)
@@ -108,6 +109,7 @@ final class LedgerModel
 
     void onDebt(final DebtChangedDecoder event)
     {
+        loans += event.deltaMinor() > 0 ? 1 : 0;
         debts.merge(event.assetId(), event.deltaMinor(), Math::addExact);
         change(event.eventSeq(), new Holding(event.accountId(), event.assetId()), event.deltaMinor(),
             event.balanceMinor());
@@ -135,6 +137,11 @@ final class LedgerModel
     Map<Integer, Long> deposited()
     {
         return deposited;
+    }
+
+    long loans()
+    {
+        return loans;
     }
 
     long debtMinor(final int assetId)

@@ -234,6 +234,12 @@ public final class VenueCheck implements AutoCloseable
         return shards.get(shardId).model.rejections(reason);
     }
 
+    /** How often a shard has made a debt, up to the newest check. */
+    public long loans(final int shardId)
+    {
+        return shards.get(shardId).model.ledger().loans();
+    }
+
     /** By trader of the client gateway: how many orders, trades and cancels it has had up to the newest check. */
     public Map<Integer, Integer> gatewayReportCounts()
     {

@@ -209,6 +209,12 @@ public final class DrillStage
         return venue.check().rejections(shardId, reason);
     }
 
+    /** How often a shard has made a debt, up to the last {@link #checkVenue}. */
+    public long loans(final int shardId)
+    {
+        return venue.check().loans(shardId);
+    }
+
     /** As {@link #checkVenue}; and a client gateway without records has to number all reports as the running one. */
     public void checkBlankGateway() throws Exception
     {

@@ -12,6 +12,7 @@ import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.shard.MergedSequence;
+import io.gavel.engine.account.Accounts;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 
@@ -343,7 +344,7 @@ public final class ShardSimulation
         payments.checkTiersAndTerms(scene.shards);
         awaitDeliveries();
         new ShardModel(scene.shards).checkAccounts();
-        settleDebts();
+        checkDebts();
         writeOffDebts();
         withdrawAll();
         awaitDeliveries();
@@ -355,24 +356,29 @@ public final class ShardSimulation
         scene.shards.forEach(SimulatedShard::compare);
     }
 
-    // A debt stays only where its account has nothing left on any shard.
-    private void settleDebts()
+    // Without staff, a debt stays only where its trader has none of the asset available. All shards know of it.
+    private void checkDebts()
     {
         load.done(load.admin().risk().cancelOrders(GavelOperator.NO_PARTICIPANT, MassCancel.all()));
-        scene.pass(VirtualTime.SECOND);
+        scene.pass(3 * VirtualTime.SECOND);
         for (int id = 0; id < SHARDS; id++)
         {
             for (final ShardDesk.Debt debt : scene.await(load.admin().shards().debts(id), "the debts"))
             {
-                if (ShardLoad.USD == debt.assetId())
-                {
-                    final AdminReport report =
-                        scene.await(load.admin().shards().settleDebt(id, debt.accountId(), "USD"), "a settlement");
-                    require(RejectReason.ALREADY_SO == report.rejectReason() ||
-                        !report.isRejected() && 0 == report.resultId() || 0 == cash(debt.accountId()).signum(),
-                        () -> debt + " is not paid: " + report);
-                }
+                scene.shards.forEach((shard) -> checkDebt(debt, shard));
             }
+        }
+    }
+
+    private static void checkDebt(final ShardDesk.Debt debt, final SimulatedShard shard)
+    {
+        final Accounts accounts = shard.venue().accounts();
+        final int debtorId = (int)debt.accountId();
+        require(accounts.debtors().hasOwnerOf(debtorId), () -> shard + " does not know of " + debt);
+        for (final int id : shard.venue().participants().get(accounts.participantId(debtorId)).accountIds())
+        {
+            require(0 == accounts.balances().available(accounts.balances().find(id, debt.assetId())),
+                () -> debt + " is not paid by account " + id + " on " + shard);
         }
     }
 

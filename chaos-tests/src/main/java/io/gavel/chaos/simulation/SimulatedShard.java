@@ -30,11 +30,11 @@ final class SimulatedShard
 
     private final ShardScene scene;
     private final String name;
-    private final int behaviour;
     private final List<Consumer<Exchange>> log = new ArrayList<>();
     private final Map<Long, ShardLink> sessions = new TreeMap<>();
     private final Leader leader = new Leader();
     private final Replica follower = new Replica();
+    private int behaviour;
     private Exchange engine;
     private Exchange replica;
     private long lastSessionId;
@@ -102,8 +102,8 @@ final class SimulatedShard
         this.scene = scene;
         this.name = name;
         this.behaviour = behaviour;
-        engine = new Exchange(leader, behaviour);
-        replica = new Exchange(follower, behaviour);
+        engine = new Exchange(leader, NodeBuild.newestBehaviour());
+        replica = new Exchange(follower, NodeBuild.newestBehaviour());
         beginTerm(0);
         scene.clusters.put(venueId(), this);
         scene.pass(2 * VirtualTime.MILLISECOND);
@@ -150,7 +150,15 @@ final class SimulatedShard
 
     private void beginTerm(final int restoreCount)
     {
-        append((exchange, nowNs) -> exchange.onNewLeadershipTerm(nowNs, behaviour, restoreCount));
+        final int ofLeader = behaviour;
+        append((exchange, nowNs) -> exchange.onNewLeadershipTerm(nowNs, ofLeader, restoreCount));
+    }
+
+    /** Gets a leader with which the newest behaviour can be activated. */
+    void upgrade()
+    {
+        behaviour = NodeBuild.newestBehaviour();
+        goDown(VirtualTime.MILLISECOND);
     }
 
     private void fireAt(final long timerId, final long deadlineNs, final int ofRestores)
@@ -229,7 +237,7 @@ final class SimulatedShard
     {
         final FrozenSnapshot frozen = new FrozenSnapshot(from.venue());
         from.freezeSnapshot(frozen);
-        engine = new Exchange(leader, behaviour);
+        engine = new Exchange(leader, NodeBuild.newestBehaviour());
         frozen.write(engine::onSnapshotRecord);
         compare();
     }
@@ -254,7 +262,7 @@ final class SimulatedShard
         log.clear();
         log.addAll(kept);
         events.clear();
-        replica = new Exchange(follower, behaviour);
+        replica = new Exchange(follower, NodeBuild.newestBehaviour());
         log.forEach((entry) -> entry.accept(replica));
         load(replica);
         leader.said.reset();

@@ -4,6 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
 import io.gavel.client.query.Query;
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Exchange;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -40,9 +41,14 @@ abstract class TwoShards
         load.connectTraders();
     }
 
+    int behaviour()
+    {
+        return NodeBuild.newestBehaviour();
+    }
+
     final SimulatedShard newCluster()
     {
-        scene.shards.add(new SimulatedShard(scene, "cluster " + scene.shards.size()));
+        scene.shards.add(new SimulatedShard(scene, "cluster " + scene.shards.size(), behaviour()));
 
         return scene.shards.get(scene.shards.size() - 1);
     }

@@ -8,10 +8,13 @@ import io.gavel.schema.AwaitCopiesEncoder;
 import io.gavel.schema.AwaitFundsEncoder;
 import io.gavel.schema.CopyQueryEncoder;
 import io.gavel.schema.CopyReplyDecoder;
+import io.gavel.schema.DebtQueryEncoder;
+import io.gavel.schema.DebtReplyDecoder;
 import io.gavel.schema.FundsQueryEncoder;
 import io.gavel.schema.FundsReplyDecoder;
 import io.gavel.schema.MergePointEncoder;
 import io.gavel.schema.MergeReplyDecoder;
+import io.gavel.schema.ReceiveDebtsEncoder;
 import io.gavel.schema.ReceiveFundsEncoder;
 import io.gavel.schema.ReceiveVolumesEncoder;
 import io.gavel.schema.RequestKeyQueryEncoder;
@@ -108,18 +111,23 @@ public final class ShardQueries
                 final List<Long> sent = new ArrayList<>();
                 final List<Long> received = new ArrayList<>();
                 final List<Long> rollsNs = new ArrayList<>();
+                final List<Long> debtVersions = new ArrayList<>();
                 for (final ShardStatusReplyDecoder.ShardsDecoder row : reply.shards())
                 {
                     sent.add(row.sentSeq());
                     received.add(row.receivedSeq());
                     rollsNs.add(Math.max(0, row.volumeRollNs()));
+                    if (row.debtsVersion() >= 0)
+                    {
+                        debtVersions.add(row.debtsVersion());
+                    }
                 }
 
                 return new ShardStatus(reply.shardId(), reply.venueId(), reply.epoch(), reply.eventSeq(),
                     reply.copyCursor(), reply.restored() != 0, reply.moveId() == 0 ? null :
                     new ShardStatus.Move(reply.moveId(),
                     reply.movingAssetId(), reply.moveSourceId(), reply.moveTargetId(), reply.termsCursor()),
-                    reply.strayAssets(), sent, received, Math.max(0, reply.volumeRollNs()), rollsNs);
+                    reply.strayAssets(), sent, received, Math.max(0, reply.volumeRollNs()), rollsNs, debtVersions);
             });
     }
 
@@ -162,6 +170,34 @@ public final class ShardQueries
                 .fromParticipantId(page.fromParticipantId()).nextParticipantId(page.nextParticipantId());
             final ReceiveVolumesEncoder.VolumesEncoder rows = message.volumesCount(page.minor().size());
             page.minor().forEach((minor) -> rows.next().volumeMinor(minor));
+
+            return message;
+        });
+    }
+
+    public static Query<?, ?, DebtPage> debts(final long afterKey)
+    {
+        return single("the query for the debts",
+            (id) -> message(new DebtQueryEncoder()).correlationId(id).afterKey(afterKey),
+            new DebtReplyDecoder(), (reply) ->
+            {
+                final NavigableMap<Long, Long> rows = new TreeMap<>();
+                reply.debts().forEach((row) -> rows.put(row.debtKey(), row.wantedMinor()));
+
+                return new DebtPage(reply.debtsVersion(), afterKey, reply.more() != 0, reply.restored() != 0, rows);
+            });
+    }
+
+    /** The value is the key behind which the next page has to begin, or 0 after the last page. */
+    public static Query<?, ?, Progress> receive(final int sourceId, final DebtPage page)
+    {
+        return progress("the delivery of debts from shard " + sourceId, (id) ->
+        {
+            final ReceiveDebtsEncoder message = message(new ReceiveDebtsEncoder()).correlationId(id)
+                .sourceShardId(sourceId).debtsVersion(page.version()).afterKey(page.afterKey())
+                .more(flag(page.hasMore())).restored(flag(page.isRestored()));
+            final ReceiveDebtsEncoder.DebtsEncoder rows = message.debtsCount(page.wantedMinor().size());
+            page.wantedMinor().forEach((key, minor) -> rows.next().debtKey(key).wantedMinor(minor));
 
             return message;
         });

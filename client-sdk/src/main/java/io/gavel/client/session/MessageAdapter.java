@@ -214,7 +214,7 @@ public final class MessageAdapter
                 ShardStatusReplyDecoder.TEMPLATE_ID, CopyReplyDecoder.TEMPLATE_ID, ShardResultDecoder.TEMPLATE_ID,
                 FundsReplyDecoder.TEMPLATE_ID, MergeReplyDecoder.TEMPLATE_ID, TotalsReplyDecoder.TEMPLATE_ID,
                 PaymentReplyDecoder.TEMPLATE_ID, FundingTermsReplyDecoder.TEMPLATE_ID, FeeTierReplyDecoder.TEMPLATE_ID,
-                DestinationReplyDecoder.TEMPLATE_ID, VolumeReplyDecoder.TEMPLATE_ID ->
+                DestinationReplyDecoder.TEMPLATE_ID, VolumeReplyDecoder.TEMPLATE_ID, DebtReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);
             default ->
             {

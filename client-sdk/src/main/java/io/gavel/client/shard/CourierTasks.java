@@ -155,8 +155,26 @@ public final class CourierTasks implements Shards.Tasks
                 run("funds from shard " + id + " to shard " + shardId, Math.max(id, shardId),
                     new Carrying(id, shardId)::step);
                 startVolumes(id, shardId);
+                startDebts(id, shardId);
             }
         }
+    }
+
+    // A venue that never had a debt or a restore is spared these tasks.
+    private void startDebts(final int sourceId, final int targetId)
+    {
+        if (lacksDebts(sourceId, targetId))
+        {
+            run("debts from shard " + sourceId + " to shard " + targetId, Math.max(sourceId, targetId),
+                () -> (lacksDebts(sourceId, targetId) ? deliveries.debts(sourceId, targetId) : completedFuture(null))
+                .thenCompose((done) -> links.after(PAUSE)));
+        }
+    }
+
+    private boolean lacksDebts(final int sourceId, final int targetId)
+    {
+        return statuses.containsKey(sourceId) && statuses.containsKey(targetId) &&
+            statuses.get(targetId).lacksDebtsOf(statuses.get(sourceId));
     }
 
     // A venue without fee tiers is spared these tasks.

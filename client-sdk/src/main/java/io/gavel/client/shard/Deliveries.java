@@ -11,6 +11,8 @@ import io.gavel.schema.ShardStepType;
 
 import java.util.concurrent.CompletableFuture;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** Carries what one shard has for another. Each step may be repeated, and any number of callers may take it at once. */
 public final class Deliveries
 {
@@ -58,6 +60,32 @@ public final class Deliveries
     {
         return links.ask(sourceId, ShardQueries.copies(targetId, moveId, cursor, waits))
             .thenCompose((page) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, moveId, cursor)));
+    }
+
+    /** Tells the target of all debts that the source has by now. The target then sends funds for them. */
+    public CompletableFuture<Void> debts(final int sourceId, final int targetId)
+    {
+        // The target comes first, so that a client who may not ask never waits for the source.
+        return links.ask(targetId, ShardQueries.status()).thenCompose((target) ->
+            target.debtVersions().isEmpty() ? completedFuture(null) :
+            links.ask(sourceId, ShardQueries.status()).thenCompose((source) ->
+            target.lacksDebtsOf(source) ? debtPages(source, targetId) : completedFuture(null)));
+    }
+
+    // Another caller may have begun with an older first page. The pages then go once more.
+    private CompletableFuture<Void> debtPages(final ShardStatus source, final int targetId)
+    {
+        final long[] afterKey = {0};
+
+        return Futures.repeat(() -> links.ask(source.shardId(), ShardQueries.debts(afterKey[0]))
+            .thenCompose((page) -> links.ask(targetId, ShardQueries.receive(source.shardId(), page)))
+            .thenCompose((progress) ->
+            {
+                afterKey[0] = progress.value();
+
+                return afterKey[0] != 0 ? completedFuture(true) :
+                    links.ask(targetId, ShardQueries.status()).thenApply((target) -> target.lacksDebtsOf(source));
+            }));
     }
 
     /** As {@link #taken}, for a page of changes. */

@@ -4,6 +4,7 @@ import io.gavel.client.GavelException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.Futures;
+import io.gavel.client.query.Progress;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.ShardStepType;
@@ -40,6 +41,21 @@ public final class Reconciler
     /** Gives the ids of the shards that had been restored. */
     public CompletableFuture<List<Integer>> reconcile()
     {
+        return endRestores().thenCompose((ids) -> links.askAll(ShardQueries::status)
+            .thenCompose(this::collectDebts).thenApply((done) -> ids));
+    }
+
+    // A courier would do this too. But payments wait for it, and the caller is about to list the debts that are left.
+    private CompletableFuture<?> collectDebts(final List<ShardStatus> shards)
+    {
+        final List<ShardStatus> sharing = shards.stream().filter((each) -> !each.debtVersions().isEmpty()).toList();
+
+        return eachPair(sharing, deliveries::debts).thenCompose((told) -> eachPair(sharing, this::deliverFunds))
+            .thenCompose((paid) -> eachPair(sharing, deliveries::debts));
+    }
+
+    private CompletableFuture<List<Integer>> endRestores()
+    {
         return links.askAll(ShardQueries::status).thenCompose((before) ->
         {
             final List<ShardStatus> restored = before.stream().filter(ShardStatus::isRestored).toList();
@@ -52,9 +68,10 @@ public final class Reconciler
                 {
                     requireSameShards(now.size() == before.size() && now.get(0).sentSeqs().size() == now.size());
 
-                    // Receipts first, so that they can pay for the sendings.
+                    // Receipts first, so that they can pay for the sendings. No shard opens before it has the debts.
                     return eachPair(now, this::repeatReceipts)
-                        .thenCompose((done) -> eachPair(now, this::repeatSendings));
+                        .thenCompose((done) -> eachPair(now, this::repeatSendings))
+                        .thenCompose((done) -> eachPair(now, deliveries::debts));
                 })
                 .thenCompose((done) -> Futures.all(restored.stream().map((each) -> links.ask(each.shardId(),
                 ShardQueries.step(ShardStepType.END_RESTORE, each.shardId(), each.epoch()))).toList()))
@@ -145,10 +162,15 @@ public final class Reconciler
             }));
     }
 
-    private CompletableFuture<?> repeatReceipts(final int sourceId, final int targetId)
+    private CompletableFuture<Progress> deliverFunds(final int sourceId, final int targetId)
     {
         return deliveries.fence(sourceId, targetId)
-            .thenCompose((seq) -> deliveries.funds(sourceId, targetId, seq, false))
+            .thenCompose((seq) -> deliveries.funds(sourceId, targetId, seq, false));
+    }
+
+    private CompletableFuture<?> repeatReceipts(final int sourceId, final int targetId)
+    {
+        return deliverFunds(sourceId, targetId)
             .thenApply((progress) -> Deliveries.taken(progress, targetId, "funds from shard " + sourceId));
     }
 

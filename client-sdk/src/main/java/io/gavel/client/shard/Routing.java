@@ -1,6 +1,7 @@
 package io.gavel.client.shard;
 
 import io.gavel.schema.AccountStatus;
+import io.gavel.schema.AdjustBalanceDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
@@ -30,6 +31,9 @@ final class Routing
     /** Of an account that is to be closed; else 0. */
     long closedAccountId;
     boolean cancelsMany;
+    /** Whether a debt may hold it back on a further shard. */
+    boolean mayPayOut;
+    boolean settlesDebt;
     /** What a buy of this price and quantity costs is about what it needs. 0 where the command does not tell. */
     long priceTicks;
     long lots;
@@ -105,6 +109,9 @@ final class Routing
         instrumentId = command.instrumentId(message, body);
         assetId = command.assetId(message, body);
         requestKey = command.requestKey(message, body);
+        settlesDebt = command == AdminCommand.SETTLE_DEBT;
+        mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :
+            settlesDebt || reach == Reach.BY_ASSET;
         if (command == AdminCommand.SET_ACCOUNT_STATUS)
         {
             final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());

@@ -133,6 +133,21 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         return cores.connected().thenCompose((done) -> new Reconciler(cores).reconcile());
     }
 
+    /**
+     * Tells a shard of another's debts, without waiting for a courier. It never fails: where a shard is away or this
+     * client is no operator's, the target goes by what a courier has brought.
+     */
+    CompletableFuture<Void> tellDebts(final int sourceId, final int targetId)
+    {
+        if (sourceId == targetId || !cores.isConnected(sourceId) || !cores.isConnected(targetId))
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        return CompletableFuture.anyOf(new Deliveries(cores).debts(sourceId, targetId), cores.after(WAIT_MAX))
+            .handle((done, refusal) -> null);
+    }
+
     // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.
     private CompletableFuture<Void> awaitCopies()
     {

@@ -233,7 +233,11 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
     {
-        return cores.coreSoon(shardId).thenCompose((core) -> routing.closedAccountId == 0 ? completedFuture(true) :
+        // Only shard 0 makes a new debtor without a restore. A trader can pay nothing out on another.
+        final boolean needsDebts = routing.mayPayOut && onBehalfOf == Message.ONESELF;
+
+        return cores.coreSoon(shardId).thenCompose((core) -> needsDebts ? router.tellDebts(0, shardId) : SENT)
+            .thenCompose((told) -> routing.closedAccountId == 0 ? completedFuture(true) :
             router.reads.account(onBehalfOf, routing.closedAccountId).handle((account, failure) ->
             failure == null ? completedFuture(account.balances().isEmpty()) :
             Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(true) :
@@ -256,7 +260,16 @@ final class Trip<T extends Report> implements Lanes.Step
         return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
             .thenCompose((report) -> routing.reach == Reach.COPIED && !report.isRejected() ?
             router.copied.ask().handle((done, failure) -> report) : completedFuture(report))
+            .thenCompose((report) -> routing.settlesDebt ?
+            tellOthersOfDebts(shardId).thenApply((told) -> report) : completedFuture(report))
             .thenCompose((report) -> placed(shardId, report));
+    }
+
+    // Who has ended a debt may pay out with his next command.
+    private CompletableFuture<?> tellOthersOfDebts(final int shardId)
+    {
+        return CompletableFuture.allOf(
+            cores.filled().mapToObj((id) -> router.tellDebts(shardId, id)).toArray(CompletableFuture[]::new));
     }
 
     @SuppressWarnings("unchecked")

@@ -1,23 +1,29 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.Ints;
+import io.gavel.engine.SortedKeys;
 import org.agrona.collections.Int2IntCounterMap;
-import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntArrayQueue;
+import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Finds the accounts that have debts, by trader. It follows from {@link Funds}, and is in no snapshot. */
+import java.util.Arrays;
+
+/** Finds debts by trader. It follows from {@link Funds} and from the other shards' debts, and is in no snapshot. */
 public final class Debtors
 {
     private static final int ALL_TRADERS = -1;
 
     private final Accounts accounts;
     // By trader and asset, and once more under ALL_TRADERS. Each list ascends, and none is empty.
-    private final Long2ObjectHashMap<IntArrayList> accountIds = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<SortedKeys> accountIds = new Long2ObjectHashMap<>();
+    // The traders' keys of that map.
+    private final SortedKeys keys = new SortedKeys();
+    // By the same keys as that map: how many debts the other shards have.
+    private final Long2LongCounterMap elsewhere = new Long2LongCounterMap(0);
     private final Int2IntCounterMap debtsByTrader = new Int2IntCounterMap(0);
     // Rows of the ledger. Invariant: empty between two inputs of the engine.
     private final IntArrayQueue freedRows = new IntArrayQueue(Ledger.NIL);
-    private boolean isAny;
+    private int count;
 
     Debtors(final Accounts accounts, final Funds funds)
     {
@@ -29,40 +35,72 @@ public final class Debtors
     private void set(final int accountId, final int assetId, final boolean owes)
     {
         final int traderId = accounts.participantId(accountId);
-        debtsByTrader.addAndGet(traderId, list(Ledger.key(traderId, assetId), accountId, owes));
+        final long key = Ledger.key(traderId, assetId);
+        add(traderId, list(key, accountId, owes));
         list(Ledger.key(ALL_TRADERS, assetId), accountId, owes);
-        isAny = !accountIds.isEmpty();
+        keys.set(key, accountIds.containsKey(key));
+    }
+
+    /** Counts a debt of another shard in, by 1, or out, by -1. */
+    public void addElsewhere(final long key, final int delta)
+    {
+        elsewhere.addAndGet(key, delta);
+        elsewhere.addAndGet(Ledger.key(ALL_TRADERS, assetOf(key)), delta);
+        add(traderOf(key), delta);
+    }
+
+    private void add(final int traderId, final int delta)
+    {
+        debtsByTrader.addAndGet(traderId, delta);
+        count += delta;
+    }
+
+    public static int traderOf(final long key)
+    {
+        return (int)(key >> Integer.SIZE);
+    }
+
+    public static int assetOf(final long key)
+    {
+        return (int)key;
+    }
+
+    /** Each trader and asset with a debt on this shard, to read only. */
+    public SortedKeys keys()
+    {
+        return keys;
+    }
+
+    /** The debts of all shards. */
+    public int count()
+    {
+        return count;
+    }
+
+    public boolean isOwedElsewhere(final int assetId)
+    {
+        return elsewhere.containsKey(Ledger.key(ALL_TRADERS, assetId));
     }
 
     // Gives by how much the list has grown.
     private int list(final long key, final int accountId, final boolean owes)
     {
-        final IntArrayList ids = accountIds.computeIfAbsent(key, (absent) -> new IntArrayList());
-        final int before = ids.size();
-        final int at = Ints.countUpTo(before, ids::getInt, accountId - 1L);
-        final boolean isListed = at < before && accountId == ids.getInt(at);
-        if (owes && !isListed)
-        {
-            ids.addInt(at, accountId);
-        }
-        else if (!owes && isListed)
-        {
-            ids.removeAt(at);
-        }
-        if (ids.isEmpty())
+        final SortedKeys ids = accountIds.computeIfAbsent(key, (absent) -> new SortedKeys());
+        final int growth = ids.set(accountId, owes);
+        if (0 == ids.count())
         {
             accountIds.remove(key);
         }
 
-        return ids.size() - before;
+        return growth;
     }
 
     boolean isAny()
     {
-        return isAny;
+        return 0 != count;
     }
 
-    /** Whether the trader who has this account has a debt on this shard, in any account and asset. */
+    /** Whether the trader who has this account has a debt, in any account and asset and on any shard. */
     public boolean hasOwnerOf(final int accountId)
     {
         return 0 != debtsByTrader.get(accounts.participantId(accountId));
@@ -71,9 +109,11 @@ public final class Debtors
     /** A trader's accounts that owe an asset, ascending. */
     public int[] accountsOf(final int traderId, final int assetId)
     {
-        final IntArrayList ids = accountIds.get(Ledger.key(traderId, assetId));
+        final SortedKeys ids = accountIds.get(Ledger.key(traderId, assetId));
+        final int[] all = new int[null == ids ? 0 : ids.count()];
+        Arrays.setAll(all, (i) -> (int)ids.at(i));
 
-        return null == ids ? new int[0] : ids.toIntArray();
+        return all;
     }
 
     /** All accounts that owe an asset, ascending. */
@@ -83,9 +123,10 @@ public final class Debtors
     }
 
     /** Notes that more of a balance is available, if its trader owes that asset. */
-    void onFreed(final int row, final int accountId, final int assetId)
+    public void onFreed(final int row, final int accountId, final int assetId)
     {
-        if (accountIds.containsKey(Ledger.key(accounts.participantId(accountId), assetId)))
+        final long key = Ledger.key(accounts.participantId(accountId), assetId);
+        if (accountIds.containsKey(key) || elsewhere.containsKey(key))
         {
             freedRows.addInt(row);
         }

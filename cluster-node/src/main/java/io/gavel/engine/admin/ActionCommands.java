@@ -231,7 +231,7 @@ final class ActionCommands
             !venue.accounts().exists(payerId) && (pays || 0 != payerId) ? UNKNOWN_ACCOUNT :
             !pays ? NONE :
             AccountStatus.CLOSED == venue.accounts().status((int)payerId) ? ACCOUNT_CLOSED :
-            context.isHeldBackByDebt((int)payerId) ? RejectReason.INSUFFICIENT_BALANCE :
+            context.isHeldBackByDebt((int)payerId) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
             0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkMeans(terms);
     }
 

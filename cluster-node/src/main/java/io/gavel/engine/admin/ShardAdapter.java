@@ -29,7 +29,8 @@ public final class ShardAdapter
 
     public static boolean takes(final int templateId)
     {
-        return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID;
+        return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID ||
+            DebtQueryDecoder.TEMPLATE_ID == templateId || ReceiveDebtsDecoder.TEMPLATE_ID == templateId;
     }
 
     /** A message that was found whole, of a session that is open. */

@@ -8,6 +8,7 @@ import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.SnapshotCapacityDecoder;
 import io.gavel.schema.SnapshotCapacityEncoder;
+import io.gavel.venue.Feature;
 
 /**
  * The memory that the state may take, and what it takes. Both are replicated state, and never read from a heap. Most
@@ -168,8 +169,9 @@ public final class Capacity
         note(Table.EXPOSURES, liveExposures * Table.EXPOSURE_BYTES, peakExposures * Table.EXPOSURE_BYTES);
         note(Table.CL_ORD_IDS, olderIdBytes + venue.participants().idBlocks().bytes(),
             olderIdBytes + venue.participants().idBlocks().peakBytes());
+        final long debts = venue.behaviour().has(Feature.SHARED_DEBTS) ? venue.accounts().debtors().count() : 0;
         note(Table.BALANCES, (long)venue.accounts().balances().rowCount() * Table.BALANCE_BYTES +
-            (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES, 0);
+            (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES + debts * Table.DEBT_BYTES, 0);
         note(Table.CONNECTIONS, connections * Table.CONNECTION_BYTES, 0);
         note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
         isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));

@@ -131,10 +131,17 @@ public final class CommandContext
         return venue.accounts().exists(accountId) && participantId == venue.accounts().participantId((int)accountId);
     }
 
-    /** Whether a debt of its trader's keeps all that an account has in the venue, and with that trader. */
+    /** Whether a debt of its trader's keeps all that an account has in the venue, or may do so. */
     public boolean isHeldBackByDebt(final int accountId)
     {
-        return venue.behaviour().has(Feature.TRADER_DEBTS) && venue.accounts().debtors().hasOwnerOf(accountId);
+        return venue.behaviour().has(Feature.TRADER_DEBTS) &&
+            (venue.accounts().debtors().hasOwnerOf(accountId) || venue.shards().awaitsDebts());
+    }
+
+    /** The reason for a command that {@link #isHeldBackByDebt}: the usual one, unless the debts are not known yet. */
+    public RejectReason heldBack(final RejectReason usual)
+    {
+        return venue.shards().awaitsDebts() ? RejectReason.SHARD_NOT_READY : usual;
     }
 
     /** Whether a credit would only pay an account's debt. A closed account takes that much. */

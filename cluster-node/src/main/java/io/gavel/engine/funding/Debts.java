@@ -6,6 +6,7 @@ import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.shard.FundsMoves;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.venue.Feature;
@@ -25,6 +26,7 @@ public final class Debts
     private final Debtors debtors;
     private final Ledger ledger;
     private final Bookings bookings;
+    private final FundsMoves moves;
 
     Debts(final CommandContext context, final Bookings bookings)
     {
@@ -34,9 +36,10 @@ public final class Debts
         accounts = venue.accounts();
         debtors = accounts.debtors();
         ledger = accounts.balances();
+        moves = new FundsMoves(venue, context.events);
     }
 
-    /** Pays debts with what the last command or timer has freed. Emits Transferred and DebtChanged. */
+    /** Pays debts with what the last command or timer has freed. Emits Transferred, DebtChanged and FundsSent. */
     public void collectFreed()
     {
         for (int row = debtors.pollFreed(); Ledger.NIL != row; row = debtors.pollFreed())
@@ -71,6 +74,7 @@ public final class Debts
                 Math.min(debtMinor(debtorId, assetId), availableMinor(accountId, assetId)));
             bookings.settle(debtorId, assetId);
         }
+        moves.sendForDebts(accountId, assetId);
     }
 
     private RejectReason checkMovable(final int assetId)
@@ -149,7 +153,7 @@ public final class Debts
         final RejectReason reason =
             !accounts.exists(payerId) ? RejectReason.UNKNOWN_ACCOUNT :
             0 == owedMinor ? RejectReason.ALREADY_SO :
-            context.isHeldBackByDebt((int)payerId) ? RejectReason.INSUFFICIENT_BALANCE :
+            context.isHeldBackByDebt((int)payerId) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
             owedMinor > availableMinor((int)payerId, assetId) ? context.lacks((int)payerId, assetId) : NONE;
         if (context.answer(0, reason))
         {

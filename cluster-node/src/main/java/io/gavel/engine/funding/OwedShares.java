@@ -52,6 +52,11 @@ public final class OwedShares
      */
     public RejectReason check(final Terms terms, final int rowsKeptFree)
     {
+        // A debt on another shard would miss the action, and so would the shares that are on their way to pay it.
+        if (accounts.debtors().isOwedElsewhere(terms.assetId()))
+        {
+            return RejectReason.ACTION_UNDER_WAY;
+        }
         final int[] ids = debtors(terms.assetId());
         if (0 == ids.length)
         {
@@ -123,6 +128,7 @@ public final class OwedShares
     public void onEnd(final int assetId)
     {
         collect(debtors(assetId), assetId);
+        venue.shards().askForDebtsAgain();
     }
 
     // Once for each trader, as that visits all of his accounts.

@@ -123,7 +123,7 @@ public final class WithdrawalCommands
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :
-            context.isHeldBackByDebt(wanted.accountId()) ? RejectReason.INSUFFICIENT_BALANCE :
+            context.isHeldBackByDebt(wanted.accountId()) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
             wanted.withFeeMinor() > freeMinor ? context.lacks(wanted.accountId(), wanted.assetId()) :
             bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
@@ -268,7 +268,8 @@ public final class WithdrawalCommands
         final Payment.Instruction instruction = withdrawal.instruction();
         // Released custodians know this reason as "don't pay, and try again later".
         final RejectReason debt =
-            context.isHeldBackByDebt(instruction.accountId()) ? RejectReason.ACCOUNT_NOT_VERIFIED : NONE;
+            context.isHeldBackByDebt(instruction.accountId()) ?
+                context.heldBack(RejectReason.ACCOUNT_NOT_VERIFIED) : NONE;
         if (TAKEN == withdrawal.status() && withdrawal.custodianId() == context.participantId())
         {
             return bookings.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : debt;

@@ -163,6 +163,7 @@ public final class InboundMessage
         return switch (form.templateId)
         {
             case ReceiveFundsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveFundsDecoder.RowsDecoder.sbeBlockLength());
+            case ReceiveDebtsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveDebtsDecoder.DebtsDecoder.sbeBlockLength());
             case ReceiveVolumesDecoder.TEMPLATE_ID ->
                 groupEnd(at, 0, ReceiveVolumesDecoder.VolumesDecoder.sbeBlockLength());
             default -> at;

@@ -38,7 +38,7 @@ final class MessageForm
             new ShardMapQueryDecoder(), new ShardStatusQueryDecoder(), new CopyQueryDecoder(), new ApplyCopiesDecoder(),
             new AwaitCopiesDecoder(), new ShardStepDecoder(), new SendFundsDecoder(), new AwaitFundsDecoder(),
             new FundsQueryDecoder(), new ReceiveFundsDecoder(), new MergePointDecoder(), new TotalsQueryDecoder(),
-            new RequestKeyQueryDecoder());
+            new RequestKeyQueryDecoder(), new DebtQueryDecoder(), new ReceiveDebtsDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new VolumeQueryDecoder(), new ReceiveVolumesDecoder(), new PaymentQueryDecoder(),
             new FundingTermsQueryDecoder(), new DestinationQueryDecoder(), new FeeTierQueryDecoder());

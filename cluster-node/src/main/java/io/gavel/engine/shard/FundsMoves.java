@@ -1,5 +1,6 @@
 package io.gavel.engine.shard;
 
+import io.gavel.engine.PeerDebts;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
@@ -81,6 +82,26 @@ public final class FundsMoves
         return amountMinor;
     }
 
+    /**
+     * Sends what a balance has available to the shards on which its trader owes that asset. It stays in its account,
+     * so a sending too many costs him nothing. Emits FundsSent.
+     */
+    public void sendForDebts(final int accountId, final int assetId)
+    {
+        final long key = Ledger.key(venue.accounts().participantId(accountId), assetId);
+        for (int shardId = 0; shardId < shards.count(); shardId++)
+        {
+            final PeerDebts debts = shards.get(shardId).debts;
+            final long wantedMinor = debts.wantedMinor.getOrDefault(key, 0L);
+            final long amountMinor = Math.min(wantedMinor, ledger.available(ledger.find(accountId, assetId)));
+            if (amountMinor > 0 && hasRoomFor(accountId, assetId, shardId))
+            {
+                debts.wantedMinor.put(key, wantedMinor - amountMinor);
+                debit(accountId, assetId, shardId, amountMinor);
+            }
+        }
+    }
+
     private void debit(final int accountId, final int assetId, final int targetId, final long amountMinor)
     {
         final int balance = ledger.obtain(accountId, assetId);
@@ -156,6 +177,7 @@ public final class FundsMoves
             final int balance = ledger.obtain(funds.owner(row), funds.assetId(row));
             ledger.adjust(balance, deltaMinor);
             funds.addDebt(row, deltaMinor);
+            SharedDebts.onChange(venue);
             events.begin(new DebtChangedEncoder()).accountId(funds.owner(row)).deltaMinor(deltaMinor)
                 .balanceMinor(ledger.balance(balance)).assetId(funds.assetId(row));
         }

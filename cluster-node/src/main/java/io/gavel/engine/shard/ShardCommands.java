@@ -387,6 +387,8 @@ public final class ShardCommands
         if (shards.isRestored())
         {
             shards.restored(false);
+            SharedDebts.onChange(venue);
+            shards.askForDebtsAgain();
             tellMap();
         }
     }

@@ -2,6 +2,7 @@ package io.gavel.engine.shard;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Peer;
+import io.gavel.engine.PeerDebts;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
@@ -16,8 +17,10 @@ import io.gavel.schema.ApplyCopiesDecoder;
 import io.gavel.schema.AwaitCopiesDecoder;
 import io.gavel.schema.AwaitFundsDecoder;
 import io.gavel.schema.CopyQueryDecoder;
+import io.gavel.schema.DebtQueryDecoder;
 import io.gavel.schema.FundsQueryDecoder;
 import io.gavel.schema.MergePointDecoder;
+import io.gavel.schema.ReceiveDebtsDecoder;
 import io.gavel.schema.ReceiveFundsDecoder;
 import io.gavel.schema.ReceiveVolumesDecoder;
 import io.gavel.schema.RejectReason;
@@ -31,6 +34,7 @@ import io.gavel.schema.ShardStepDecoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.schema.TotalsQueryDecoder;
 import io.gavel.schema.VolumeQueryDecoder;
+import io.gavel.venue.Feature;
 import io.gavel.venue.FundsTotal;
 
 import java.util.Arrays;
@@ -55,6 +59,7 @@ public final class ShardMessages
     private final ShardCommands commands;
     private final ShardReplies replies;
     private final FundsMoves moves;
+    private final SharedDebts debts;
     private final Merges merges;
     private final CopyPages pages;
     private final Waiters waiters = new Waiters();
@@ -74,6 +79,7 @@ public final class ShardMessages
         shards = venue.shards();
         replies = new ShardReplies(venue, output);
         moves = new FundsMoves(venue, events);
+        debts = new SharedDebts(venue);
         merges = new Merges(venue, events);
         pages = new CopyPages(venue);
     }
@@ -123,7 +129,7 @@ public final class ShardMessages
             case ShardStatusQueryDecoder.TEMPLATE_ID ->
             {
                 noteCourier(false);
-                replies.status(asker, moves);
+                replies.status(asker, moves, debts);
             }
             case TotalsQueryDecoder.TEMPLATE_ID ->
                 replies.totals(asker, frame.decode(new TotalsQueryDecoder()).afterAssetId());
@@ -161,6 +167,8 @@ public final class ShardMessages
             case FundsQueryDecoder.TEMPLATE_ID -> onFundsQuery(frame.decode(new FundsQueryDecoder()));
             case ReceiveFundsDecoder.TEMPLATE_ID -> onReceiveFunds(frame.decode(new ReceiveFundsDecoder()));
             case ReceiveVolumesDecoder.TEMPLATE_ID -> onReceiveVolumes(frame.decode(new ReceiveVolumesDecoder()));
+            case DebtQueryDecoder.TEMPLATE_ID -> onDebtQuery(frame.decode(new DebtQueryDecoder()));
+            case ReceiveDebtsDecoder.TEMPLATE_ID -> onReceiveDebts(frame.decode(new ReceiveDebtsDecoder()));
             default -> onMergePoint(frame.decode(new MergePointDecoder()));
         };
     }
@@ -253,12 +261,16 @@ public final class ShardMessages
     }
 
     // The first message of a shard's new epoch fences its earlier ones, whose sendings were numbered otherwise.
-    private static boolean admits(final Peer source, final int epoch)
+    private boolean admits(final Peer source, final int epoch)
     {
         if (epoch > source.fencedEpoch)
         {
             source.fencedEpoch = epoch;
             source.receivedSeq = 0;
+            if (venue.behaviour().has(Feature.SHARED_DEBTS))
+            {
+                source.debts.await(PeerDebts.firstVersionOf(epoch));
+            }
         }
 
         return epoch == source.fencedEpoch;
@@ -365,7 +377,10 @@ public final class ShardMessages
 
     private RejectReason onFundsQuery(final FundsQueryDecoder query)
     {
-        if (!shards.isOther(query.shardId()))
+        // The rows of shard 0 with itself have the debts of payments.
+        final boolean isForOwnRows = 0 != query.all() && 0 == query.shardId() && shards.isSharded() &&
+            venue.behaviour().has(Feature.SHARED_DEBTS);
+        if (!shards.isOther(query.shardId()) && !isForOwnRows)
         {
             return INVALID_SHARD;
         }
@@ -438,6 +453,28 @@ public final class ShardMessages
             TradedVolumes.NO_MORE == message.nextParticipantId()), NONE);
 
         return NONE;
+    }
+
+    private RejectReason onDebtQuery(final DebtQueryDecoder query)
+    {
+        if (shards.ownId >= shards.count())
+        {
+            return INVALID_SHARD;
+        }
+        replies.send(asker, debts.page(query.afterKey()));
+
+        return NONE;
+    }
+
+    private RejectReason onReceiveDebts(final ReceiveDebtsDecoder page)
+    {
+        final RejectReason reason = shards.isOther(page.sourceShardId()) ? debts.receive(page, sender) : INVALID_SHARD;
+        if (NONE == reason)
+        {
+            replies.result(asker, shards.get(page.sourceShardId()).debts.afterKey, NONE);
+        }
+
+        return reason;
     }
 
     private RejectReason onMergePoint(final MergePointDecoder point)

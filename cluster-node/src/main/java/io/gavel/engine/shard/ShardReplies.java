@@ -19,6 +19,7 @@ import io.gavel.schema.ShardResultEncoder;
 import io.gavel.schema.ShardStatusReplyEncoder;
 import io.gavel.schema.TotalsReplyEncoder;
 import io.gavel.schema.VolumeReplyEncoder;
+import io.gavel.venue.Feature;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.nio.ByteOrder;
@@ -52,7 +53,7 @@ final class ShardReplies
         funds = venue.accounts().funds();
     }
 
-    private void send(final Asker asker, final MessageEncoderFlyweight reply)
+    void send(final Asker asker, final MessageEncoderFlyweight reply)
     {
         reply.buffer().putLong(reply.offset(), asker.correlationId, ByteOrder.LITTLE_ENDIAN);
         output.onSessionMessage(asker.sessionId, reply.buffer(), 0, reply.limit());
@@ -100,7 +101,7 @@ final class ShardReplies
         return ROWS_MAX == ids.length ? ids[ROWS_MAX - 1] : 0;
     }
 
-    void status(final Asker asker, final FundsMoves moves)
+    void status(final Asker asker, final FundsMoves moves, final SharedDebts debts)
     {
         final TradedVolumes volumes = venue.fees().tiers().volumes();
         final ShardStatusReplyEncoder reply = Commands.begin(new ShardStatusReplyEncoder())
@@ -114,7 +115,8 @@ final class ShardReplies
         for (int id = 0; id < shards.count(); id++)
         {
             rows.next().sentSeq(shards.get(id).sentSeq).receivedSeq(shards.get(id).receivedSeq)
-                .volumeRollNs(volumes.others[id].wholeRollNs);
+                .volumeRollNs(volumes.others[id].wholeRollNs)
+                .debtsVersion(venue.behaviour().has(Feature.SHARED_DEBTS) ? debts.version(id) : -1);
         }
         send(asker, reply);
     }

@@ -34,7 +34,7 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotOutcomesDecoder.TEMPLATE_ID, SnapshotReportsDecoder.TEMPLATE_ID,
                 SnapshotSessionDecoder.TEMPLATE_ID, SnapshotTraderTimerDecoder.TEMPLATE_ID,
                 SnapshotCapacityDecoder.TEMPLATE_ID, SnapshotShardsDecoder.TEMPLATE_ID,
-                SnapshotShardDecoder.TEMPLATE_ID,
+                SnapshotShardDecoder.TEMPLATE_ID, SnapshotPeerDebtsDecoder.TEMPLATE_ID,
                 SnapshotRunsDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }

@@ -1,8 +1,10 @@
 package io.gavel.engine.snapshot;
 
 import io.gavel.engine.Peer;
+import io.gavel.engine.PeerDebts;
 import io.gavel.engine.Runs;
 import io.gavel.engine.Shards;
+import io.gavel.engine.SortedKeys;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.schema.SnapshotCopyDecoder;
@@ -10,6 +12,8 @@ import io.gavel.schema.SnapshotCopyEncoder;
 import io.gavel.schema.SnapshotFundsDecoder;
 import io.gavel.schema.SnapshotHomesDecoder;
 import io.gavel.schema.SnapshotHomesEncoder;
+import io.gavel.schema.SnapshotPeerDebtsDecoder;
+import io.gavel.schema.SnapshotPeerDebtsEncoder;
 import io.gavel.schema.SnapshotRunsDecoder;
 import io.gavel.schema.SnapshotRunsEncoder;
 import io.gavel.schema.SnapshotShardDecoder;
@@ -69,7 +73,14 @@ final class ShardRecords
             .members(peer.members).firstSlot(peer.firstSlot).fencedEpoch(peer.fencedEpoch).sentSeq(peer.sentSeq)
             .receivedSeq(peer.receivedSeq).joining(RecordWriter.flag(peer.isJoining)).filledAtCopy(peer.filledAtCopy)
             .confirmedCopies(peer.confirmedCopies).mergedSeq(peer.mergedSeq).mergedEpoch(peer.mergedEpoch)
-            .exactFromSeq(peer.runs.exactFromSeq).keptSeq(peer.keptSeq).keptEpoch(peer.keptEpoch));
+            .exactFromSeq(peer.runs.exactFromSeq).keptSeq(peer.keptSeq).keptEpoch(peer.keptEpoch)
+            .debtChanges(peer.debtChanges).wholeDebtsVersion(peer.debts.wholeVersion)
+            .awaitedDebtsVersion(peer.debts.awaitedVersion).firstDebtPageVersion(peer.debts.firstPageVersion)
+            .lastDebtPageVersion(peer.debts.lastPageVersion).afterDebtKey(peer.debts.afterKey));
+        final SortedKeys keys = peer.debts.keys;
+        writer.writeRows(new SnapshotPeerDebtsEncoder(),
+            (record, count) -> record.shardId(peer.shardId).debtsCount(count), keys.count(),
+            (rows, i) -> rows.next().debtKey(keys.at(i)).wantedMinor(peer.debts.wantedMinor.get(keys.at(i))));
         writer.writeRows(new SnapshotRunsEncoder(), (record, count) -> record.shardId(peer.shardId).runsCount(count),
             peer.runs.count(), (rows, i) -> rows.next().firstSeq(peer.runs.firstSeq(i)).shift(peer.runs.offset(i)));
     }
@@ -102,6 +113,25 @@ final class ShardRecords
         peer.keptSeq = from.keptSeq();
         peer.keptEpoch = from.keptEpoch();
         peer.runs.exactFromSeq = from.exactFromSeq();
+        if (from.actingVersion() >= SnapshotShardDecoder.debtChangesSinceVersion())
+        {
+            peer.debtChanges = from.debtChanges();
+            peer.debts.wholeVersion = from.wholeDebtsVersion();
+            peer.debts.awaitedVersion = from.awaitedDebtsVersion();
+            peer.debts.firstPageVersion = from.firstDebtPageVersion();
+            peer.debts.lastPageVersion = from.lastDebtPageVersion();
+            peer.debts.afterKey = from.afterDebtKey();
+        }
+    }
+
+    void load(final SnapshotPeerDebtsDecoder from)
+    {
+        final PeerDebts debts = shards.get(from.shardId()).debts;
+        for (final SnapshotPeerDebtsDecoder.DebtsDecoder row : from.debts())
+        {
+            debts.wantedMinor.put(row.debtKey(), row.wantedMinor());
+            venue.accounts().debtors().addElsewhere(row.debtKey(), debts.keys.set(row.debtKey(), true));
+        }
     }
 
     void load(final SnapshotRunsDecoder from)

@@ -96,7 +96,7 @@ final class ShardRestore
         stage.load().trade();
         stage.awaitNewAnswer();
         stage.load().awaitAnswersOfEach(ANSWERS);
-        final JsonNode debts = reconcile(shardId);
+        reconcile(shardId);
         stage.check(VenueOptions.await(stage.load().operator().shard(shardId).assets()).stream()
             .anyMatch(each -> each.symbol().equals(asset)),
             "shard " + shardId + " has not got back the asset " + asset);
@@ -105,16 +105,12 @@ final class ShardRestore
         trade(clients);
         RestoreWithGateways.checkVoided(stage, losers, voidedBefore);
         steps.awaitFundsBothWays();
-        stage.checkVenue("shard " + shardId + " is reconciled, and has debts");
+        stage.checkVenue("shard " + shardId + " is reconciled");
         stage.check(stage.rejections(shardId, RejectReason.SHARD_NOT_READY) > 0,
             "shard " + shardId + " refused no order before it was reconciled");
-        for (final JsonNode debt : debts)
-        {
-            steps.command(
-                "shard", "settle", debt.path("accountId").asText(), debt.path("asset").asText(), "--why", "drill");
-        }
+        stage.check(stage.loans(shardId) > 0, "reconciling shard " + shardId + " has made no debt");
         final List<ShardDesk.Debt> left = VenueOptions.await(steps.desk().debts(shardId));
-        stage.check(left.isEmpty(), "expected all debts to be settled, actual " + left);
+        stage.check(left.isEmpty(), "expected all debts to be paid without staff, actual " + left);
     }
 
     // On a connection that ends before the restore takes its answer back.
@@ -149,12 +145,11 @@ final class ShardRestore
         steps.awaitNodes(shard);
     }
 
-    private JsonNode reconcile(final int shardId) throws IOException
+    private void reconcile(final int shardId) throws IOException
     {
         final JsonNode result = steps.command("shard", "reconcile");
-        stage.check(result.path("reconciled").toString().equals("[" + shardId + "]") && !result.path("debts").isEmpty(),
-            "expected shard " + shardId + " to be reconciled with a debt, actual " + result);
+        stage.check(result.path("reconciled").toString().equals("[" + shardId + "]"),
+            "expected shard " + shardId + " to be reconciled, actual " + result);
         stage.result("shard " + shardId + " was reconciled with the debts " + result.path("debts"));
-        return result.path("debts");
     }
 }

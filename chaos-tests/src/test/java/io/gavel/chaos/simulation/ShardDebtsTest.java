@@ -1,0 +1,240 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.Account;
+import io.gavel.client.CorporateActionDesk;
+import io.gavel.client.FeeRates;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
+import io.gavel.client.ShardDesk;
+import io.gavel.engine.capacity.Table;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
+import static io.gavel.schema.RejectReason.NONE;
+import static java.math.BigDecimal.ONE;
+import static java.math.BigDecimal.TEN;
+import static java.math.BigDecimal.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A debt on one shard binds its trader on all. The venue begins with the rules from before that. */
+class ShardDebtsTest extends TwoShards
+{
+    private static final int SHARED = Feature.SHARED_DEBTS.behaviour();
+
+    @Override
+    int behaviour()
+    {
+        return SHARED - 1;
+    }
+
+    @BeforeEach
+    void emptyTheTradersCash()
+    {
+        final int bankId =
+            (int)await(load.admin().addParticipant("bank", "a-password".toCharArray(), Role.CUSTODIAN)).resultId();
+        load.done(bank().setTerms(new FundingTerms("USD", bankId, ZERO, ZERO, null, null, Duration.ZERO, null)));
+        for (int id = 1; id <= 2; id++)
+        {
+            load.done(load.admin().withdraw(id, "USD", balance(id, "USD").balance()));
+        }
+    }
+
+    @Test
+    void shouldHoldEveryWayOutOfAFurtherShardWithoutACourier()
+    {
+        activate();
+        faults.killCourier(0);
+        reverseSpentDeposit(1);
+
+        assertEquals(INSUFFICIENT_BALANCE, withdraw(2, "BBB"));
+        assertEquals(INSUFFICIENT_BALANCE, await(load.operator.api().transfer(2, 3, "BBB", ONE, 0)).rejectReason());
+        assertEquals(NONE, withdraw(3, "BBB"));
+        assertEquals(List.of(new ShardDesk.Debt(0, 1, ShardLoad.USD, 1_000)), await(shards().debts(0)));
+        load.done(load.admin().ledger().writeOffDebt(1, "USD"));
+        assertEquals(NONE, withdraw(2, "BBB"));
+    }
+
+    @Test
+    void shouldHoldEverybodyUntilARestoredShardsDebtorsAreKnown()
+    {
+        activate();
+        loseWhatWasWithdrawn();
+        scene.pass(5 * VirtualTime.SECOND);
+        faults.killCourier(0);
+        first.restart();
+        assertEquals(RejectReason.SHARD_NOT_READY, withdraw(3, "AAA"));
+
+        await(shards().reconcile());
+        first.restart();
+        assertEquals(List.of(INSUFFICIENT_BALANCE, NONE), List.of(withdraw(2, "AAA"), withdraw(3, "AAA")));
+    }
+
+    @Test
+    void shouldTellARestoredShardOfTheDebtsThatItHasForgotten()
+    {
+        activate();
+        final var backup = first.backup();
+        loseWhatWasWithdrawn();
+        await(shards().reconcile());
+        faults.killCourier(0);
+        restore(first, backup);
+
+        // The withdrawal is lost, so its money pays.
+        assertEquals(10, balance(1, "USD").debt().intValueExact());
+        await(shards().reconcile());
+        assertEquals(0, balance(1, "USD").debt().signum());
+        assertEquals(NONE, withdraw(2, "AAA"));
+    }
+
+    @Test
+    void shouldPayWithASaleOfAnotherAccountOnAnotherShard()
+    {
+        activate();
+        reverseSpentDeposit(1);
+        load.done(load.admin().deposit(3, "USD", new BigDecimal(100)));
+        await(trader().placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "25").account(2)));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "25").account(3)));
+        scene.pass(2 * VirtualTime.SECOND);
+
+        assertEquals(0, balance(1, "USD").debt().signum());
+        assertEquals(0, balance(1, "USD").balance().signum());
+        assertEquals(NONE, withdraw(2, "BBB"));
+    }
+
+    @Test
+    void shouldShareAndCountTheDebtsFromBeforeTheUpgrade()
+    {
+        loseWhatWasWithdrawn();
+        await(shards().reconcile());
+        load.done(load.admin().deposit(2, "USD", ONE));
+        assertEquals(NONE, withdraw(2, "AAA"));
+        final long bytes = bytesOfBalances();
+
+        activate();
+        assertEquals(INSUFFICIENT_BALANCE, withdraw(2, "AAA"));
+        assertEquals(9, balance(1, "USD").debt().intValueExact());
+        assertEquals(Table.FUNDS_BYTES + Table.DEBT_BYTES, bytesOfBalances() - bytes);
+    }
+
+    @Test
+    void shouldPayOwedSharesFromTheirNewHomeAndSplitThemOnlyThen()
+    {
+        activate();
+        final var backup = second.backup();
+        load.done(load.admin().deposit(1, "BBB", TEN));
+        load.done(shards().move("BBB", 0));
+        settle();
+        List.of(1, 2).forEach((id) -> load.done(load.admin().withdraw(id, "BBB", balance(id, "BBB").balance())));
+        restore(second, backup);
+        await(shards().reconcile());
+        assertEquals(RejectReason.ACTION_UNDER_WAY, split());
+
+        load.done(load.admin().deposit(2, "BBB", TEN.add(ONE)));
+        scene.pass(2 * VirtualTime.SECOND);
+        assertEquals(NONE, split());
+        scene.pass(VirtualTime.SECOND);
+        assertEquals(2, balance(2, "BBB").balance().intValueExact());
+    }
+
+    @Test
+    void shouldCarryManyPagesByTwoCouriersAndToANewShard()
+    {
+        activate();
+        faults.startCourier(1);
+        final List<Integer> accountIds = new ArrayList<>();
+        for (int i = 0; i < 150; i++)
+        {
+            final long id = await(load.admin().addParticipant("t" + i, "secret".toCharArray(), Role.TRADER)).resultId();
+            accountIds.add((int)await(load.admin().addAccount((int)id)).resultId());
+            reverseSpentDeposit(accountIds.get(i));
+        }
+        accountIds.stream().filter((id) -> 0 == id % 3).forEach((id) ->
+            load.done(load.admin().deposit(id, "USD", TEN)));
+        scene.shards.add(new SimulatedShard(scene, "the new shard", SHARED));
+        load.done(add(scene.shards.get(2)));
+        settle();
+        scene.pass(2 * VirtualTime.SECOND);
+
+        for (final SimulatedShard shard : scene.shards)
+        {
+            shard.restart();
+            assertEquals(accountIds.stream().filter((id) -> 0 != id % 3).toList(),
+                accountIds.stream().filter(shard.venue().accounts().debtors()::hasOwnerOf).toList(),
+                () -> shard + ", " + faults.problems());
+        }
+    }
+
+    private void activate()
+    {
+        activate(1);
+        activate(0);
+    }
+
+    private void activate(final int shardId)
+    {
+        scene.shards.get(shardId).upgrade();
+        scene.pass(VirtualTime.SECOND);
+        load.done(load.operator.api().shard(shardId).operator().activateBehaviour(SHARED, SHARED));
+        scene.pass(2 * VirtualTime.SECOND);
+    }
+
+    private void reverseSpentDeposit(final int accountId)
+    {
+        load.done(bank().reportDeposit("wire" + accountId, accountId, "USD", TEN, PaymentStatus.CREDITED));
+        load.done(load.admin().withdraw(accountId, "USD", TEN));
+        load.done(bank().reportDeposit("wire" + accountId, accountId, "USD", TEN, PaymentStatus.REVERSED));
+    }
+
+    // Reconciling then gives account 1 a debt of 10 USD on shard 1.
+    private void loseWhatWasWithdrawn()
+    {
+        final var backup = second.backup();
+        load.done(load.admin().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 0, 0, 0)));
+        await(trader().placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "10").account(1)));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "10").account(3)));
+        load.done(load.admin().withdraw(1, "USD", TEN));
+        restore(second, backup);
+    }
+
+    private long bytesOfBalances()
+    {
+        first.venue().capacity().measure(first.venue());
+
+        return first.venue().capacity().liveBytes(Table.BALANCES);
+    }
+
+    private RejectReason split()
+    {
+        final var fractions = new CorporateActionDesk.Payment(3, ONE, "USD");
+
+        return await(load.admin().corporateActions().split("BBB", 2, 1, fractions, 0)).rejectReason();
+    }
+
+    private RejectReason withdraw(final int accountId, final String asset)
+    {
+        return await(load.admin().withdraw(accountId, asset, ONE)).rejectReason();
+    }
+
+    private Account.Balance balance(final int accountId, final String asset)
+    {
+        return await(load.operator.api().account(accountId)).balance(asset);
+    }
+
+    private FundingDesk bank()
+    {
+        return load.operator.api().funding();
+    }
+}

@@ -1,0 +1,42 @@
+package io.gavel.engine;
+
+import org.agrona.collections.LongArrayList;
+
+/** A set of keys above zero, in ascending order. */
+public final class SortedKeys
+{
+    private final LongArrayList keys = new LongArrayList();
+
+    public int count()
+    {
+        return keys.size();
+    }
+
+    public long at(final int index)
+    {
+        return keys.getLong(index);
+    }
+
+    public int countUpTo(final long key)
+    {
+        return Ints.countUpTo(count(), keys::getLong, key);
+    }
+
+    /** Adds or removes a key, and gives by how much the set has grown. */
+    public int set(final long key, final boolean isIn)
+    {
+        final int before = count();
+        final int index = countUpTo(key - 1);
+        final boolean wasIn = index < before && key == at(index);
+        if (isIn && !wasIn)
+        {
+            keys.addLong(index, key);
+        }
+        else if (!isIn && wasIn)
+        {
+            keys.removeAt(index);
+        }
+
+        return count() - before;
+    }
+}
