@@ -104,7 +104,7 @@ final class WorldFlow
                 add(6, () -> world.any(world.customers).reportCheck());
             }
             case REVERSALS -> add(10, () -> world.any(payers).reverse());
-            case WRITE_OFFS -> add(5, () -> endDebts(anyCustomer(), 0));
+            case WRITE_OFFS -> add(5, () -> endDebts(anyCustomer(), venue.isSharded() && world.oneIn(3) ? 1 : 0));
             case RENAMES -> add(3, () -> act(CorporateActionType.SYMBOL_CHANGE));
             case ACTIONS ->
             {
@@ -200,11 +200,6 @@ final class WorldFlow
         {
             staff.onRestore();
         }
-        else
-        {
-            // Shard 0 does not know of these debts, so they would hold back no withdrawal.
-            world.customers.forEach((each) -> endDebts(each, shardId));
-        }
     }
 
     private void staffsRound()
@@ -253,8 +248,7 @@ final class WorldFlow
             require(balance - debt == owned, () -> customer + " has " + (balance - debt > owned ? "more" : "less") +
                 " than he owns: " + (balance - debt) + " " + asset + ", not " + owned + "; unfinished " + unfinished());
             require(0 == sum(accounts, asset, Account.Balance::held), () -> customer + " has held " + asset);
-            // Money on another shard pays a debt only when staff settles it.
-            require(0 == balance || 0 == debt || venue.isSharded(), () -> customer + " both has and owes " + asset);
+            require(0 == balance || 0 == debt, () -> customer + " both has and owes " + asset);
         }
     }
 

@@ -132,6 +132,11 @@ final class WorldStaff
     /** Lets the house pay the debts of an account on a shard, or writes them off. The customer gains that much. */
     void endDebts(final WorldAccount account, final int shardId)
     {
+        // The customer's money on the other shard must not pay a part between the question and the command.
+        if (venue.isSharded() && venue.scene.shards.get(shardId).venue().accounts().hasDebt((int)account.id))
+        {
+            venue.scene.pass(VirtualTime.SECOND);
+        }
         for (final Account.Balance balance : venue.await(operatorOn(shardId).account(account.id)).balances())
         {
             final WorldAsset asset = world.asset(balance.asset().assetId());
