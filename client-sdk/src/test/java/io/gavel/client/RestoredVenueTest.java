@@ -2,8 +2,10 @@ package io.gavel.client;
 
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.NodeBuild;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,25 @@ class RestoredVenueTest
         assertTrue(answer.execId() > lost.execId() + 1_000_000);
         assertEquals(List.of("kept", "unanswered"), open(client));
         assertEquals(answer.epoch(), client.now(client.client().epochs()).current());
+    }
+
+    @Test
+    void shouldNotTradeAnotherInstrumentByAnOrderForALostOne()
+    {
+        final Runnable restore = venue.backUp();
+        new SimulatedClient(venue, 0).connected().list("LOST", "0.01", 1);
+        final SimulatedClient client = process(true);
+        client.transport().loseOut(message -> true);
+        final CompletableFuture<ExecutionReport> unanswered =
+            client.client().placeOrder(NewOrder.limit("LOST", Side.BUY, 1, "1.00").account(account));
+        client.run();
+        restore.run();
+        new SimulatedClient(venue, 0).connected().list("OTHER", "0.01", 1);
+        client.transport().loseOut(message -> false);
+        reconnect(client);
+
+        assertEquals(RejectReason.UNKNOWN_INSTRUMENT, client.now(unanswered).rejectReason());
+        assertEquals(List.of(SYMBOL, "OTHER"), client.core().cache().known().stream().map(Listing::symbol).toList());
     }
 
     @Test

@@ -159,6 +159,7 @@ public final class GavelNode implements AutoCloseable
         final VenueState state = emptyStates.get();
         final NodeRoom room = new NodeRoom(Runtime.getRuntime().maxMemory(), context.dataDisk()::getUsableSpace,
             context.dataSpaceMinBytes(), errors::warn);
+        room.restoreNumber(directory.restoreNumber());
         state.checkCapacityBy(room::require);
         final StartCheck.Result files = checkFiles(state, out);
         final Strictness strictness = CatchUp.strictnessAtStart(format, behaviourVersion, files);

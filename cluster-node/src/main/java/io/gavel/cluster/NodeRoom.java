@@ -32,6 +32,7 @@ final class NodeRoom
     private long lastLookNs = System.nanoTime() - LOOK_INTERVAL_NS;
     private long warnedOfBytes;
     private boolean isDiskFull;
+    private int restoreNumber;
 
     /** For a node that does not start with less free space than a minimum; with 0 it never finds its disk full. */
     NodeRoom(
@@ -42,6 +43,12 @@ final class NodeRoom
         this.diskFreeBytes = diskFreeBytes;
         this.spaceMinBytes = spaceMinBytes;
         this.warnings = warnings;
+    }
+
+    /** Before the service starts: that of the restore that made this node's files. */
+    void restoreNumber(final int number)
+    {
+        restoreNumber = number;
     }
 
     long capacityMaxBytes()
@@ -92,8 +99,8 @@ final class NodeRoom
             firstCapacityBytes = NodeHeap.firstCapacityBytes(Math.min(heapBytes, machineBytes() / 4 * 3));
         }
         lookAtDisk(capacity.usedBytes());
-        final NodeNotice notice = new NodeNotice(capacityMaxBytes(), firstCapacityBytes, isDiskFull);
-        due.set(notice.isNewsTo(capacity) ? notice.encode() : null);
+        final NodeNotice notice = new NodeNotice(capacityMaxBytes(), firstCapacityBytes, isDiskFull, restoreNumber);
+        due.set(notice.isNewsTo(capacity) || venue.lineage().isBehind(restoreNumber) ? notice.encode() : null);
     }
 
     // A container's limit, where there is one.

@@ -171,7 +171,9 @@ public final class Exchange
     {
         if (NodeNotice.isNotice(buffer, offset, length) && venue.behaviour().version() >= Behaviour.FIFTH)
         {
-            NodeNotice.decode(buffer, offset).applyTo(venue.capacity());
+            final NodeNotice notice = NodeNotice.decode(buffer, offset, length);
+            notice.applyTo(venue.capacity());
+            venue.lineage().onLeader(notice.restoreNumber());
             return;
         }
         final boolean isWhole = RejectReason.NONE == frame.reason();
@@ -274,7 +276,7 @@ public final class Exchange
         {
             final int previous = lineage.epoch();
             shards.onRestore();
-            lineage.begin(venue.timeNs(), venue.eventSeq(), venue.matchId());
+            lineage.begin(venue.eventSeq(), venue.matchId());
             events.begin(new EpochBeganEncoder()).venueId(lineage.venueId()).epoch(lineage.epoch())
                 .previousEpoch(previous);
             events.flush();

@@ -6,6 +6,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.agrona.collections.IntArrayList;
 
 /** The venue's id, and the restores that its state has come through. They decide the ids that it gives out. */
@@ -18,11 +19,18 @@ public final class Lineage
     private static final int SMALL_BLOCKS = 64;
     // Ids of actions stay below 10^12, above which the client gateway names their shard.
     private static final long ACTION_IDS_PER_SECOND = 100;
+    // Released SDKs and ITCH have 16 bits for an instrument. At most half of those ids are skipped.
+    private static final int INSTRUMENT_IDS_PER_RESTORE = 256;
+    private static final int SKIPPED_INSTRUMENT_IDS_MAX = Limits.INSTRUMENTS_MAX / 2;
+    // The epochs that begin in one period share a block. The clock passes half of its generations in that time.
+    private static final int PERIOD_SECONDS = 1 << 15;
+    private static final int GENERATIONS_PER_SECOND = 128;
     private static final long NS_PER_MS = 1_000_000;
     private static final long MS_PER_SECOND = 1_000;
 
     private final Behaviour behaviour;
     private final OrderPool pool;
+    private final LongSupplier timeNs;
     // Invariant: both have the same epochs. One counts events, the other trades.
     private Epochs events = Epochs.NONE;
     private Epochs trades = Epochs.NONE;
@@ -30,11 +38,14 @@ public final class Lineage
     // Of the generations in order ids: each restore's block, and the highest one of the first epoch.
     private final IntArrayList blocks = new IntArrayList();
     private int firstBlockMax;
+    // Each restore's number; 0 for those from before behaviour 13.
+    private final IntArrayList numbers = new IntArrayList();
 
-    Lineage(final Behaviour behaviour, final OrderPool pool)
+    Lineage(final Behaviour behaviour, final OrderPool pool, final LongSupplier timeNs)
     {
         this.behaviour = behaviour;
         this.pool = pool;
+        this.timeNs = timeNs;
     }
 
     /** Gives the venue its id where the rules in force have one: the log time in milliseconds. */
@@ -56,15 +67,49 @@ public final class Lineage
         }
     }
 
-    /** Begins an epoch at a log time, behind an event and a count of trades. */
-    void begin(final long nowNs, final long afterSeq, final long tradesBefore)
+    /** Begins an epoch now, behind an event and a count of trades. */
+    void begin(final long afterSeq, final long tradesBefore)
     {
-        final int next = Math.max(epoch, Math.toIntExact((nowNs / NS_PER_MS - venueId()) / MS_PER_SECOND)) + 1;
+        final int next = nextEpoch();
         final int highest = blocks.isEmpty() ? pool.highestBlock() : firstBlockMax;
+        if (behaviour.has(Feature.DISTINCT_EPOCHS))
+        {
+            add(next, afterSeq, tradesBefore, blockOf(next / PERIOD_SECONDS, highest), highest, restoreNumber() + 1);
+            pool.freeRetired();
+            return;
+        }
         // The time picks the block, so that two restores of one backup most likely differ too.
         final int byTime = unusedBlock(Math.max(highest + 1, next % SMALL_BLOCKS));
         final int block = byTime < SMALL_BLOCKS ? byTime : Math.min(unusedBlock(highest + 1), OrderPool.BLOCKS - 1);
-        add(next, afterSeq, tradesBefore, block, highest);
+        add(next, afterSeq, tradesBefore, block, highest, 0);
+    }
+
+    /** The epoch that a restore would begin now. */
+    private int nextEpoch()
+    {
+        return Math.max(epoch, Math.toIntExact((timeNs.getAsLong() / NS_PER_MS - venueId()) / MS_PER_SECOND)) + 1;
+    }
+
+    /** The periods take turns at the unused blocks. */
+    private int blockOf(final int period, final int highest)
+    {
+        if (isNumbered() && period == epoch / PERIOD_SECONDS)
+        {
+            return blocks.getInt(blocks.size() - 1);
+        }
+        final int end = unusedBlock(highest + 1) < SMALL_BLOCKS ? SMALL_BLOCKS : OrderPool.BLOCKS;
+        final IntArrayList unused = new IntArrayList();
+        for (int block = unusedBlock(highest + 1); block < end; block = unusedBlock(block + 1))
+        {
+            unused.addInt(block);
+        }
+        return unused.isEmpty() ? OrderPool.BLOCKS - 1 : unused.getInt(period % unused.size());
+    }
+
+    /** Where in this epoch's block the generations of an epoch begin. */
+    private long firstGeneration(final int ofEpoch)
+    {
+        return (long)(ofEpoch - epoch + epoch % PERIOD_SECONDS) * GENERATIONS_PER_SECOND;
     }
 
     private int unusedBlock(final int from)
@@ -73,23 +118,67 @@ public final class Lineage
     }
 
     /** Adds an epoch, also as a snapshot has it. */
-    public void add(final int next, final long afterSeq, final long tradesBefore, final int block, final int firstMax)
+    public void add(final int next, final long afterSeq, final long tradesBefore, final int block, final int firstMax,
+        final int number)
     {
         events = events.then(next, afterSeq);
         trades = trades.then(next, tradesBefore);
         epoch = next;
         blocks.addInt(block);
         firstBlockMax = firstMax;
+        numbers.addInt(number);
         pool.useBlock(block);
+        if (isNumbered())
+        {
+            pool.pace((int)firstGeneration(next), () -> firstGeneration(nextEpoch()) - 1);
+        }
+    }
+
+    private boolean isNumbered()
+    {
+        return !numbers.isEmpty() && 0 != numbers.getInt(numbers.size() - 1);
+    }
+
+    /** The count of restores so far, with those that are known to be lost. */
+    public int restoreNumber()
+    {
+        return isNumbered() ? numbers.getInt(numbers.size() - 1) : numbers.size();
+    }
+
+    /** That of a restore, counted from 0, as a snapshot has it. */
+    public int restoreNumber(final int restore)
+    {
+        return numbers.getInt(restore);
+    }
+
+    /** Whether the number in a node's files tells of restores that are not counted here. */
+    public boolean isBehind(final int restoreNumber)
+    {
+        return isNumbered() && restoreNumber > restoreNumber() && restoreNumber <= RESTORES_MAX;
+    }
+
+    /** Takes the leader's number where that is higher. It begins no epoch, so nodes may have different ones. */
+    void onLeader(final int restoreNumber)
+    {
+        if (isBehind(restoreNumber))
+        {
+            numbers.setInt(numbers.size() - 1, restoreNumber);
+        }
+    }
+
+    /** How many ids below a new instrument's have no instrument. */
+    public int skippedInstrumentIds()
+    {
+        return isNumbered() ? Math.min(restoreNumber() * INSTRUMENT_IDS_PER_RESTORE, SKIPPED_INSTRUMENT_IDS_MAX) : 0;
     }
 
     /**
      * Where this epoch's ids of assets, participants and accounts begin; 0 where they just count on. The block keeps
-     * them above all that the epoch before could give out. The time keeps two restores of one backup apart.
+     * them above all that the epoch before could give out. The time keeps apart two restores of one number.
      */
     public long firstId()
     {
-        return behaviour.has(Feature.SKIPPED_IDS) ? (long)blocks.size() * Ids.BLOCK + epoch : 0;
+        return behaviour.has(Feature.SKIPPED_IDS) ? (long)restoreNumber() * Ids.BLOCK + epoch : 0;
     }
 
     /** The id of the corporate action that follows one. The first of an epoch skips, as other ids do. */

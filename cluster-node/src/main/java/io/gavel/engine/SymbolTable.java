@@ -18,10 +18,15 @@ public final class SymbolTable
     public static final String PRINTABLE = "!\"#$%&'()*+,-./0123456789:;<=>?@" +
         "ABCDEFGHIJKLMNOPQRSTUVWXYZ[\\]^_`abcdefghijklmnopqrstuvwxyz{|}~";
 
-    private final Ids ids = new Ids(1);
+    private final Ids ids;
     // With their padding.
     private final List<String> symbols = new ArrayList<>();
     private final Object2IntHashMap<String> newestIds = new Object2IntHashMap<>(0);
+
+    public SymbolTable(final Ids ids)
+    {
+        this.ids = ids;
+    }
 
     /** Whether sixteen bytes are a symbol under the rules in force, padded with zeros. */
     public static boolean isSymbol(final DirectBuffer buffer, final int offset, final Behaviour behaviour)

@@ -54,9 +54,9 @@ public record Venue(
         final Assets assets = new Assets();
         final OrderPool pool = new OrderPool(Limits.ORDERS_MAX);
         final Behaviour behaviour = new Behaviour(behaviourVersionMax);
-        final Lineage lineage = new Lineage(behaviour, pool);
-        final KillSwitches killSwitches = new KillSwitches();
         final Counts counts = new Counts();
+        final Lineage lineage = new Lineage(behaviour, pool, () -> counts.timeNs);
+        final KillSwitches killSwitches = new KillSwitches();
         final Participants participants = new Participants();
         final Accounts accounts = new Accounts(assets.ids());
         counts.custody = new Custody((id) -> participants.get(id).hashSalt());
@@ -72,7 +72,7 @@ public record Venue(
     /** The ids that skip after a restore, by the kind that SkipIds names. */
     public List<Ids> ids()
     {
-        return List.of(assets.ids(), participants.ids(), accounts.ids());
+        return List.of(assets.ids(), participants.ids(), accounts.ids(), instruments.ids());
     }
 
     /** The memory that the state may take, and takes. */

@@ -162,6 +162,28 @@ class BackupHistoryTest
         assertTrue(trade(1) > kept);
     }
 
+    @Test
+    void shouldGiveOtherIdsAfterEachRestoreOfOneCopy() throws IOException
+    {
+        trade(1);
+        cluster.stop(0);
+        final Path old = Files.move(cluster.dataDir(0), cluster.dir().resolve("old"));
+        final long[] ids = new long[2];
+        for (int i = 0; i < ids.length; i++)
+        {
+            IoUtil.delete(cluster.dataDir(0).toFile(), false);
+            Restore.run(old, List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+            cluster.start(0);
+            try (VenueClient operator = operator())
+            {
+                ids[i] = operator.addInstrument("NEW");
+            }
+            cluster.stop(0);
+        }
+
+        assertEquals(256, ids[1] - ids[0]);
+    }
+
     private VenueClient operator()
     {
         cluster.awaitLeader();

@@ -98,7 +98,7 @@ final class LimitChecks
     private boolean isMoney(final int assetId)
     {
         boolean isMoney = false;
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             isMoney |= assetId == venue.instruments().get(id).quoteAssetId();
         }

@@ -99,7 +99,7 @@ final class OpenOrderChecks
         ofDay = 0;
         firstExpireNs = Long.MAX_VALUE;
         assertEquals(venue.instruments().count(), market.count());
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             check(instrument, Side.BUY);

@@ -258,7 +258,7 @@ final class TradeTally
             today = venue.day();
             forget((instrumentId) -> true);
         }
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final int due = id;
             final int before = (int)venue.instruments().get(id).trading().uncountedTrades;

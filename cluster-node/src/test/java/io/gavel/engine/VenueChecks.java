@@ -340,7 +340,7 @@ public final class VenueChecks
     public void checkBooks()
     {
         final List<OrderBook> books = new ArrayList<>();
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             books.add(instrument.book());

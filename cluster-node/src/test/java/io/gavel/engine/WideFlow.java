@@ -265,7 +265,7 @@ final class WideFlow
             case 0 -> flow.input.onNewTerm(flow.nowNs(), newestBehaviour, ++restores);
             case 1, 2 ->
             {
-                final var notice = new NodeNotice(1L << 30 + dice(2), 1L << 27, 0 == dice(10)).encode();
+                final var notice = new NodeNotice(1L << 30 + dice(2), 1L << 27, 0 == dice(10), 2 * restores).encode();
                 flow.input.onMessage(0, notice, notice.capacity(), flow.nowNs());
             }
             case 3 -> flow.send(1 + dice(RandomFlow.TRADERS), end(begin(new ResumeEncoder()).connectionId(dice(2))

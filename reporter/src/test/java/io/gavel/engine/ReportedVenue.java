@@ -300,7 +300,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
     public int addInstrument(final String symbol, final int base, final int quote, final long tickSize, final long lot)
     {
         must(encoder.addInstrument(seq(0), symbol, base, quote, tickSize, lot));
-        return venue().instruments().count();
+        return venue().instruments().lastId();
     }
 
     public int addTrader(final String name)

@@ -28,6 +28,8 @@ public enum Feature
     PARTICIPANT_FEES(12),
     /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */
     SKIPPED_IDS(12),
+    /** The ids of instruments skip too, the restores that a copy lacks count, and order ids follow the clock. */
+    DISTINCT_EPOCHS(13),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

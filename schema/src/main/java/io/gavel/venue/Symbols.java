@@ -33,4 +33,10 @@ public final class Symbols
     {
         return null != text && PLAIN.matcher(text).matches();
     }
+
+    /** What stands for the symbol where a list of instruments has a row for an id that a restore skipped. */
+    public static String ofSkippedId(final int instrumentId)
+    {
+        return "~" + instrumentId;
+    }
 }

@@ -330,6 +330,7 @@
         <field name="capacityMaxBytes" id="2" type="int64" description="the most that its heap can hold"/>
         <field name="firstCapacityBytes" id="3" type="int64" description="for a venue that has no capacity yet"/>
         <field name="diskFull" id="4" type="uint8" description="1 while its disk is nearly full"/>
+        <field name="restoreNumber" id="5" type="int32" sinceVersion="14" description="of the restore that made its files; 0 for none"/>
     </sbe:message>
 
     <sbe:message name="CommandBatch" id="46" sinceVersion="8" description="New orders, cancels and replaces of a session in one entry of the log. Each follows whole, behind its length as a uint8. The leader makes it, and drops a client&apos;s">
@@ -576,7 +577,7 @@
     <sbe:message name="SkipIds" id="75" sinceVersion="13" description="Only as a copy: shard 0 has skipped ids after a restore">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="nextId" id="2" type="int32"/>
-        <field name="kind" id="3" type="uint8" description="0 assets, 1 participants, 2 accounts"/>
+        <field name="kind" id="3" type="uint8" description="0 assets, 1 participants, 2 accounts, 3 instruments"/>
         <field name="why" id="4" type="Why"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -296,7 +296,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="InstrumentReply" id="58" description="One page of instruments">
+    <sbe:message name="InstrumentReply" id="58" description="One page of instruments. An id that was skipped has a delisted row whose symbol is ~ and the id">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="nextInstrumentId" id="2" type="int32" description="ask again after this; 0 at the end"/>
         <group name="instruments" id="3" dimensionType="groupSizeEncoding" description="by ascending id">

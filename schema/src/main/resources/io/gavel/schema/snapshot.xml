@@ -114,7 +114,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="SnapshotInstrument" id="12" description="By ascending id, without holes from 1">
+    <sbe:message name="SnapshotInstrument" id="12" description="By ascending id">
         <field name="tickSize" id="1" type="int64"/>
         <field name="lotSize" id="2" type="int64"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -371,6 +371,7 @@
         <field name="tradesBefore" id="3" type="int64" description="SnapshotVenue and SnapshotTrades count trades; a match id adds the epoch"/>
         <field name="block" id="4" type="int32" description="of 2^23 generations, for the ids of new orders"/>
         <field name="firstBlockMax" id="5" type="int32" description="the highest block in use before the first restore"/>
+        <field name="restoreNumber" id="6" type="int32" sinceVersion="14" description="counts lost restores too; 0 if it began before behaviour 13"/>
     </sbe:message>
 
     <sbe:message name="SnapshotCapacity" id="33" sinceVersion="6" description="Behind the epochs; a peak is the most that a table has held">

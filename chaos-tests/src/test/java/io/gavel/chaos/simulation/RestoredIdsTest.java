@@ -4,9 +4,12 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.AdminReport;
 import io.gavel.client.ApiKey;
 import io.gavel.client.CorporateActionDesk;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTier;
 import io.gavel.client.FeeTiers;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -19,6 +22,7 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
@@ -26,12 +30,15 @@ import io.gavel.venue.Asset;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import static io.gavel.schema.AccountStatus.PENDING;
 import static io.gavel.schema.AccountStatus.SUSPENDED;
@@ -98,9 +105,13 @@ class RestoredIdsTest extends TwoShards
                 restoreFirst(first.backup());
             }
             signUp();
-            addAsset();
+            final String symbol = first.venue().assets().symbols().symbol(addAsset());
+            await(load.operator.api().assets());
+            load.done(load.admin().addInstrument(symbol, symbol, "USD", ONE, ONE));
         }
 
+        assertArrayEquals(first.venue().instruments().ids().all(), await(load.operator.api().tradingStates())
+            .instruments().stream().mapToInt((each) -> each.instrument().instrumentId()).toArray());
         assertArrayEquals(first.venue().accounts().ids().all(), await(load.operator.api().accounts()).stream()
             .map(AccountSummary::accountId).mapToInt(Long::intValue).toArray());
         assertArrayEquals(first.venue().participants().ids().all(),
@@ -155,6 +166,62 @@ class RestoredIdsTest extends TwoShards
         assertEquals(1, balance(buyer, assetId));
         assertEquals(100_00 - 10_00 - 1_00 + 1, balance(buyer, ShardLoad.USD), "less price and fee, plus dividend");
         assertEquals(10_00, third.venue().fees().tiers().volumeMinor(buyer.id));
+    }
+
+    @Test
+    void shouldGiveNoInstrumentsIdAgainHoweverItIsMade()
+    {
+        final String symbol = first.venue().assets().symbols().symbol(addAsset());
+        for (final Supplier<CompletableFuture<AdminReport>> change : List.<Supplier<CompletableFuture<AdminReport>>>of(
+            () -> load.admin().addInstrument(symbol, symbol, "USD", ONE, ONE),
+            () -> load.admin().instruments().setTickAndLot("BBB", TEN, TEN),
+            () -> shards().move("AAA", 1)))
+        {
+            settle();
+            faults.killCourier(0);
+            final List<Consumer<Exchange>> backup = first.backup();
+            await(load.operator.api().assets());
+            load.done(change.get());
+            given("instrument", first.venue().instruments().lastId());
+            restoreFirst(backup);
+            faults.startCourier(0);
+            await(load.operator.api().assets());
+            load.done(change.get());
+            given("instrument", first.venue().instruments().lastId());
+            assertShardsAgree();
+        }
+
+        final int[] ids = first.venue().instruments().ids().all();
+        assertArrayEquals(ids, second.venue().instruments().ids().all());
+        assertArrayEquals(ids,
+            await(trader().listings()).stream().mapToInt((each) -> each.listing().instrumentId()).toArray());
+    }
+
+    @Test
+    void shouldGiveNoIdOfTradingOrPaymentsAgain()
+    {
+        final FundingDesk funding = load.operator.api().funding();
+        load.done(funding.setTerms(
+            new FundingTerms("USD", GavelOperator.NO_PARTICIPANT, ONE, ONE, null, null, Duration.ZERO, null)));
+        load.done(load.admin().deposit(1, "AAA", TEN));
+        final Customer buyer = signUp();
+        check(buyer, VERIFIED, "check");
+        load.done(load.admin().deposit(buyer.accountId, "USD", new BigDecimal(1_000)));
+        settle();
+        final List<Consumer<Exchange>> backup = first.backup();
+        final GavelClient own = load.connect(buyer.id, false).api();
+        for (int i = 0; i < 4; i++)
+        {
+            final ExecutionReport report =
+                await(trader().placeOrder(NewOrder.limit("AAA", Side.SELL, TEN, TEN).account(1)));
+            await(own.placeOrder(NewOrder.limit("AAA", Side.BUY, TEN, TEN).account(buyer.accountId)));
+            given("payment", await(funding.reportDeposit("wire", 1, "USD", TEN, PaymentStatus.CREDITED)).resultId());
+            given("order", report.orderId());
+            given("execution", report.execId());
+            assertEquals(1, first.venue().matchId());
+            given("trade", first.venue().lineage().trades().id(1));
+            restoreFirst(backup);
+        }
     }
 
     @Test

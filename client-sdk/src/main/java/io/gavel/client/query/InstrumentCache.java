@@ -29,7 +29,7 @@ public final class InstrumentCache
     private final Map<Integer, Asset> assetsById = new ConcurrentHashMap<>();
     private final Set<Integer> successorIds = ConcurrentHashMap.newKeySet();
 
-    /** By instrumentId, which is contiguous from 1; a new array for each change. */
+    /** By instrumentId, with null for those that were skipped; a new array for each change. */
     private volatile Listing[] byId = new Listing[1];
     private volatile List<Listing> known = List.of();
 
@@ -130,17 +130,19 @@ public final class InstrumentCache
     {
         final Set<Asset> used = new HashSet<>();
         final Map<String, Listing> newest = new HashMap<>();
+        final Listing[] kept = new Listing[byId.length];
         for (final ListingStatus each : listed)
         {
             used.addAll(List.of(each.listing().base(), each.listing().quote()));
             newest.put(each.listing().symbol(), each.listing());
+            kept[each.listing().instrumentId()] = get(each.listing().instrumentId());
         }
         assets.values().retainAll(used);
         assetsById.values().retainAll(used);
         bySymbol.putAll(newest);
         bySymbol.keySet().retainAll(newest.keySet());
         successorIds.retainAll(listed.stream().map(ListingStatus::successorId).collect(Collectors.toSet()));
-        publish(Arrays.copyOf(byId, listed.size() + 1));
+        publish(kept);
     }
 
     /** An instrument has taken a symbol over. */

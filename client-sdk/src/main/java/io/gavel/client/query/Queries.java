@@ -38,6 +38,7 @@ import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Roles;
+import io.gavel.venue.Symbols;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.math.BigDecimal;
@@ -150,6 +151,10 @@ public final class Queries
             {
                 for (final InstrumentReplyDecoder.InstrumentsDecoder row : reply.instruments())
                 {
+                    if (row.delisted() == 1 && row.symbol().equals(Symbols.ofSkippedId(row.instrumentId())))
+                    {
+                        continue;
+                    }
                     final int successorId = Math.max(0, row.successorId());
                     rows.add(new ListingStatus(
                         new Listing(row.instrumentId(), successorId == 0 ? row.symbol() : row.formerSymbol(),

@@ -23,6 +23,7 @@ import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Lineage;
 import io.gavel.engine.Shards;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 
 import java.io.File;
 import java.io.IOException;
@@ -52,8 +53,11 @@ public final class Restore
     private long logPosition;
     private long logTimeNs;
     private int behaviourVersion;
+    private int loggedNumber;
     // With this one; 0 where it begins no epoch.
     private int restores;
+    // It counts the restores that the source's log lacks too; 0 before behaviour 13.
+    private int number;
 
     private Restore(
         final Path from, final long positionMax, final long snapshotPositionMax, final ReadingProgress progress)
@@ -119,6 +123,7 @@ public final class Restore
                 new Restore(source.dir(), positionMax, snapshotPositionMax, progress);
             final RestoreResult result = restore.make(directories, beginsEpoch);
             check.accept(result);
+            RestoreNote.raise(from, restore.number);
             directories.publish("# Restored files that no node has started on yet.\nfrom=" + from.toAbsolutePath() +
                 "\nlogPosition=" + result.logPosition() + "\nbusinessHash=" + result.businessHash() + "\n");
             return result;
@@ -147,6 +152,10 @@ public final class Restore
             result = execute(node, NodeFiles.ofLocked(staged), directories.targets(), terms);
         }
         removeTraces(staged);
+        if (beginsEpoch && behaviourVersion >= Feature.DISTINCT_EPOCHS.behaviour())
+        {
+            number = Math.min(Math.max(loggedNumber, RestoreNote.read(from)) + 1, Lineage.RESTORES_MAX);
+        }
         for (int i = 1; i < directories.targets().size(); i++)
         {
             RestoreDirectories.copy(
@@ -167,6 +176,7 @@ public final class Restore
                 format.openOrigin();
             }
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
+            DataDirectory.restoreNumberFile(directories.staged(i)).raiseTo(number);
             // A copy has a mark too if its own machine's clock was behind, or if the log was cut before the jump.
             if (beginsEpoch && logTimeNs > nowNs)
             {
@@ -295,6 +305,7 @@ public final class Restore
         }
         logTimeNs = replay.exchange().venue().timeNs();
         behaviourVersion = replay.exchange().venue().behaviour().version();
+        loggedNumber = replay.exchange().venue().lineage().restoreNumber();
         final Epochs epochs = replay.exchange().venue().lineage().events();
         final int before = epochs.restores().size();
         restores = 0 == epochs.venueId() || before == Lineage.RESTORES_MAX ? 0 : before + 1;

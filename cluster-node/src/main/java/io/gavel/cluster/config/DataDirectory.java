@@ -117,6 +117,18 @@ public final class DataDirectory implements AutoCloseable
         return UncheckedIo.call(() -> restoresFile(dir.toPath()).check());
     }
 
+    /** The file with the number of the restore that made a directory. It counts restores whose epochs are lost too. */
+    public static VersionFile restoreNumberFile(final Path dir)
+    {
+        return new VersionFile("number of the restore", dir.resolve("restore-number"), Lineage.RESTORES_MAX);
+    }
+
+    /** That number; 0 where there is none. */
+    public int restoreNumber()
+    {
+        return UncheckedIo.call(() -> restoreNumberFile(dir.toPath()).check());
+    }
+
     @Override
     public void close()
     {

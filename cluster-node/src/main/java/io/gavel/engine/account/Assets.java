@@ -15,7 +15,7 @@ public final class Assets
     /** Most decimals of an asset. */
     public static final int DECIMALS_MAX = 12;
 
-    private final SymbolTable symbols = new SymbolTable();
+    private final SymbolTable symbols = new SymbolTable(new Ids(1));
     private final byte[] decimals = new byte[Limits.ASSETS_MAX + 1];
     private final Long2LongHashMap tradesBeforeSplit = new Long2LongHashMap(0);
     private final Int2ObjectHashMap<String> outsideIds = new Int2ObjectHashMap<>();

@@ -177,7 +177,7 @@ final class ActionCommands
     private RejectReason checkAsset(final int assetId, final long requestKey)
     {
         boolean isQuote = false;
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             // What was ever paid in may lie on any shard.

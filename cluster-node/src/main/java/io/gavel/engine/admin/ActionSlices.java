@@ -107,9 +107,9 @@ final class ActionSlices
     // Delisted instruments count too: their orders may still wait for their cancel, and hold the asset.
     private boolean hasOrders()
     {
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (int index = 1; index <= venue.instruments().count(); index++)
         {
-            final Instrument instrument = venue.instruments().get(id);
+            final Instrument instrument = venue.instruments().at(index);
             if (action.freezes(instrument) && ListingCommands.hasOrders(instrument))
             {
                 return true;

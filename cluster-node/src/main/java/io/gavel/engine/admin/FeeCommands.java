@@ -129,7 +129,7 @@ final class FeeCommands
         final int accountId = (int)command.accountId();
         final int count = venue.instruments().count();
         int found = 0;
-        for (int id = 1; id <= count; id++)
+        for (final int id : venue.instruments().ids().all())
         {
             found += Ledger.NIL != ledger.find(accountId, venue.instruments().get(id).quoteAssetId()) ? 1 : 0;
         }
@@ -140,7 +140,7 @@ final class FeeCommands
         if (context.answer(0, reason))
         {
             // Every asset that a fee may come in has its row, so that no trade can fail for want of one.
-            for (int id = 1; id <= count; id++)
+            for (final int id : venue.instruments().ids().all())
             {
                 ledger.obtain(accountId, venue.instruments().get(id).quoteAssetId());
             }

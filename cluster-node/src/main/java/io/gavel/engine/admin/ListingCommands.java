@@ -123,10 +123,10 @@ final class ListingCommands implements ShardCommands.Listings
                 RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
-            instruments.count() >= Limits.INSTRUMENTS_MAX || hasFees && !balances.canObtain(feeAccountId, quote) ?
-                TOO_MANY : NONE;
-        if (context.answer(instruments.count() + 1L, reason))
+            !hasIdsFor(1) || hasFees && !balances.canObtain(feeAccountId, quote) ? TOO_MANY : NONE;
+        if (context.answer(newIds.next(instruments.ids()), reason))
         {
+            prepareIds();
             final Instrument instrument = instruments.add(command.buffer(), symbolAt, base, quote, tick, lot);
             if (hasFees)
             {
@@ -214,10 +214,11 @@ final class ListingCommands implements ShardCommands.Listings
         final RejectReason reason =
             !context.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
             NONE != listed ? listed : check(old, tick, lot);
-        if (!context.answer(instruments.count() + 1L, reason))
+        if (!context.answer(newIds.next(instruments.ids()), reason))
         {
             return;
         }
+        prepareIds();
         close(old, tick, lot, CancelReason.TICK_OR_LOT_CHANGED);
         final Instrument next = addSuccessor(old, tick, lot);
         takeOverTerms(old, next);
@@ -266,6 +267,18 @@ final class ListingCommands implements ShardCommands.Listings
     }
 
     @Override
+    public boolean hasIdsFor(final int count)
+    {
+        return 0 == count || newIds.next(instruments.ids()) + count - 1 <= Limits.INSTRUMENTS_MAX;
+    }
+
+    @Override
+    public void prepareIds()
+    {
+        newIds.prepare(instruments.ids());
+    }
+
+    @Override
     public void move(final Instrument old)
     {
         close(old, old.tickSize(), old.lotSize(), CancelReason.DELISTED);
@@ -310,7 +323,7 @@ final class ListingCommands implements ShardCommands.Listings
                 (!fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick)) ?
                 INVALID_TICK_SIZE :
             tick == old.tickSize() && lot == old.lotSize() ? ALREADY_SO :
-            instruments.count() >= Limits.INSTRUMENTS_MAX ||
+            !hasIdsFor(1) ||
                 !venue.accountExposures().canCopyTraded(old.instrumentId()) ||
                 !venue.participantExposures().canCopyTraded(old.instrumentId()) ? TOO_MANY : NONE;
     }
@@ -345,7 +358,7 @@ final class ListingCommands implements ShardCommands.Listings
             return;
         }
         events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId())
-            .successorId(0 == tick ? 0 : instruments.count() + 1).tickSize(tick).lotSize(lot);
+            .successorId(0 == tick ? 0 : instruments.ids().next()).tickSize(tick).lotSize(lot);
         phases.delist(instrument);
         // A mass cancel looks at every order of the venue.
         if (hasOrders(instrument))

@@ -7,10 +7,11 @@ import io.gavel.engine.shard.Commands;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SkipIdsDecoder;
 import io.gavel.schema.SkipIdsEncoder;
+import io.gavel.venue.Feature;
 
 /**
- * Chooses the ids of new assets, participants and accounts. The first of each kind after a restore skips those that may
- * have been lost. Only shard 0 decides that, and a copy skips only where SkipIds came before it.
+ * Chooses the ids of new assets, participants, accounts and instruments. The first of each kind after a restore skips
+ * those that may have been lost. Only shard 0 decides that, and a copy skips only where SkipIds came before it.
  */
 final class NewIds
 {
@@ -26,7 +27,13 @@ final class NewIds
     /** The id that the command will give out if it is accepted. */
     int next(final Ids ids)
     {
-        return context.isCopy() ? ids.next() : ids.nextIn(venue.lineage().firstId());
+        if (context.isCopy())
+        {
+            return ids.next();
+        }
+        return ids == venue.instruments().ids() ?
+            Math.max(ids.next(), venue.instruments().count() + venue.lineage().skippedInstrumentIds() + 1) :
+            ids.nextIn(venue.lineage().firstId());
     }
 
     /** Makes the table give out {@link #next}. It is called when the command is accepted, before the row is added. */
@@ -43,11 +50,12 @@ final class NewIds
 
     void onSkip(final SkipIdsDecoder command)
     {
-        final boolean isValid =
-            command.kind() < venue.ids().size() && venue.ids().get(command.kind()).canSkipTo(command.nextId());
+        final Ids ids = command.kind() < venue.ids().size() ? venue.ids().get(command.kind()) : null;
+        final boolean isValid = null != ids && ids.canSkipTo(command.nextId()) &&
+            (ids != venue.instruments().ids() || venue.behaviour().has(Feature.DISTINCT_EPOCHS));
         if (context.answer(0, isValid ? RejectReason.NONE : RejectReason.MALFORMED_COMMAND))
         {
-            venue.ids().get(command.kind()).skipTo(command.nextId());
+            ids.skipTo(command.nextId());
         }
     }
 }

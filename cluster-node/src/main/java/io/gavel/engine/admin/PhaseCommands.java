@@ -105,9 +105,9 @@ final class PhaseCommands
         }
         // It must hold at once everywhere; it changes nothing but the phase of each instrument.
         venue.markets().halted(true);
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (int index = 1; index <= venue.instruments().count(); index++)
         {
-            phases.enter(venue.instruments().get(id), TradingPhase.HALTED, PhaseReason.OPERATOR, 0);
+            phases.enter(venue.instruments().at(index), TradingPhase.HALTED, PhaseReason.OPERATOR, 0);
         }
     }
 

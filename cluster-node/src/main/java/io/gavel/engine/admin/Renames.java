@@ -32,7 +32,7 @@ final class Renames
         {
             return symbol.equals(assets.symbol(assetId)) ? RejectReason.ALREADY_SO : RejectReason.DUPLICATE_SYMBOL;
         }
-        for (int id = 1; id <= instruments.count(); id++)
+        for (final int id : instruments.ids().all())
         {
             final String next = nextSymbol(id, assetId, symbol);
             if (null != next && !Symbols.isSymbol(next))
@@ -50,7 +50,7 @@ final class Renames
     /** Emits InstrumentRenamed for each instrument, oldest first, and AssetRenamed. Every session is told. */
     void apply(final int assetId, final String symbol)
     {
-        for (int id = 1; id <= instruments.count(); id++)
+        for (final int id : instruments.ids().all())
         {
             final String next = nextSymbol(id, assetId, symbol);
             if (null != next)

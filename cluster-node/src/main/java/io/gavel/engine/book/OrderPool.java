@@ -5,6 +5,8 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.schema.Side;
 import org.agrona.collections.IntIntConsumer;
 
+import java.util.function.LongSupplier;
+
 /**
  * The orders of every book, and the price levels and tree nodes under them. An order is named by its slot inside the
  * engine and by its order id outside: {@code generation << 32 | slot}, so that it is found by one array access, and an
@@ -20,7 +22,7 @@ public final class OrderPool extends PriceTree
     /** Largest bound that a pool may have. */
     public static final int ORDERS_MAX = 1 << 26;
 
-    /** The generations of a slot come in so many blocks. Each epoch of a venue has a block of its own. */
+    /** The generations of a slot come in so many blocks. Each epoch of a venue uses one of them. */
     public static final int BLOCKS = 256;
 
     // What capacity counts, with the spare half of arrays that double.
@@ -36,7 +38,7 @@ public final class OrderPool extends PriceTree
     // By the sign of a key: a table, as a branch would be guessed wrong every other time.
     private static final Side[] SIDES = {Side.BUY, Side.SELL};
 
-    // A slot whose generations are used up: it is neither free nor allocated, and stays so.
+    // A slot whose generations are used up: it is neither free nor allocated.
     private static final int RETIRED = Integer.MIN_VALUE;
 
     /** Whether a level fits at any price, in the trees and in the capacity. */
@@ -48,10 +50,15 @@ public final class OrderPool extends PriceTree
     private int slotCount;
     private int freeOrder = NIL;
     private int allocatedCount;
+    private int retiredCount;
     private int block;
+    private int firstGeneration;
     private long levelBytesMax = Long.MAX_VALUE;
     // A slot is retired after the generation that has all of these bits.
     private int lastGeneration = Integer.MAX_VALUE;
+    // The last generation within the block that may be given out by now, and its value when it was last asked for.
+    private LongSupplier ceiling = () -> lastGeneration;
+    private int knownCeiling = lastGeneration;
 
     // Last of the free list while it is restored.
     private int restoredTail = NIL;
@@ -180,14 +187,47 @@ public final class OrderPool extends PriceTree
 
     private int inBlock(final int generation)
     {
-        return 0 == block || generation >>> BLOCK_BITS == block ? generation : block << BLOCK_BITS;
+        return 0 == block || generation >>> BLOCK_BITS == block && generation >= firstGeneration ?
+            generation : firstGeneration;
     }
 
     /** Takes new generations from a block, and retires a slot at the end of its block. Block 0 moves no slot. */
     public void useBlock(final int next)
     {
         block = next;
+        firstGeneration = next << BLOCK_BITS;
         lastGeneration = (1 << BLOCK_BITS) - 1;
+        knownCeiling = 0;
+    }
+
+    /** Begins at a generation within the block, and retires a slot that would pass a ceiling, which never falls. */
+    public void pace(final int first, final LongSupplier risingCeiling)
+    {
+        firstGeneration = block << BLOCK_BITS | first;
+        ceiling = risingCeiling;
+    }
+
+    /** Makes the retired slots free. No order may have had a generation from the first one on. */
+    public void freeRetired()
+    {
+        forEachRetired((order, generation) ->
+        {
+            array[atOrder(order) + GENERATION] = -firstGeneration;
+            array[atOrder(order) + NEXT] = freeOrder;
+            freeOrder = order;
+        });
+        retiredCount = 0;
+    }
+
+    public int retiredCount()
+    {
+        return retiredCount;
+    }
+
+    private boolean isUsedUp(final int generation)
+    {
+        knownCeiling = (int)Math.min(ceiling.getAsLong(), lastGeneration);
+        return (generation & lastGeneration) >= (generation >>> BLOCK_BITS == block ? knownCeiling : lastGeneration);
     }
 
     /**
@@ -223,8 +263,9 @@ public final class OrderPool extends PriceTree
         array[at + LEVEL] = FREE;
         allocatedCount--;
         final int generation = array[at + GENERATION];
-        if ((generation & lastGeneration) == lastGeneration)
+        if ((generation & lastGeneration) >= knownCeiling && isUsedUp(generation))
         {
+            retiredCount++;
             array[at + GENERATION] = RETIRED;
             return;
         }
@@ -358,6 +399,7 @@ public final class OrderPool extends PriceTree
     public void restoreRetired(final int slot)
     {
         array[atOrder(checkUnrestored(slot, Integer.MAX_VALUE)) + GENERATION] = RETIRED;
+        retiredCount++;
     }
 
     /** Last step of a restore: every slot must have been told. */

@@ -161,7 +161,9 @@ public final class Capacity
     {
         usedBytes = 0;
         isTight = false;
-        note(Table.ORDERS, (long)venue.pool().allocatedCount() * Table.ORDER_BYTES,
+        // A retired slot is no room for another order.
+        final long retired = venue.behaviour().has(Feature.DISTINCT_EPOCHS) ? venue.pool().retiredCount() : 0;
+        note(Table.ORDERS, (venue.pool().allocatedCount() + retired) * Table.ORDER_BYTES,
             (long)venue.pool().slotCount() * Table.ORDER_BYTES);
         note(Table.PRICE_LEVELS, venue.pool().levelBytes(), venue.pool().levelPeakBytes());
         final long liveExposures = venue.accountExposures().liveRows() + venue.participantExposures().liveRows();

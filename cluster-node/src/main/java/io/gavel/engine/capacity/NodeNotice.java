@@ -16,8 +16,9 @@ import java.nio.ByteOrder;
  *
  * @param capacityMaxBytes   the most that the leader's heap holds.
  * @param firstCapacityBytes what a venue gets that has no capacity yet.
+ * @param restoreNumber      of the restore that made the leader's files; 0 for none.
  */
-public record NodeNotice(long capacityMaxBytes, long firstCapacityBytes, boolean isDiskFull)
+public record NodeNotice(long capacityMaxBytes, long firstCapacityBytes, boolean isDiskFull, int restoreNumber)
 {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
     // That of the first version: later ones may be longer.
@@ -25,6 +26,12 @@ public record NodeNotice(long capacityMaxBytes, long firstCapacityBytes, boolean
         HEADER + NodeNoticeDecoder.diskFullEncodingOffset() + NodeNoticeDecoder.diskFullEncodingLength();
     private static final int IDS = NodeNoticeDecoder.SCHEMA_ID << Short.SIZE | NodeNoticeDecoder.TEMPLATE_ID;
     private static final long NO_CLIENT_SEQ = -1;
+
+    /** Of a leader whose files no restore has made. */
+    public NodeNotice(final long capacityMaxBytes, final long firstCapacityBytes, final boolean isDiskFull)
+    {
+        this(capacityMaxBytes, firstCapacityBytes, isDiskFull, 0);
+    }
 
     public static boolean isNotice(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -34,11 +41,12 @@ public record NodeNotice(long capacityMaxBytes, long firstCapacityBytes, boolean
     }
 
     /** Reads a message for which {@link #isNotice} holds. */
-    public static NodeNotice decode(final DirectBuffer buffer, final int offset)
+    public static NodeNotice decode(final DirectBuffer buffer, final int offset, final int length)
     {
         final NodeNoticeDecoder notice =
             new NodeNoticeDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-        return new NodeNotice(notice.capacityMaxBytes(), notice.firstCapacityBytes(), 0 != notice.diskFull());
+        return new NodeNotice(notice.capacityMaxBytes(), notice.firstCapacityBytes(), 0 != notice.diskFull(),
+            length < LENGTH_MIN + NodeNoticeDecoder.restoreNumberEncodingLength() ? 0 : notice.restoreNumber());
     }
 
     /** The message, which fills the buffer. */
@@ -47,7 +55,7 @@ public record NodeNotice(long capacityMaxBytes, long firstCapacityBytes, boolean
         final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[HEADER + NodeNoticeEncoder.BLOCK_LENGTH]);
         new NodeNoticeEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).clientSeq(NO_CLIENT_SEQ)
             .capacityMaxBytes(capacityMaxBytes).firstCapacityBytes(firstCapacityBytes)
-            .diskFull((short)(isDiskFull ? 1 : 0));
+            .diskFull((short)(isDiskFull ? 1 : 0)).restoreNumber(restoreNumber);
         return buffer;
     }
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * The ids of the assets, the participants or the accounts. They count up, and skip after a restore. Each id also has an
+ * The ids of one table, such as that of the accounts. They count up, and skip after a restore. Each id also has an
  * index, which counts without holes and is its place in arrays. Until the first skip, the two are equal.
  */
 public final class Ids
@@ -19,14 +19,30 @@ public final class Ids
     private static final int SKIP_ID_MAX = Integer.MAX_VALUE - BLOCK;
 
     private final int firstIndex;
+    private final int runDistanceMin;
+    private final int skipIdMax;
     private int nextIndex;
     // Where each run of consecutive ids begins. Invariant: both ascend. They are replaced, and never changed.
     private int[] runIndexes = { 0 };
     private int[] runIds = { 0 };
     private int firstRunEnd = Integer.MAX_VALUE;
 
+    /** Ids that skip by a {@link #BLOCK} or more. */
     public Ids(final int firstId)
     {
+        this(firstId, BLOCK, SKIP_ID_MAX);
+    }
+
+    /** Ids from 1 that may skip to any id up to a bound. */
+    public static Ids upTo(final int idMax)
+    {
+        return new Ids(1, 0, idMax);
+    }
+
+    private Ids(final int firstId, final int runDistanceMin, final int skipIdMax)
+    {
+        this.runDistanceMin = runDistanceMin;
+        this.skipIdMax = skipIdMax;
         firstIndex = firstId;
         nextIndex = firstId;
     }
@@ -133,7 +149,7 @@ public final class Ids
 
     public boolean canSkipTo(final int id)
     {
-        return id == next() || id > next() && id >= runIds[skipCount()] + BLOCK && id <= SKIP_ID_MAX;
+        return id == next() || id > next() && id >= runIds[skipCount()] + runDistanceMin && id <= skipIdMax;
     }
 
     /** Makes an id the next one. Nothing changes if it is that already. */

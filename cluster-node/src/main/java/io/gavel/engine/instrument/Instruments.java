@@ -6,6 +6,7 @@ import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Instruments, numbered from 1 without holes. */
+/** Instruments, numbered from 1. Their ids skip after a restore, but stay small enough to index an array. */
 public final class Instruments
 {
     /** What is the price step of 1 in the quote asset, as a power of ten. */
@@ -23,7 +24,7 @@ public final class Instruments
 
     private final Assets assets;
     private final OrderPool pool;
-    private final SymbolTable symbols = new SymbolTable();
+    private final SymbolTable symbols = new SymbolTable(Ids.upTo(Limits.INSTRUMENTS_MAX));
     private final IntHashSet quoteAssetIds = new IntHashSet();
     // By id, and by the index of the base asset; null where there is none.
     private Instrument[] instruments = {};
@@ -64,13 +65,13 @@ public final class Instruments
         final long tickSize, final long lotSize)
     {
         final long tickLotMinor = tickLotMinor(baseAssetId, quoteAssetId, tickSize, lotSize);
-        if (tickLotMinor < 0 || count() >= Limits.INSTRUMENTS_MAX)
+        final int id = ids().next();
+        if (tickLotMinor < 0 || id > Limits.INSTRUMENTS_MAX)
         {
-            throw new InvariantViolation("instrument " + (count() + 1) + ": there are already " +
+            throw new InvariantViolation("instrument " + id + ": the highest id is " +
                 Limits.INSTRUMENTS_MAX + ", or a tick of a lot is worth no whole number");
         }
         final Instrument predecessor = get(symbols.newestId(buffer, offset));
-        final int id = count() + 1;
         final Instrument instrument = new Instrument(id, baseAssetId, quoteAssetId, tickSize, lotSize, tickLotMinor,
             firstOfBase(baseAssetId), new OrderBook(pool, id),
             new TradingState(new OrderBook(pool, id), new OrderBook(pool, id)));
@@ -205,7 +206,23 @@ public final class Instruments
         return symbols;
     }
 
-    /** How many there are, which is the newest one's id. */
+    public Ids ids()
+    {
+        return symbols.ids();
+    }
+
+    /** An instrument by its index, 1..{@link #count()}. */
+    public Instrument at(final int index)
+    {
+        return instruments[ids().id(index)];
+    }
+
+    /** The newest one's id; 0 where there is none. */
+    public int lastId()
+    {
+        return ids().id(count());
+    }
+
     public int count()
     {
         return symbols.count();

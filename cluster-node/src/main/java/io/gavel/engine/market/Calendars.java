@@ -178,14 +178,14 @@ public final class Calendars
         while (left > 0 && !steps.isEmpty())
         {
             final Markets.Step step = steps.get(0);
-            final int before = step.lastInstrumentId;
+            final int before = takenCount(step);
             if (isTakenByAll(step, left))
             {
                 steps.remove(0);
                 // Orders whose day has ended go before the next step finds them.
                 trading.massCancels().start();
             }
-            left -= Math.max(1, step.lastInstrumentId - before);
+            left -= Math.max(1, takenCount(step) - before);
         }
         if (!steps.isEmpty())
         {
@@ -196,13 +196,19 @@ public final class Calendars
     // Has the next instruments take a step, at most so many. True where none is left.
     private boolean isTakenByAll(final Markets.Step step, final int instruments)
     {
-        final int last = Math.min(venue.instruments().count(), step.lastInstrumentId + instruments);
-        while (step.lastInstrumentId < last)
+        final int last = Math.min(venue.instruments().count(), takenCount(step) + instruments);
+        while (takenCount(step) < last)
         {
             // Counted before it goes on, so that it may.
-            take(venue.instruments().get(++step.lastInstrumentId), step);
+            step.lastInstrumentId = venue.instruments().ids().id(takenCount(step) + 1);
+            take(venue.instruments().get(step.lastInstrumentId), step);
         }
         return last >= venue.instruments().count();
+    }
+
+    private int takenCount(final Markets.Step step)
+    {
+        return venue.instruments().ids().countUpTo(step.lastInstrumentId);
     }
 
     private void take(final Instrument instrument, final Markets.Step step)

@@ -49,9 +49,9 @@ final class Days
     // Of the instruments with a calendar, or of those without. Only a venue that has both looks at each row.
     private void beginLimits(final boolean haveCalendar, final int date)
     {
-        final boolean[] isDue = new boolean[venue.instruments().count() + 1];
+        final boolean[] isDue = new boolean[venue.instruments().lastId() + 1];
         int due = 0;
-        for (int id = 1; id < isDue.length; id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             isDue[id] = haveCalendar == venue.markets().hasCalendar(instrument);

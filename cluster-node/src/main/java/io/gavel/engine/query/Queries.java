@@ -84,6 +84,7 @@ import io.gavel.schema.TradingStateReplyEncoder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
+import io.gavel.venue.Symbols;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -400,16 +401,18 @@ public final class Queries
             .zone(null == roll ? "" : roll.zone()));
     }
 
+    // Released SDKs keep as many ids as they get rows. So an id that was skipped has a row too, as a delisted one.
     private void onInstrumentQuery(final InstrumentQueryDecoder query)
     {
-        page(query.afterInstrumentId(), venue.instruments().count());
+        page(query.afterInstrumentId(), venue.instruments().lastId());
         final Assets assets = venue.assets();
         final InstrumentReplyEncoder reply = begin(new InstrumentReplyEncoder()).nextInstrumentId(next);
         final InstrumentReplyEncoder.InstrumentsEncoder rows = reply.instrumentsCount(end - first);
         for (int id = first + 1; id <= end; id++)
         {
             final int row = reply.limit();
-            final Instrument instrument = venue.instruments().get(id);
+            final boolean isSkipped = null == venue.instruments().get(id);
+            final Instrument instrument = venue.instruments().get(isSkipped ? venue.instruments().lastId() : id);
             final int base = instrument.baseAssetId();
             final int quote = instrument.quoteAssetId();
             rows.next().tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
@@ -418,7 +421,14 @@ public final class Queries
                 .delisted(flag(
                 seesAllShards ? !instrument.trading().isListedAnywhere() : instrument.trading().isDelisted))
                 .successorId(instrument.trading().successorId);
-            encodeSymbol(instrument, row);
+            if (isSkipped)
+            {
+                rows.delisted(flag(true)).symbol(Symbols.ofSkippedId(id));
+            }
+            else
+            {
+                encodeSymbol(instrument, row);
+            }
             assets.symbols().encode(
                 base, buffer, row + InstrumentReplyEncoder.InstrumentsEncoder.baseSymbolEncodingOffset());
             assets.symbols().encode(
@@ -515,13 +525,15 @@ public final class Queries
 
     private void onTradingStateQuery(final TradingStateQueryDecoder query)
     {
-        page(query.afterInstrumentId(), venue.instruments().count());
-        final TradingStateReplyEncoder reply = begin(new TradingStateReplyEncoder()).nextInstrumentId(next)
+        final Ids ids = venue.instruments().ids();
+        page(ids.countUpTo(query.afterInstrumentId()), venue.instruments().count());
+        final TradingStateReplyEncoder reply = begin(new TradingStateReplyEncoder()).nextInstrumentId(ids.id(next))
             .marketHalted(flag(venue.markets().isHalted()))
             .marketKilled(flag(venue.killSwitches().isKilled(Scope.MARKET, 0)));
         final TradingStateReplyEncoder.InstrumentsEncoder rows = reply.instrumentsCount(end - first);
-        for (int id = first + 1; id <= end; id++)
+        for (int index = first + 1; index <= end; index++)
         {
+            final int id = ids.id(index);
             final TradingState trading = venue.instruments().get(id).trading();
             final Collar collar = trading.collar;
             rows.next().phaseUntilNs(trading.phaseUntilNs()).referencePriceTicks(collar.referenceTicks())
@@ -538,9 +550,9 @@ public final class Queries
     {
         final boolean[] isUsed = new boolean[Markets.GROUPS];
         isUsed[0] = true;
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (int index = 1; index <= venue.instruments().count(); index++)
         {
-            isUsed[venue.instruments().get(id).trading().groupId] = true;
+            isUsed[venue.instruments().at(index).trading().groupId] = true;
         }
         final GroupReplyEncoder reply = begin(new GroupReplyEncoder());
         final GroupReplyEncoder.GroupsEncoder rows = reply.groupsCount(PAGE_ROWS);

@@ -1,6 +1,5 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
@@ -36,6 +35,8 @@ import static io.gavel.schema.RejectReason.TOO_MANY;
 /** Changes the map of shards, decides which commands every shard gets, and executes the copies of those. */
 public final class ShardCommands
 {
+    private static final int SKIPS_MAX = 3;
+
     // The map has to fit one reply.
     private static final int MEMBERS_CHARACTERS_MAX = 3_000;
     // What CopyPages writes for the shard that an instrument moves to.
@@ -54,6 +55,12 @@ public final class ShardCommands
     /** What the move of an asset does to its instruments. */
     public interface Listings
     {
+        /** Whether so many more instruments can get an id. */
+        boolean hasIdsFor(int count);
+
+        /** Skips the ids that a restore may have lost. */
+        void prepareIds();
+
         /** Gives an instrument a successor on the asset's new shard, which is halted until it has the old terms. */
         void move(Instrument old);
 
@@ -90,8 +97,8 @@ public final class ShardCommands
         // A first filling is read from the state, which has to stand still.
         final boolean waitsForFilling =
             shards.isAnyJoining() && AdminCommand.REMOVE_SHARD != command && AdminCommand.ADD_SHARD != command;
-        // After a restore, a SkipIds of each kind may come before the command.
-        final int copiesMax = 0 == venue.lineage().firstId() ? 1 : 1 + venue.ids().size();
+        // After a restore, SkipIds may come before the command.
+        final int copiesMax = 0 == venue.lineage().firstId() ? 1 : 1 + SKIPS_MAX;
 
         return 0 != shards.ownId ? RejectReason.WRONG_SHARD :
             waitsForFilling || !shards.mayLogCopies(copiesMax) ? SHARD_NOT_READY : NONE;
@@ -301,10 +308,15 @@ public final class ShardCommands
             targetId < 0 || targetId >= Math.max(1, shards.count()) ? INVALID_SHARD :
             targetId == sourceId ? ALREADY_SO :
             0 != shards.moveId && !isUnused || venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
-            venue.instruments().count() + listed.size() > Limits.INSTRUMENTS_MAX ||
+            !listings.hasIdsFor(listed.size()) ||
                 !listed.isEmpty() &&
                 !context.hasRoomFor(Table.REFERENCE_DATA, listed.size() * Table.INSTRUMENT_BYTES) ?
                 TOO_MANY : NONE;
+        if (NONE == reason && !listed.isEmpty())
+        {
+            // First, as the move's id is its place among the copies.
+            listings.prepareIds();
+        }
         if (!context.answer(isUnused ? 0 : shards.copies.cursor() + 1, reason))
         {
             return;

@@ -253,7 +253,8 @@ public final class SnapshotLoader
     {
         final SnapshotEpochDecoder from = read(new SnapshotEpochDecoder());
         require(from.epoch() > venue.lineage().epoch(), "a later epoch", from.epoch());
-        venue.lineage().add(from.epoch(), from.afterSeq(), from.tradesBefore(), from.block(), from.firstBlockMax());
+        venue.lineage().add(from.epoch(), from.afterSeq(), from.tradesBefore(), from.block(), from.firstBlockMax(),
+            Math.max(0, from.restoreNumber()));
     }
 
     private void loadAsset()
@@ -407,6 +408,7 @@ public final class SnapshotLoader
     private void loadInstrument()
     {
         final SnapshotInstrumentDecoder from = read(new SnapshotInstrumentDecoder());
+        venue.instruments().ids().skipTo(from.instrumentId());
         final TradingState state =
             venue.instruments().add(record, BODY + SnapshotInstrumentDecoder.symbolEncodingOffset(),
             from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize()).trading();
@@ -629,7 +631,7 @@ public final class SnapshotLoader
         venue.fees().tiers().rankAll();
         checkHeld();
         venue.capacity().recount(venue);
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             require(!instrument.trading().isContinuous() || !instrument.book().isCrossed(),

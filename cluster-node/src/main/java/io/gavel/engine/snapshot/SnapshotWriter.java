@@ -302,7 +302,7 @@ public final class SnapshotWriter extends RecordWriter
     private void writeInstruments()
     {
         final SnapshotInstrumentEncoder record = new SnapshotInstrumentEncoder();
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             begin(record).tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
@@ -369,7 +369,7 @@ public final class SnapshotWriter extends RecordWriter
         final SnapshotTradingEncoder record = new SnapshotTradingEncoder();
         final Rows<SnapshotTradingEncoder.InstrumentsEncoder> rows = new Rows<>(record, ROWS_MAX,
             () -> begin(record).instrumentsCount(ROWS_MAX));
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final TradingState trading = venue.instruments().get(id).trading();
             final Collar collar = trading.collar;
@@ -388,7 +388,7 @@ public final class SnapshotWriter extends RecordWriter
     private void writeStatistics()
     {
         final SnapshotStatisticsEncoder record = new SnapshotStatisticsEncoder();
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final DayStatistics day = venue.instruments().get(id).trading().day();
             if (0 != day.openTicks())
@@ -480,7 +480,8 @@ public final class SnapshotWriter extends RecordWriter
         {
             send(begin(new SnapshotEpochEncoder()).epoch(restores.get(i).epoch()).afterSeq(restores.get(i).afterSeq())
                 .tradesBefore(venue.lineage().trades().restores().get(i).afterSeq())
-                .block(venue.lineage().block(i)).firstBlockMax(venue.lineage().firstBlockMax()));
+                .block(venue.lineage().block(i)).firstBlockMax(venue.lineage().firstBlockMax())
+                .restoreNumber(venue.lineage().restoreNumber(i)));
         }
     }
 

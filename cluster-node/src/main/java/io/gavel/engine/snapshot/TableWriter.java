@@ -93,7 +93,7 @@ final class TableWriter extends RecordWriter
 
     private void takeBooks(final Venue venue)
     {
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             final Instrument instrument = venue.instruments().get(id);
             final TradingState trading = instrument.trading();

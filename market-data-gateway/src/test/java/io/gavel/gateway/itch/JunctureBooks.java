@@ -92,7 +92,7 @@ final class JunctureBooks
     int assertSameAs(final Venue venue, final String where)
     {
         final List<Order> expected = new ArrayList<>();
-        for (int id = 1; id <= venue.instruments().count(); id++)
+        for (final int id : venue.instruments().ids().all())
         {
             addOrders(venue.instruments().get(id), venue.pool(), expected);
         }

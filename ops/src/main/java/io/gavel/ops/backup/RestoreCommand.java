@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.BackupException;
 import io.gavel.cluster.backup.Restore;
+import io.gavel.cluster.backup.RestoreNote;
 import io.gavel.cluster.backup.RestoreResult;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.BootMark;
@@ -97,7 +98,8 @@ public final class RestoreCommand extends GavelCommand
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
         output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
             .setAll(witnesses.document(result.eventSeq())),
-            choice + text(result) + powerCut(from) + "\n" + witnesses.text(result.eventSeq()) +
+            choice + text(result) + powerCut(from) + unnoted(targets.get(0)) + "\n" +
+            witnesses.text(result.eventSeq()) +
             "\nstart the nodes on them, then compare by ./gavel hash" +
             (result.shardId().orElse(0) > 0 ? " --shard " + result.shardId().orElseThrow() : "") +
             (result.shardId().isEmpty() ? "" : ": it is equal until a courier brings funds or changes") +
@@ -110,6 +112,12 @@ public final class RestoreCommand extends GavelCommand
             "\nif assets have funding terms, their withdrawals wait: let each custodian reconcile, or see " +
             "./gavel funding reconcile\nthen end staff's part of that wait: see ./gavel funding review"));
         return 0;
+    }
+
+    private String unnoted(final Path target) throws IOException
+    {
+        return RestoreNote.read(from) >= RestoreNote.read(target) ? "" : "\n" + from + " is read-only, so this " +
+            "restore is not noted there: a second restore from it could give out the same ids";
     }
 
     /** What shard 1 has left beside a copy or a target, which only a venue with shards has. */
@@ -154,6 +162,10 @@ public final class RestoreCommand extends GavelCommand
             }
         }
         from = Collections.max(ends.entrySet(), Map.Entry.comparingByValue()).getKey();
+        for (final Path copy : ends.keySet())
+        {
+            RestoreNote.raise(from, RestoreNote.read(copy));
+        }
         return ends.entrySet().stream().map(copy -> copy.getKey() + " ends in term " + copy.getValue().term() +
             " at log position " + copy.getValue().position() + (copy.getKey().equals(from) ? ": the newest\n" : "\n"))
             .collect(Collectors.joining());

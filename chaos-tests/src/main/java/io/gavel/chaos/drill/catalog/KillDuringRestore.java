@@ -2,6 +2,8 @@ package io.gavel.chaos.drill.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.drill.DrillStage;
+import io.gavel.cluster.backup.RestoreNote;
+import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.FileSwap;
 import io.gavel.cluster.storage.NodeLock;
 import io.gavel.ops.Gavel;
@@ -130,7 +132,9 @@ final class KillDuringRestore
         for (final String name : names)
         {
             // The archive notes in its catalog at what time it closed a recording that a killed node left open.
-            final boolean isEqual = name.endsWith(CATALOG) ?
+            // Each later restore from a source has a higher number.
+            final boolean isEqual = left.resolve(name).equals(DataDirectory.restoreNumberFile(left).file()) ?
+                RestoreNote.read(left) > RestoreNote.read(right) : name.endsWith(CATALOG) ?
                 Files.size(left.resolve(name)) == Files.size(right.resolve(name)) :
                 Files.mismatch(left.resolve(name), right.resolve(name)) < 0;
             if (!isEqual)

@@ -61,7 +61,7 @@ final class Instruments implements Part
         for (final ListingStatus status : all)
         {
             newest.put(status.listing().symbol(), status.listing());
-            ids++;
+            ids = status.listing().instrumentId();
         }
         VenueOptions.await(client.tradingStates()).instruments()
             .forEach(state -> states.put(state.instrument().symbol(), state));
