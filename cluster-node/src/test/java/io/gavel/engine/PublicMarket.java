@@ -1,7 +1,5 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.AuctionUncrossedDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
@@ -11,9 +9,11 @@ import io.gavel.schema.OrderDeletedDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
 import io.gavel.schema.OrderReducedDecoder;
 import io.gavel.schema.TradingPhaseChangedDecoder;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.DirectBuffer;
+
+import java.util.TreeMap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Every instrument's book, from public events only. */
 final class PublicMarket
@@ -27,14 +27,14 @@ final class PublicMarket
     private final AuctionExecutedDecoder auctionExecuted = new AuctionExecutedDecoder();
     private final AuctionUncrossedDecoder auctionUncrossed = new AuctionUncrossedDecoder();
     private final TradingPhaseChangedDecoder phaseChanged = new TradingPhaseChangedDecoder();
-    private final List<PublicBook> books = new ArrayList<>();
+    private final TreeMap<Integer, PublicBook> books = new TreeMap<>();
     private long auctionTicks;
     private long auctionLots;
     long uncrossed;
 
     PublicBook book(final int instrumentId)
     {
-        return books.get(instrumentId - 1);
+        return books.get(instrumentId);
     }
 
     int count()
@@ -49,8 +49,10 @@ final class PublicMarket
             case InstrumentAddedDecoder.TEMPLATE_ID ->
             {
                 instrumentAdded.wrapAndApplyHeader(buffer, offset, header);
-                books.add(new PublicBook());
-                assertEquals(books.size(), instrumentAdded.instrumentId());
+                final int id = instrumentAdded.instrumentId();
+                assertEquals(null, books.ceilingKey(id), "ids ascend");
+                books.put(id, new PublicBook());
+                assertEquals(0, (id - books.size()) % 256, "a restore skips 256 ids");
             }
             case OrderAddedDecoder.TEMPLATE_ID ->
             {
