@@ -29,7 +29,8 @@ class PackageCyclesTest
 {
     private static final Path ROOT = Path.of("..");
     private static final Path KNOWN = Path.of("src/test/resources/known-cycles.txt");
-    private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+    // The shaded jars have no sources.
+    private static final Pattern MODULE = Pattern.compile("<module>(?!shaded<)(.*)</module>");
     private static final Pattern CLASS = Pattern.compile("io\\.gavel(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*");
 
     /** One package's use of another. */
