@@ -115,9 +115,10 @@ record SchemaMessage(
         for (final String each : rows)
         {
             row.getClass().getMethod("next").invoke(row);
+            final String[] values = each.split(":");
             for (int i = 0; i < names.size(); i++)
             {
-                set(row, names.get(i), each.split(":")[i]);
+                set(row, names.get(i), i < values.length ? values[i] : "0");
             }
         }
     }
@@ -156,7 +157,8 @@ record SchemaMessage(
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
         final MessageDecoderFlyweight decoder = (MessageDecoderFlyweight)create("Decoder");
         decoder.wrap(buffer, offset + header.encodedLength(), header.blockLength(), header.version());
-        final String text = decoder.toString();
+        // A field that the message's version lacks reads as this value.
+        final String text = decoder.toString().replace("=" + Long.MIN_VALUE, "=0");
 
         return (name + " " + text.substring(text.indexOf("):") + 2).replace('|', ' '))
             .replaceAll(" (correlationId|timeNs|createdNs|changedNs)=\\d+| \\w+=(0|NULL_VAL|)(?=[ )]|$)", "")
