@@ -276,6 +276,12 @@ public final class ClientGateway implements Monitored, AutoCloseable
     }
 
     @Override
+    public boolean takesClients()
+    {
+        return !isDraining && session.takesClients();
+    }
+
+    @Override
     public void register(final Meters meters)
     {
         session.register(meters);

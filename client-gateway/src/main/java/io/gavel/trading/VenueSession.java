@@ -55,6 +55,9 @@ final class VenueSession implements AutoCloseable
 
     // Null where the venue is a cluster.
     private final EmbeddedVenue embedded;
+    private final boolean sharesRecords;
+    private final Standstill standstill = new Standstill();
+    private volatile boolean isStarting = true;
     private GavelClient client;
     private ShardDesk shardDesk;
     private VenueLink link;
@@ -77,6 +80,7 @@ final class VenueSession implements AutoCloseable
     VenueSession(final ClientGateway.Settings settings) throws IOException
     {
         embedded = settings.embedded;
+        sharesRecords = settings.recordsUrl != null;
         try
         {
             logOn(settings);
@@ -274,8 +278,26 @@ final class VenueSession implements AutoCloseable
     /** Whether the venue answers within a second, and the records have all its events by then. */
     boolean isReady()
     {
-        return service.lookups().read(reader -> true).exceptionally(failure -> false)
-            .completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+        return holdsSoon(service.lookups().read(reader -> true));
+    }
+
+    /**
+     * Whether the venue answers. The SDK and market data need no records, so those count only where another gateway
+     * may do better: while they first catch up, and if they are this gateway's own and stand still.
+     */
+    boolean takesClients()
+    {
+        if (isStarting && (isReady() || sharesRecords && !holdsSoon(records.ask(0, 0, reader -> true))))
+        {
+            isStarting = false;
+        }
+        return !isStarting && holdsSoon(link.newestSeq().thenApply(
+            venueSeq -> sharesRecords || !standstill.hasLasted(records.eventSeq(), venueSeq, System.nanoTime())));
+    }
+
+    private static boolean holdsSoon(final CompletableFuture<Boolean> answer)
+    {
+        return answer.exceptionally(failure -> false).completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
     }
 
     CompletionStage<UnknownFormatException> refusal()

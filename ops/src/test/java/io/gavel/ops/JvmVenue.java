@@ -28,6 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -111,6 +112,16 @@ public final class JvmVenue implements Supervisor, AutoCloseable
     public URI startClientGateway(final int port, final int fixPort, final int sdkPort, final int metricsPort)
         throws IOException, InterruptedException
     {
+        launchClientGateway(port, fixPort, sdkPort, metricsPort);
+        await().atMost(PATIENCE).failFast(() -> assertEquals(List.of(), failures))
+            .until(() -> NodeStatus.json(clientGateway.resolve("/v1/health")).isPresent());
+        return clientGateway;
+    }
+
+    /** The same with further options. Returns at once. */
+    public void launchClientGateway(final int port, final int fixPort, final int sdkPort, final int metricsPort,
+        final String... options) throws IOException, InterruptedException
+    {
         final Path data = cluster.dir().resolve("client-gateway");
         final String password = Secrets.random();
         try (GavelClient operator = connectOperator())
@@ -119,15 +130,13 @@ public final class JvmVenue implements Supervisor, AutoCloseable
         }
         Secrets.write(Path.of(data + ".password"), password);
         Secrets.write(Path.of(data + ".master-key"), Secrets.random() + Secrets.random());
-        run("client-gateway", "serve", "--members=" + members(), "--participant=web",
+        final Stream<String> words = Stream.of("client-gateway", "serve", "--members=" + members(), "--participant=web",
             "--password-file=" + data + ".password", "--master-key-file=" + data + ".master-key", "--data=" + data,
             "--market-data=" + gateway, "--port=" + port, "--fix-port=" + fixPort, "--fix-dir=" + data + "-fix",
             "--tls-self-signed", "--sdk-port=" + sdkPort, "--metrics-port=" + metricsPort);
+        run(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
         clientGateway = URI.create("http://127.0.0.1:" + port);
         writeVenueFile();
-        await().atMost(PATIENCE).failFast(() -> assertEquals(List.of(), failures))
-            .until(() -> NodeStatus.json(clientGateway.resolve("/v1/health")).isPresent());
-        return clientGateway;
     }
 
     /** Starts a command that serves this venue, and ends with it. Returns at once. */

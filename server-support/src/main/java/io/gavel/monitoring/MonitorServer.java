@@ -80,7 +80,7 @@ public final class MonitorServer implements AutoCloseable
         pages = new TreeMap<>(morePages);
         pages.put("/metrics", this::scrape);
         pages.put("/health/live", () -> Page.health(DriverFiles.mendAll() && monitored.isLive()));
-        pages.put("/health/ready", () -> Page.health(DriverFiles.mendAll() && monitored.isReady()));
+        pages.put("/health/ready", () -> Page.health(DriverFiles.mendAll() && monitored.takesClients()));
         // A request that comes too slowly is cut off. The JDK reads this property once, as its server is loaded.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", REQUEST_SECONDS_MAX);
         server = HttpServer.create(address, BACKLOG);

@@ -3,8 +3,14 @@ package io.gavel.monitoring;
 /** A server as a {@link MonitorServer} sees it. Any thread may ask, and no answer holds the server's work up. */
 public interface Monitored
 {
-    /** Whether it can do its work now. A load balancer sends clients elsewhere while it cannot. */
+    /** Whether it can do its work now, all of it. Operators are alerted while it cannot. */
     boolean isReady();
+
+    /** Whether a load balancer should send it clients. That may hold while a part of its work has to wait. */
+    default boolean takesClients()
+    {
+        return isReady();
+    }
 
     /** False where only a restart helps. A venue that is out of reach is no such case. */
     default boolean isLive()
