@@ -1,11 +1,11 @@
 package io.gavel.ops.venue;
 
 import io.gavel.format.Directories;
+import io.gavel.format.Resources;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
 
-import javax.crypto.KeyAgreement;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -21,7 +21,9 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.crypto.KeyAgreement;
 
 /**
  * The WireGuard tunnels between all hosts of a venue and the operator's machine. Each folder has one file for
@@ -39,6 +41,8 @@ final class Tunnels
     private static final int MTU = 1_200;
     private static final int KEY_BYTES = 32;
     private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
+    private static final String FIND_PEERS = Resources.text(Tunnels.class, "find-peers.sh").lines()
+        .filter(line -> !line.startsWith("#")).map(String::strip).collect(Collectors.joining(" "));
 
     private final Path directory;
     private final Peer operator;
@@ -143,9 +147,10 @@ final class Tunnels
         final boolean isOperator = own == operator;
         final StringBuilder text = new StringBuilder("# For wg-quick. ./gavel members writes this file anew.\n")
             .append("[Interface]\nAddress = ").append(own.address).append("/24\nPrivateKey = ").append(own.privateKey)
-            .append(isOperator ? "" : "\nListenPort = " + PORT).append("\nMTU = ").append(MTU).append('\n');
-        hosts.forEach((name, peer) -> text.append(peer == own ? "" : section(name, peer) + "Endpoint = " + name + ":" +
-            PORT + "\n" + (isOperator ? "PersistentKeepalive = 25\n" : "")));
+            .append(isOperator ? "" : "\nListenPort = " + PORT).append("\nMTU = ").append(MTU)
+            .append("\n# Looks up the names in the comments below, as wg refuses a whole file for one unknown name.")
+            .append("\nPostUp = ").append(FIND_PEERS).append('\n');
+        hosts.forEach((name, peer) -> text.append(peer == own ? "" : section(name, peer) + endpoint(name, peer)));
         // The operator's machine may be anywhere. The hosts answer to where its packets come from.
         return text + (isOperator ? "" : section("the operator's machine", operator));
     }
@@ -154,6 +159,14 @@ final class Tunnels
     {
         return "\n# " + name + "\n[Peer]\nPublicKey = " + publicKey(peer.privateKey) + "\nAllowedIPs = " +
             peer.address + "/32\n";
+    }
+
+    /** Both ends call, so it is enough that one knows the other's address. */
+    private static String endpoint(final String host, final Peer peer)
+    {
+        final String line = "Endpoint = " + host + ":" + PORT;
+        return (host.matches("[\\d.]+") ? line : "# " + line + " for " + publicKey(peer.privateKey)) +
+            "\nPersistentKeepalive = 25\n";
     }
 
     private static String newKey()
