@@ -2,6 +2,37 @@
 # "docker compose up --wait" starts them. docs/operating/containers.md has the rest.
 name: gavel
 
+# Compose replaces a container if a label changes, but not if a config does. So each service has its configs as labels too.
+configs:
+  node:
+    content: &node-text |
+      gavel.members=node0:9000,node1:9000,node2:9000
+      gavel.data.dir=/var/lib/gavel/data
+      gavel.durability=sync
+  # Only the client gateway reaches it, and that limits each client.
+  gateway:
+    content: &gateway-text |
+      gavel.members=node0:9000,node1:9000,node2:9000
+      gavel.gateway.http.host=0.0.0.0
+      gavel.gateway.http.port=8080
+      gavel.gateway.data.dir=/var/lib/gavel/data
+      gavel.gateway.limit.connections=0
+      gavel.gateway.limit.requests=0
+      gavel.gateway.notifier=/notifier.properties
+  # Webhooks work with this. docs/operating/notifier.md has the keys for e-mail and push.
+  notifier.properties:
+    content: &notifier-text |
+      database=/notifier/notifier.db
+  venue:
+    content: &venue-text |
+      gavel.members=node0:9000,node1:9000,node2:9000
+      gavel.gateway.url=http://gateway:8080/
+      gavel.client.gateway.url=http://client-gateway:8091/
+      gavel.reports=/reports
+  gateways.yaml:
+    content: &gateways-text |
+      participants: [{name: door, role: GATEWAY}]
+
 x-gavel: &gavel
   image: gavel
   pull_policy: never
@@ -13,6 +44,7 @@ x-gavel: &gavel
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   configs: [venue]
+  labels: {gavel.config.venue: *venue-text}
   environment:
     GAVEL_VENUE: /venue
   depends_on:
@@ -36,6 +68,7 @@ x-node: &node
   entrypoint: [bash, -ec, '(umask 077 && cat /node /secrets/node/keys >/tmp/node) && exec gavel "$$@"', bash]
   command: node --config /tmp/node
   configs: [node]
+  labels: {gavel.config.node: *node-text}
   healthcheck:
     test: curl -fsS http://$$HOSTNAME:9006/health/ready
     interval: 5s
@@ -107,6 +140,7 @@ services:
     <<: *operator
     command: apply /gateways.yaml --secrets /secrets/door --connection 12 --why compose
     configs: [venue, gateways.yaml]
+    labels: {gavel.config.venue: *venue-text, gavel.config.gateways: *gateways-text}
     depends_on:
       node0: {condition: service_healthy, required: false}
       node1: {condition: service_healthy, required: false}
@@ -118,6 +152,7 @@ services:
     hostname: gateway
     command: gateway --config /gateway
     configs: [gateway, notifier.properties]
+    labels: {gavel.config.gateway: *gateway-text, gavel.config.notifier: *notifier-text}
     volumes: ["gateway:/var/lib/gavel", "notifier:/notifier", "secret-follower:/secrets/follower:ro"]
   client-gateway:
     <<: *gavel
@@ -128,6 +163,7 @@ services:
       --reports /reports --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
       --notifier /notifier.properties
     configs: [venue, notifier.properties]
+    labels: {gavel.config.venue: *venue-text, gavel.config.notifier: *notifier-text}
     depends_on:
       setup: {condition: service_completed_successfully}
     healthcheck:
@@ -145,6 +181,7 @@ services:
     <<: *event-reader
     command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed --notifier /notifier.properties
     configs: [venue, notifier.properties]
+    labels: {gavel.config.venue: *venue-text, gavel.config.notifier: *notifier-text}
     ports: ["127.0.0.1:8070:8070"]
     volumes: ["console:/var/lib/gavel", "notifier:/notifier", "reports:/reports", "secret-follower:/secrets/follower:ro"]
   # Its volume shares a disk with the nodes', so it pauses before they would refuse orders.
@@ -171,36 +208,6 @@ services:
     <<: *operator
     profiles: [cli]
     volumes: ["reports:/reports", "secret-operator:/secrets/operator:ro"]
-
-configs:
-  node:
-    content: |
-      gavel.members=node0:9000,node1:9000,node2:9000
-      gavel.data.dir=/var/lib/gavel/data
-      gavel.durability=sync
-  # Only the client gateway reaches it, and that limits each client.
-  gateway:
-    content: |
-      gavel.members=node0:9000,node1:9000,node2:9000
-      gavel.gateway.http.host=0.0.0.0
-      gavel.gateway.http.port=8080
-      gavel.gateway.data.dir=/var/lib/gavel/data
-      gavel.gateway.limit.connections=0
-      gavel.gateway.limit.requests=0
-      gavel.gateway.notifier=/notifier.properties
-  # Webhooks work with this. docs/operating/notifier.md has the keys for e-mail and push.
-  notifier.properties:
-    content: |
-      database=/notifier/notifier.db
-  venue:
-    content: |
-      gavel.members=node0:9000,node1:9000,node2:9000
-      gavel.gateway.url=http://gateway:8080/
-      gavel.client.gateway.url=http://client-gateway:8091/
-      gavel.reports=/reports
-  gateways.yaml:
-    content: |
-      participants: [{name: door, role: GATEWAY}]
 
 volumes:
   node0:

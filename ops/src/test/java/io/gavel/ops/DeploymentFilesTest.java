@@ -63,7 +63,7 @@ class DeploymentFilesTest
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "etc/node.properties; (?s)(.+); " + SYSTEMD_PAGE + "; status on port (\\d+)",
-        COMPOSE + "; node:\\s+content: .((?:\\n {6}.*)+); " + COMPOSE + "; HOSTNAME:(\\d+)/health",
+        COMPOSE + "; node:\\s+content: .+((?:\\n {6}.*)+); " + COMPOSE + "; HOSTNAME:(\\d+)/health",
         KUBERNETES + "; node.properties: .((?:\\n {4}.*)+); " + KUBERNETES + "; containerPort: (\\d+)" })
     void shouldConfigureANodeWithItsStatusWhereItIsAskedFor(
         final String file, final String settings, final String askingFile, final String port) throws IOException
@@ -84,9 +84,9 @@ class DeploymentFilesTest
     void shouldKnowEveryOtherKey() throws IOException
     {
         GatewayContext.load(Path.of("deploy/etc/gateway.properties"));
-        GatewayContext.load(extract(COMPOSE, "gateway:\\s+content: .((?:\\n {6}.*)+)"));
+        GatewayContext.load(extract(COMPOSE, "gateway:\\s+content: .+((?:\\n {6}.*)+)"));
         for (final Path file : List.of(
-            Path.of("deploy/etc/venue.properties"), extract(COMPOSE, "venue:\\s+content: .((?:\\n {6}.*)+)")))
+            Path.of("deploy/etc/venue.properties"), extract(COMPOSE, "venue:\\s+content: .+((?:\\n {6}.*)+)")))
         {
             assertNotNull(VenueFile.read(file).gateway());
             assertNotNull(VenueFile.read(file).clientGateway());
@@ -112,11 +112,17 @@ class DeploymentFilesTest
         }
 
         assertEquals("/notifier/notifier.db",
-            NotifierSettings.read(extract(COMPOSE, "notifier.properties:\\s+content: .((?:\\n {6}.*)+)")).database());
+            NotifierSettings.read(extract(COMPOSE, "notifier.properties:\\s+content: .+((?:\\n {6}.*)+)")).database());
         for (final String use : List.of("notifier[ =]/notifier.properties", "notifier.properties]", ":/notifier\\b"))
         {
             assertEquals(3, find(COMPOSE, "(" + use + ")").size(), use);
         }
+    }
+
+    @Test
+    void shouldStartEveryUnitAfterTheTunnels() throws IOException
+    {
+        find("systemd/every-unit.conf", "^After=.*(wg-quick@gavel0.service)");
     }
 
     private void assertParses(final String command)
