@@ -80,6 +80,8 @@ class EndpointsTest
                 subscription.poll(assembler, 10);
             }
 
+            assertEquals(1, received.size(),
+                "a newer Aeron drops pieces before receiveHook, unless JoiningEndpoint overrides isValidFrame");
             assertArrayEquals(sent, received.get(0));
             assertEquals(longestExpected, longest.get());
             final int port = Integer.parseInt(subscription.resolvedEndpoint().split(":")[1]);
