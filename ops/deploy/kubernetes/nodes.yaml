@@ -25,6 +25,7 @@ metadata:
   name: gavel
 spec:
   clusterIP: None
+  ipFamilies: [IPv4]
   # A node is ready only after an election, for which the others must find it.
   publishNotReadyAddresses: true
   selector: {app: gavel-node}
@@ -158,19 +159,23 @@ spec:
             - bash
             - -ec
             - |
+              address=$(grep -oE '[0-9]+([.][0-9]+){3}' <<<"$POD_IPS") ||
+                { echo "a node needs an IPv4 address, and this pod has only $POD_IPS"; exit 2; }
               # A node binds the address of its own name, which may be missing or that of the pod before.
-              until getent ahostsv4 "$HOSTNAME.gavel" | grep -qwF "$POD_IP"; do
-                echo "waiting until $HOSTNAME.gavel is $POD_IP"
+              until getent ahostsv4 "$HOSTNAME.gavel" | grep -qwF "$address"; do
+                echo "waiting until $HOSTNAME.gavel is $address"
                 sleep 1
               done
               cat /etc/gavel/node.properties /etc/gavel/verifier >/tmp/node.properties
               printf '\ngavel.node.id=%s\n' "${HOSTNAME##*-}" >>/tmp/node.properties
+              # Probes come to the pod's first address.
+              [ "${POD_IPS%%,*}" = "$address" ] || echo gavel.status.all.addresses=true >>/tmp/node.properties
               exec gavel node --config /tmp/node.properties
           env:
             - {name: GAVEL_JAVA_OPTS, value: -Xms4g -Xmx4g}
-            - name: POD_IP
+            - name: POD_IPS
               valueFrom:
-                fieldRef: {fieldPath: status.podIP}
+                fieldRef: {fieldPath: status.podIPs}
           ports:
             - {name: status, containerPort: 9006}
           # The port opens after the snapshot is checked and loaded.

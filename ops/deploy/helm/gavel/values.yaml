@@ -83,6 +83,7 @@ marketData:
 
 clientGateways:
   # Each group may also have records, the JDBC URL of a PostgreSQL database of its own, and args.
+  # With fixClaim, the name of a ReadWriteMany claim of its own, all its pods serve FIX, and not only the first.
   groups:
     - {name: main, serves: all, replicas: 2}
   # How long at most a gateway that is told to stop waits for what is under way.
@@ -94,6 +95,8 @@ clientGateways:
   # Serves without TLS on the same ports too. Without that, status and the console don't watch the client gateways.
   plainToo: true
   service: {type: ClusterIP, annotations: {}}
+  # ClientIP keeps a client at one gateway. If empty it is that, but None for a LoadBalancer: AWS and Oracle refuse it.
+  sessionAffinity: ""
   heap: 1g
   shm: 2Gi
   storage: 20Gi

@@ -114,6 +114,7 @@ The template of a pod. It takes:
   secrets, optionalSecrets  file names in /etc/gavel, and the keys of the venue's Secret that they hold
   env, secretEnv            variables, and their values or their keys in that Secret
   mounts                    directories, and the Secrets that they hold
+  fixClaim                  the claim of a volume for FIX sessions
   usesDatabase              whether it gets the passwords for PostgreSQL
   usesNotifier              whether it gets the notifier's Secret if there is one, and then those passwords too
   ports                     by name. With one named metrics it is a server, which has probes.
@@ -149,6 +150,12 @@ spec:
   {{- if hasKey .values "drainSeconds" }}
   {{- $_ := set $spec "terminationGracePeriodSeconds" (add .values.drainSeconds 30) }}
   {{- end }}
+  {{- $peers := printf "matchLabels: {%s, %s}" (include "gavel.labels" (list $root .component)) (.labels | default "") | fromYaml }}
+  {{- if $isServer }}
+  {{- /* As a second spread constraint, this would count only on machines that have a zone. */}}
+  {{- $apart := dict "weight" 100 "podAffinityTerm" (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $peers) }}
+  {{- $_ := set $spec "affinity" (dict "podAntiAffinity" (dict "preferredDuringSchedulingIgnoredDuringExecution" (list $apart))) }}
+  {{- end }}
   {{- mergeOverwrite $spec (pick .values "nodeSelector" "tolerations" "priorityClassName") (.spec | default dict) | toYaml | nindent 2 }}
   {{- with $root.Values.imagePullSecrets }}
   imagePullSecrets: [{{ range . }}{name: {{ quote . }}}, {{ end }}]
@@ -162,13 +169,10 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   {{- if $isServer }}
   topologySpreadConstraints:
-    {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
-    - topologyKey: {{ . }}
+    - topologyKey: topology.kubernetes.io/zone
       maxSkew: 1
       whenUnsatisfiable: ScheduleAnyway
-      labelSelector:
-        matchLabels: { {{- include "gavel.labels" (list $root $.component) }}{{ with $.labels }}, {{ . }}{{ end -}} }
-    {{- end }}
+      labelSelector: {{ toJson $peers }}
   {{- end }}
   containers:
     - name: {{ .component }}
@@ -183,9 +187,9 @@ spec:
       {{- end }}
       args: {{ .args | default list | toJson }}
       env:
-        - name: POD_IP
+        - name: POD_IPS
           valueFrom:
-            fieldRef: {fieldPath: status.podIP}
+            fieldRef: {fieldPath: status.podIPs}
         {{- range $name, $value := $env }}
         - {name: {{ $name }}, value: {{ quote $value }}}
         {{- end }}
@@ -232,6 +236,9 @@ spec:
         - {name: data, mountPath: /var/lib/gavel}
         - {name: shm, mountPath: /dev/shm}
         - {name: tmp, mountPath: /tmp}
+        {{- if .fixClaim }}
+        - {name: fix, mountPath: /var/lib/gavel/fix}
+        {{- end }}
         {{- if .files }}
         - {name: configuration, mountPath: /etc/gavel, readOnly: true}
         {{- end }}
@@ -244,6 +251,9 @@ spec:
     {{- end }}
     - {name: shm, emptyDir: {medium: Memory, sizeLimit: {{ .values.shm }}}}
     - {name: tmp, emptyDir: {}}
+    {{- with .fixClaim }}
+    - {name: fix, persistentVolumeClaim: {claimName: {{ quote . }}}}
+    {{- end }}
     {{- if .files }}
     - name: configuration
       projected:

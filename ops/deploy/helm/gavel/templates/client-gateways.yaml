@@ -39,21 +39,23 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
 {{ include "gavel.server" (dict "root" $ "component" "client-gateway" "values" $values "hasBudget" true
   "name" (print "gateway-" .name) "service" "gateway-pods" "labels" (printf "gavel/group: %q" .name) "replicas" .replicas
   "script" (include "gavel.clientGatewayScript" $) "args" (concat $args $values.args (.args | default list))
-  "files" (list "venue.properties" "groups.txt")
+  "files" (list "venue.properties" "groups.txt") "fixClaim" .fixClaim
   "secrets" (dict "gateway.password" "gateway.password" "master.key" "master.key")
   "optionalSecrets" (dict "master.key.previous" "master.key.previous")
   "mounts" (dict "/etc/tls" ($values.tlsSecret | default (print $name "-gateway-tls")))
   "usesDatabase" (or .records $.Values.reporter.database) "usesNotifier" true
   "ports" (include "gavel.withSdkPorts" (list $ (dict "https" 8091 "fix" 9878 "metrics" 9102)) | fromJson)) }}
 ---
-# A FIX session is kept on the volume of one pod.
+# Without a shared volume, the first pod has all FIX sessions.
+{{- $first := printf "statefulset.kubernetes.io/pod-name: %s-gateway-%s-0" $name .name }}
 {{ include "gavel.service" (dict "root" $ "component" "client-gateway" "name" (print "fix-" .name) "values" $values.service
-  "labels" (printf "statefulset.kubernetes.io/pod-name: %s-gateway-%s-0" $name .name) "ports" (dict "fix" 9878)) }}
+  "labels" (ternary $first (printf "gavel/group: %q" .name) (empty .fixClaim)) "ports" (dict "fix" 9878)) }}
 {{- end }}
 ---
 # Any gateway serves any client, and forwards to its group. Each counts a client's limits on its own.
+{{- $affinity := $values.sessionAffinity | default (ternary "None" "ClientIP" (eq $values.service.type "LoadBalancer")) }}
 {{ include "gavel.service" (dict "root" . "component" "client-gateway" "name" "gateway" "values" $values.service
-  "ports" (include "gavel.withSdkPorts" (list . (dict "https" 8091)) | fromJson) "spec" (dict "sessionAffinity" "ClientIP")) }}
+  "ports" (include "gavel.withSdkPorts" (list . (dict "https" 8091)) | fromJson) "spec" (dict "sessionAffinity" $affinity)) }}
 ---
 {{ include "gavel.service" (dict "root" . "component" "client-gateway" "name" "gateway-pods" "ports" (dict "https" 8091)
   "spec" (dict "clusterIP" "None" "publishNotReadyAddresses" true)) }}

@@ -1,9 +1,11 @@
 {{- /* Takes the name of the nodes' Service. */}}
 {{- define "gavel.nodeScript" -}}
 trap 'exit 143' TERM
+address=$(grep -oE '[0-9]+([.][0-9]+){3}' <<<"$POD_IPS") ||
+  { echo "a node needs an IPv4 address, and this pod has only $POD_IPS"; exit 2; }
 # A node binds the address of its own name, which may be missing or that of the pod before.
-until getent ahostsv4 "$HOSTNAME.{{ . }}" | grep -qwF "$POD_IP"; do
-  echo "waiting until $HOSTNAME.{{ . }} is $POD_IP"
+until getent ahostsv4 "$HOSTNAME.{{ . }}" | grep -qwF "$address"; do
+  echo "waiting until $HOSTNAME.{{ . }} is $address"
   sleep 1
 done
 (
@@ -11,6 +13,8 @@ done
   {
     cat /etc/gavel/node.properties
     echo "gavel.node.id=${HOSTNAME##*-}"
+    # Probes come to the pod's first address.
+    [ "${POD_IPS%%,*}" = "$address" ] || echo gavel.status.all.addresses=true
     for file in /etc/gavel/gavel.*; do echo "${file##*/}=$(cat "$file")"; done
   } >/tmp/node.properties
 )
@@ -44,5 +48,5 @@ exec gavel "$@"
 ---
 # A node is ready only after an election, for which the others must find it.
 {{ include "gavel.service" (dict "root" $ "component" $component "ports" (dict "status" 9006)
-  "spec" (dict "clusterIP" "None" "publishNotReadyAddresses" true)) }}
+  "spec" (dict "clusterIP" "None" "publishNotReadyAddresses" true "ipFamilies" (list "IPv4"))) }}
 {{- end }}

@@ -15,7 +15,6 @@ import io.gavel.venue.Members;
 import io.gavel.venue.ShardPage;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
@@ -31,7 +30,7 @@ record NodeMonitor(
         final Members.Node node = context.node();
         try
         {
-            return new MonitorServer(new InetSocketAddress(node.host(), node.statusPort()), "node", this, Map.of(
+            return new MonitorServer(context.statusAddress(), "node", this, Map.of(
                 "/status", this::statusPage,
                 ShardPage.PATH, this::shardsPage,
                 "/health", this::healthPage,

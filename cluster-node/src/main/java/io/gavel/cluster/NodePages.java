@@ -9,7 +9,6 @@ import io.gavel.monitoring.MonitorServer.Page;
 import io.gavel.monitoring.Monitored;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.KnownMembers;
-import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
@@ -43,9 +42,9 @@ final class NodePages implements Monitored
     }
 
     /** Serves the port of a node that does not run. */
-    MonitorServer serve(final Members.Node node) throws IOException
+    MonitorServer serve(final InetSocketAddress address) throws IOException
     {
-        return new MonitorServer(new InetSocketAddress(node.host(), node.statusPort()),
+        return new MonitorServer(address,
             NodeState.STANDBY == runner.state() ? "standby" : "node", this, Map.of("/status", this::status), pages());
     }
 

@@ -148,7 +148,7 @@ final class NodeRunner implements NodeHost
         state = idle;
         try
         {
-            idlePort = null != idlePort ? idlePort : pages.serve(context.node());
+            idlePort = null != idlePort ? idlePort : pages.serve(context.statusAddress());
         }
         catch (final IOException e)
         {

@@ -10,6 +10,7 @@ import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 
 import java.io.File;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -37,6 +38,7 @@ public final class NodeContext
     private int feedsMax;
     private String aeronDir;
     private boolean allowsIpc;
+    private boolean hasStatusOnAllAddresses;
     private ScramSha256.Verifier operatorVerifier;
     private FollowerKeys followerKeys;
     private NodeTimeouts timeouts;
@@ -138,6 +140,7 @@ public final class NodeContext
         pinning = CpuPinning.conclude(this);
         sizes = NodeSizes.conclude(this);
         network = NodeNetwork.conclude(this);
+        hasStatusOnAllAddresses = text(NodeSetting.STATUS_ALL_ADDRESSES).bool();
         feedsMax = text(NodeSetting.FEEDS_MAX).integer(1, ArchiveGuard.FEEDS_MAX);
         retention = NodeRetention.conclude(this);
         concludeDirectories();
@@ -277,6 +280,13 @@ public final class NodeContext
     public Members.Node node()
     {
         return members.nodes().get(nodeId);
+    }
+
+    /** Where its status, metrics and probes are served. */
+    public InetSocketAddress statusAddress()
+    {
+        final int port = node().statusPort();
+        return hasStatusOnAllAddresses ? new InetSocketAddress(port) : new InetSocketAddress(node().host(), port);
     }
 
     /** Where log, snapshots and events are kept: a directory that exists. */

@@ -33,6 +33,9 @@ public enum NodeSetting
     /** Whether clients on this machine may use shared memory. Needs gavel.aeron.dir, and a gavel.idle that polls. */
     IPC("gavel.ipc", "true or false", "false", "false"),
 
+    /** Whether the status port listens on all addresses of the machine, IPv6 too, and not only on the node's. */
+    STATUS_ALL_ADDRESSES("gavel.status.all.addresses", "true or false", "false", "false"),
+
     /** Checks the first operator's password until that is changed. All nodes need the same one. */
     OPERATOR_VERIFIER("gavel.operator.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", null, null),
 

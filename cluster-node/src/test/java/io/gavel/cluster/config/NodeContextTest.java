@@ -7,6 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -59,6 +60,14 @@ class NodeContextTest
         assertEquals(202, sizes.sessionsFitting(4L << 30, 128));
         assertEquals(8192, sizes.sessionsFitting(64L << 30, 128));
         assertEquals(32, sizes.sessionsFitting(1L << 30, 128));
+    }
+
+    @Test
+    void shouldServeItsStatusOnAllAddressesOnlyIfTold() throws IOException
+    {
+        assertTrue(load(file("")).conclude().statusAddress().getAddress().isLoopbackAddress());
+        assertEquals(
+            new InetSocketAddress(9016), load(file("gavel.status.all.addresses=true\n")).conclude().statusAddress());
     }
 
     @Test

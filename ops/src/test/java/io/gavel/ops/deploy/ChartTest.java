@@ -230,6 +230,87 @@ class ChartTest
         assertEquals(List.of("gavel:test"), objects.get("StatefulSet v-reporter").findValuesAsText("image"));
     }
 
+    @ParameterizedTest
+    @CsvSource({ "ClusterIP, '', ClientIP", "NodePort, '', ClientIP", "LoadBalancer, '', None",
+        "LoadBalancer, ClientIP, ClientIP", "ClusterIP, None, None" })
+    void shouldAskALoadBalancerForAffinityOnlyIfTold(final String type, final String given, final String expected)
+        throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("clientGateways.service.type=" + type,
+            "console.service.type=" + type + (given.isEmpty() ? "" : ",clientGateways.sessionAffinity=" + given));
+
+        assertEquals(expected, objects.remove("Service v-gateway").at("/spec/sessionAffinity").asText());
+        assertFalse(objects.toString().contains("sessionAffinity"));
+    }
+
+    @Test
+    void shouldServeFixAtEveryGatewayOfAGroupThatSharesItsSessions() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("clientGateways.groups[1].fixClaim=shared");
+        final JsonNode set = objects.get("StatefulSet v-gateway-odd");
+        final List<String> words = arguments(objects, "gateway-odd");
+
+        assertEquals(set.at("/spec/selector/matchLabels"), objects.get("Service v-fix-odd").at("/spec/selector"));
+        assertEquals(List.of("shared"), set.findValuesAsText("claimName"));
+        assertTrue(set.findValuesAsText("mountPath").contains(words.get(words.indexOf("--fix-dir") + 1)));
+        assertTrue(objects.get("Service v-fix-even").toString().contains("v-gateway-even-0"));
+    }
+
+    @Test
+    void shouldKeepServersOnDifferentMachinesThatHaveNoZones() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("shards=2");
+        objects.keySet().removeIf(name -> !name.startsWith("StatefulSet"));
+
+        objects.forEach((name, set) ->
+        {
+            final JsonNode term = set.findPath("podAffinityTerm");
+            assertEquals("kubernetes.io/hostname", term.path("topologyKey").asText(), name);
+            assertEquals(set.at("/spec/selector"), term.get("labelSelector"), name);
+            assertEquals(name.endsWith("node"), set.toString().contains("requiredDuringScheduling"), name);
+        });
+    }
+
+    @Test
+    void shouldStartANodeOnItsIpv4AddressWhicheverComesFirst() throws IOException, InterruptedException
+    {
+        final List<JsonNode> plain = new ArrayList<>();
+        new Yaml().loadAll(Files.readString(Path.of("deploy/kubernetes/nodes.yaml")))
+            .forEach(document -> plain.add(Output.JSON.valueToTree(document)));
+        final Map<String, JsonNode> chart = render();
+        for (final String file : List.of("node.properties", "gavel.follower.key", "verifier", "held-nodes"))
+        {
+            Files.createFile(dir.resolve(file));
+        }
+
+        for (final Object each : List.of(plain, List.of(chart.get("Service v-node"), chart.get("StatefulSet v-node"))))
+        {
+            final JsonNode nodes = Output.JSON.valueToTree(each);
+            assertEquals("[\"IPv4\"]", nodes.findPath("ipFamilies").toString());
+            assertEquals("status.podIPs", nodes.findPath("fieldPath").asText());
+            for (final String addresses : List.of("10.1.2.3", "10.1.2.3,fd00::3", "fd00::3,10.1.2.3"))
+            {
+                assertEquals(new Subprocess.Result(0, "node --config /tmp/node.properties"), start(nodes, addresses));
+                assertEquals(addresses.startsWith("fd00") ? "true" : null,
+                    TextFile.properties(dir.resolve("written")).get("gavel.status.all.addresses"));
+            }
+            assertTrue(start(nodes, "fd00::3,10.1.2.33").output().startsWith("waiting until"));
+            assertEquals(new Subprocess.Result(2, "a node needs an IPv4 address, and this pod has only fd00::3"),
+                start(nodes, "fd00::3"));
+        }
+    }
+
+    /** Runs a node's script, whose name is 10.1.2.3, until it would wait or start the node. */
+    private Subprocess.Result start(final JsonNode nodes, final String addresses)
+        throws IOException, InterruptedException
+    {
+        final String script = "getent() { echo 10.1.2.3 STREAM; }; sleep() { exit 1; }\n" +
+            nodes.findPath("command").get(2).asText()
+            .replace("/etc/gavel", ".").replace(">/tmp/node.properties", ">written").replace("exec gavel", "echo");
+        return new Subprocess("bash", "-ec", script, "bash", "node", "--config", "/tmp/node.properties")
+            .environment(Map.of("POD_IPS", addresses)).directory(dir).call(Containers.TIMEOUT);
+    }
+
     @Test
     void shouldAdmitNobodyByAnEmptyListOfPeers() throws IOException, InterruptedException
     {

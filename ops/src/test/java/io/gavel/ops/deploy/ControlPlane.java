@@ -22,7 +22,7 @@ import static io.gavel.ops.deploy.Containers.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Kubernetes' own etcd, API server and controllers, on loopback. It has no scheduler and no machines. */
+/** Kubernetes' own etcd, API server and controllers, on loopback. It has no machines. */
 final class ControlPlane implements AutoCloseable
 {
     static final String NAMESPACE = "exchange";
@@ -40,7 +40,20 @@ final class ControlPlane implements AutoCloseable
         this.dir = Files.createDirectories(dir);
     }
 
+    /** With IPv4 only, and no scheduler. */
     void start() throws IOException, InterruptedException
+    {
+        start("10.96.0.0/24", "");
+    }
+
+    /** With IPv6 before IPv4, a scheduler, and the controllers that take pods off a lost machine. */
+    void startForMachines() throws IOException, InterruptedException
+    {
+        start("fd00::/112,10.96.0.0/24", ",podgc,nodelifecycle,taint-eviction-controller");
+        serve("kube-scheduler", "--kubeconfig=config", "--secure-port=0", "--leader-elect=false");
+    }
+
+    private void start(final String ranges, final String moreControllers) throws IOException, InterruptedException
     {
         tool("openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-subj", "/CN=api", "-keyout", "key.pem",
             "-out", "ca.crt", "-addext", "subjectAltName=IP:127.0.0.1").run(TIMEOUT);
@@ -60,11 +73,13 @@ final class ControlPlane implements AutoCloseable
             "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none", "--secure-port=" + port,
             "--tls-cert-file=ca.crt", "--tls-private-key-file=key.pem", "--token-auth-file=tokens.csv",
             "--authorization-mode=RBAC", "--service-account-issuer=" + url, "--service-account-key-file=key.pem",
-            "--service-account-signing-key-file=key.pem", "--service-cluster-ip-range=10.96.0.0/24");
+            "--service-account-signing-key-file=key.pem", "--service-cluster-ip-range=" + ranges);
         await().atMost(TIMEOUT).failFast(() -> assertTrue(server.isAlive(), server::logged))
             .ignoreExceptionsInstanceOf(IOException.class).until(() -> 200 == send("GET", "/readyz", "").statusCode());
         serve("kube-controller-manager", "--kubeconfig=config", "--secure-port=0", "--leader-elect=false",
-            "--controllers=statefulset,deployment,replicaset,job,serviceaccount,garbagecollector,disruption");
+            "--node-startup-grace-period=1h",
+            "--controllers=statefulset,deployment,replicaset,job,serviceaccount,garbagecollector,disruption" +
+            moreControllers);
         call("POST", "/api/v1/namespaces", """
             {"metadata": {"name": "%s", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}
             """.formatted(NAMESPACE));

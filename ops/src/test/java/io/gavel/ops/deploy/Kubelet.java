@@ -113,7 +113,7 @@ final class Kubelet implements AutoCloseable
             final JsonNode secret = variable.at("/valueFrom/secretKeyRef");
             container.variable(variable.path("name").asText(),
                 !secret.isMissingNode() ? data("secret", secret.path("name")).get(secret.path("key").asText()) :
-                "status.podIP".equals(variable.at("/valueFrom/fieldRef/fieldPath").asText()) ? container.address() :
+                "status.podIPs".equals(variable.at("/valueFrom/fieldRef/fieldPath").asText()) ? container.address() :
                 variable.path("value").asText());
         }
         for (final JsonNode mount : spec.path("volumeMounts"))
