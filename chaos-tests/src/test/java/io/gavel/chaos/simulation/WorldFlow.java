@@ -223,7 +223,7 @@ final class WorldFlow
         while (!unfinished().isEmpty() && ++rounds < LAST_ROUNDS_MAX);
         world.assets.forEach(staff::declineAll);
         venue.done(venue.admin().risk().cancelOrders(GavelOperator.NO_PARTICIPANT, MassCancel.all()));
-        venue.scene.pass(VirtualTime.SECOND);
+        venue.letDebtsBePaid();
     }
 
     private List<?> unfinished()

@@ -135,7 +135,7 @@ final class WorldStaff
         // The customer's money on the other shard must not pay a part between the question and the command.
         if (venue.isSharded() && venue.scene.shards.get(shardId).venue().accounts().hasDebt((int)account.id))
         {
-            venue.scene.pass(VirtualTime.SECOND);
+            venue.letDebtsBePaid();
         }
         for (final Account.Balance balance : venue.await(operatorOn(shardId).account(account.id)).balances())
         {

@@ -128,6 +128,12 @@ final class WorldVenue
         }
     }
 
+    /** Lets freed money pay debts. A restarted shard has lost the courier's question, which comes again in 3 s. */
+    void letDebtsBePaid()
+    {
+        scene.pass((isSharded() ? 5 : 1) * VirtualTime.SECOND);
+    }
+
     /** A call that names what its client does not know would block, so all clients learn of each change. */
     void refreshSymbols()
     {
