@@ -107,7 +107,7 @@ public final class GatewayContext
     /** PEM file of the certificate, and of those that vouch for it. The gateway then serves only TLS. */
     public static final String TLS_CERTIFICATE = Certificates.CERTIFICATE_SETTING;
 
-    /** PEM file of the certificate's key: PKCS #8, without a password. */
+    /** PEM file of the certificate's key, without a password. */
     public static final String TLS_KEY = Certificates.KEY_SETTING;
 
     /** Whether to make {@code self-signed.p12} in the data directory, and serve with and without TLS on one port. */

@@ -1,12 +1,14 @@
 package io.gavel.gateway;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.republish.Republisher;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -19,14 +21,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A gateway with a certificate: its own, or the operator's. */
 @Timeout(300)
@@ -90,6 +93,8 @@ class CertificatesTest
                 {
                 }).join().abort();
         }
+        final String serverAuth = "1.3.6.1.5.5.7.3.1";
+        assertEquals(List.of(serverAuth), ((X509Certificate)store.getCertificate("gateway")).getExtendedKeyUsage());
         final byte[] made = Files.readAllBytes(directory.resolve(Certificates.SELF_SIGNED_FILE_NAME));
         context().set(GatewayContext.TLS_SELF_SIGNED, "true").conclude();
         assertEquals(Base64.getEncoder().encodeToString(made), Base64.getEncoder().encodeToString(

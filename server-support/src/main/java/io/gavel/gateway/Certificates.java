@@ -43,7 +43,7 @@ public final class Certificates
      * Reads a certificate and its key, and follows their files as a {@link ServedCertificate}.
      *
      * @param chain PEM: the certificate, and those that vouch for it.
-     * @param key   PEM, PKCS #8, without a password.
+     * @param key   PEM (PKCS #8, PKCS #1 or SEC 1), without a password.
      * @throws GatewayConfigurationException where they cannot be used.
      */
     public static SslContext ofFiles(final Path chain, final Path key)
@@ -57,7 +57,7 @@ public final class Certificates
             throw new GatewayConfigurationException(CERTIFICATE_SETTING + "='" + chain + "' and " +
                 KEY_SETTING + "='" + key + "' cannot be used (" +
                 (e instanceof NoSuchFileException ? "no such file: " : "") + e.getMessage() +
-                "): expected PEM files, the key as PKCS #8 without a password (openssl pkcs8 -topk8 -nocrypt)", e);
+                "): expected PEM files, the key without a password", e);
         }
     }
 
@@ -125,6 +125,8 @@ public final class Certificates
         final Subprocess.Result keytool = new Subprocess(Jvm.tool("keytool"), "-genkeypair", "-alias", "gateway",
             "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "825", "-dname", "CN=" + host + ",O=Gavel",
             "-ext", "san=dns:localhost,ip:127.0.0.1," + (isAddress ? "ip:" : "dns:") + host,
+            // Apple's systems refuse a server's certificate without this.
+            "-ext", "eku=serverAuth",
             "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", CertifiedKey.STORE_PASSWORD,
             // The password is no secret, so stretching it would only slow down this and each start of a server.
             "-J-Dkeystore.pkcs12.keyPbeIterationCount=1", "-J-Dkeystore.pkcs12.certPbeIterationCount=1",

@@ -20,6 +20,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -37,6 +38,10 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
     static final String STORE_PASSWORD = "gateway";
     static final String STORE_ALIAS = "gateway";
 
+    private static final byte DER_INTEGER = 0x02;
+    private static final byte DER_OCTETS = 0x04;
+    private static final byte DER_SEQUENCE = 0x30;
+
     /** Reads PEM files. Fails where one is cut off, or the key is not the certificate's. */
     public static CertifiedKey read(final Path chainFile, final Path keyFile) throws IOException
     {
@@ -45,7 +50,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
         try
         {
             final PrivateKey key = KeyFactory.getInstance(algorithm)
-                .generatePrivate(new PKCS8EncodedKeySpec(blocks(keyFile, "PRIVATE KEY").get(0)));
+                .generatePrivate(new PKCS8EncodedKeySpec(pkcs8(keyFile, chain.get(0))));
             final Signature signature = Signature.getInstance(switch (algorithm)
             {
                 case "EC" -> "SHA256withECDSA";
@@ -53,8 +58,11 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
                 default -> algorithm;
             });
             signature.initSign(key);
+            // JDK 17 verifies no signature of Ed25519 over nothing.
+            signature.update((byte)0);
             final byte[] proof = signature.sign();
             signature.initVerify(chain.get(0).getPublicKey());
+            signature.update((byte)0);
             if (!signature.verify(proof))
             {
                 throw new IOException(keyFile + " is not the key of " + chainFile);
@@ -65,6 +73,49 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
         {
             throw new IOException(keyFile + " is not the " + algorithm + " key of " + chainFile, e);
         }
+    }
+
+    /**
+     * The JDK reads only PKCS #8. That is a key of PKCS #1 or SEC 1 behind the name of its algorithm, which the
+     * certificate has too. Bouncy Castle could convert it, but a gateway runs without that library.
+     */
+    private static byte[] pkcs8(final Path keyFile, final X509Certificate certificate) throws IOException
+    {
+        final String text = text(keyFile);
+        if (text.contains("BEGIN ENCRYPTED") || text.contains("4,ENCRYPTED"))
+        {
+            throw new IOException(keyFile + " has a password, which openssl pkey removes");
+        }
+        final byte[] key = blocks(keyFile, "PRIVATE KEY").get(0);
+        // All three begin with a version of three bytes. Only in PKCS #8 does a sequence follow.
+        if (key.length < 2 || key.length <= contentAt(key) + 3 || DER_SEQUENCE == key[contentAt(key) + 3])
+        {
+            return key;
+        }
+        final byte[] publicKey = certificate.getPublicKey().getEncoded();
+        final int at = contentAt(publicKey);
+        final byte[] algorithm = Arrays.copyOfRange(publicKey, at, at + 2 + Byte.toUnsignedInt(publicKey[at + 1]));
+        return der(DER_SEQUENCE, der(DER_INTEGER, new byte[1]), algorithm, der(DER_OCTETS, key));
+    }
+
+    /** Behind the tag and the length. From 128 on, a length begins with the number of its bytes. */
+    private static int contentAt(final byte[] der)
+    {
+        return 2 + (der[1] < 0 ? der[1] & 0x7F : 0);
+    }
+
+    private static byte[] der(final byte tag, final byte[]... parts)
+    {
+        final int length = Stream.of(parts).mapToInt(part -> part.length).sum();
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        if (length >= 0x80)
+        {
+            out.writeBytes(length > 0xFF ? new byte[]{ (byte)0x82, (byte)(length >> 8) } : new byte[]{ (byte)0x81 });
+        }
+        out.write(length);
+        Stream.of(parts).forEach(out::writeBytes);
+        return out.toByteArray();
     }
 
     /** Reads the file that {@link Certificates#selfSigned} makes. */
@@ -112,14 +163,18 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
             .generateCertificate(new ByteArrayInputStream(der));
     }
 
-    private static List<byte[]> blocks(final Path file, final String label) throws IOException
+    private static String text(final Path file) throws IOException
     {
-        final Matcher block;
         try (InputStream in = PemFile.read(file))
         {
-            block = Pattern.compile("-BEGIN [^-\\n]*" + label + "-+([\\w+/=\\s]*+)(-+END )?")
-                .matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         }
+    }
+
+    private static List<byte[]> blocks(final Path file, final String label) throws IOException
+    {
+        final Matcher block =
+            Pattern.compile("-BEGIN [^-\\n]*" + label + "-+([\\w+/=\\s]*+)(-+END )?").matcher(text(file));
         final List<byte[]> blocks = new ArrayList<>();
         while (block.find())
         {

@@ -44,7 +44,7 @@ public final class DropCopyServeCommand extends ServerCommand
     @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve wss with this PEM chain.")
     private Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, PKCS #8, without a password.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, without a password.")
     private Path key;
 
     @Option(names = "--readers", defaultValue = "64", paramLabel = "N",

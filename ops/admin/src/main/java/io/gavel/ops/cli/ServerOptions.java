@@ -28,7 +28,7 @@ public final class ServerOptions
     @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve https with this PEM chain.")
     private Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, PKCS #8, without a password.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, without a password.")
     private Path key;
 
     @Option(names = "--plain-too", description = "With --tls-certificate, take HTTP and FIX without TLS as well.")
