@@ -2,6 +2,7 @@ package io.gavel.benchmarks.alerts;
 
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.gateway.alerts.Condition;
+import io.gavel.gateway.projection.PostgresConnections;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.notifier.Transaction;
@@ -14,7 +15,6 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +32,14 @@ final class AlertDatabase
     static String prepare(final PostgresServer server) throws SQLException, IOException
     {
         final String url = server.newSchema();
-        try (Connection connection = DriverManager.getConnection(url))
+        try (Connection connection = PostgresConnections.open(url, Map.of(), Map.of()))
         {
             Sql.execute(connection, "ALTER SYSTEM SET fsync = on");
             Sql.execute(connection, "ALTER SYSTEM SET shared_buffers = '128MB'");
         }
         server.kill();
         server.start();
-        try (Connection connection = DriverManager.getConnection(url))
+        try (Connection connection = PostgresConnections.open(url, Map.of(), Map.of()))
         {
             final String fsync = new Transaction(connection, true).list(row -> row.getString(1), "SHOW fsync").get(0);
             Wires.expect("on".equals(fsync), "a PostgreSQL with fsync on", fsync);
@@ -50,7 +50,7 @@ final class AlertDatabase
     /** Fills the tables that a gateway has made. No gateway may run meanwhile. */
     static void fill(final String url, final AlertTape tape, final String webhook) throws SQLException, IOException
     {
-        try (Connection connection = DriverManager.getConnection(url))
+        try (Connection connection = PostgresConnections.open(url, Map.of(), Map.of()))
         {
             final Transaction sql = new Transaction(connection, true);
             // Indexes are built much faster afterwards.

@@ -1,5 +1,6 @@
 package io.gavel.broker.store;
 
+import io.gavel.gateway.projection.PostgresConnections;
 import io.gavel.names.JvmNames;
 
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -80,18 +80,19 @@ final class Dialect implements AutoCloseable
 
     Sql connect() throws SQLException
     {
-        // The driver's own complaint would show the URL, with its password.
-        final Driver driver = DriverManager.getDriver(url);
-        final Properties properties = new Properties();
-        properties.putAll(isSqlite ?
-            Map.of("synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
-                "jdbc.get_generated_keys", "false") :
-            // The server ends the session of an instance that hangs, which frees its locks. Every query has an index.
+        if (isSqlite)
+        {
+            final Properties properties = new Properties();
+            properties.putAll(Map.of("synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
+                "jdbc.get_generated_keys", "false"));
+            return new Sql(wrapper.apply(DriverManager.getConnection(url, properties)));
+        }
+        return new Sql(wrapper.apply(PostgresConnections.open(url,
             // An error's detail would bring rows into the log.
             Map.of("ApplicationName", "gavel-broker", "reWriteBatchedInserts", "true", "socketTimeout", "60",
-                "logServerErrorDetail", "false",
-                "options", "-c idle_in_transaction_session_timeout=10s -c enable_seqscan=off -c jit=off"));
-        return new Sql(wrapper.apply(driver.connect(url, properties)));
+                "logServerErrorDetail", "false"),
+            // The server ends the session of an instance that hangs, which frees its locks. Every query has an index.
+            Map.of("idle_in_transaction_session_timeout", "10s", "enable_seqscan", "off", "jit", "off"))));
     }
 
     Sql connectWriter() throws SQLException

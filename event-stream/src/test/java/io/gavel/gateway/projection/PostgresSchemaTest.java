@@ -1,5 +1,6 @@
 package io.gavel.gateway.projection;
 
+import io.gavel.cluster.TestCluster;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.FrozenStores;
 import org.agrona.CloseHelper;
@@ -8,8 +9,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -43,6 +47,50 @@ class PostgresSchemaTest extends SchemaTest
     String newUrl() throws SQLException
     {
         return server.newSchema();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secret", "another"})
+    void shouldFindEachHostsPasswordAndTakeOnlyAPrimary(final String ofFirstHost) throws Exception
+    {
+        final String address = url.split("/")[2];
+        final String absent = "127.0.0.1:" + TestCluster.freeMembers(1).nodes().get(0).basePort();
+        final String both = server.urlWithoutPassword().replace(address, absent + "," + address);
+        System.setProperty("org.postgresql.pgpassfile", Files.writeString(server.passwordFile(),
+            absent + ":postgres:gavel:" + ofFirstHost + "\n" + address + ":postgres:gavel:secret\n").toString());
+        try
+        {
+            new PostgresDatabase(both).connect().close();
+            assertFails("primary",
+                () -> new PostgresDatabase(both + "&options=-c%20default_transaction_read_only=on").connect());
+        }
+        finally
+        {
+            System.clearProperty("org.postgresql.pgpassfile");
+        }
+    }
+
+    @Test
+    void shouldRefuseConnectionsThatShareASession() throws SQLException
+    {
+        final Database database = new PostgresDatabase(url);
+        try (Connection first = database.connect(); Connection second = database.connect())
+        {
+            PostgresConnections.requireOwnSessions(first, second);
+            assertFails("pool_mode = session", () -> PostgresConnections.requireOwnSessions(first, first));
+        }
+    }
+
+    /** PgBouncer refuses these in the logon. */
+    @Test
+    void shouldSetParametersAfterTheLogonUnlessTheUrlHasThem() throws SQLException
+    {
+        try (Connection connection = new PostgresDatabase(url + "&options=-c%20client_min_messages=error").connect())
+        {
+            assertEquals(List.of("error client", url.replaceFirst(".*=", "") + " session", "25000 session"),
+                Sql.list(connection, row -> row.getString(1), "SELECT setting || ' ' || source FROM pg_settings " +
+                "WHERE name IN ('client_min_messages', 'search_path', 'statement_timeout') ORDER BY name", List.of()));
+        }
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.gavel.gateway.projection;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.util.Properties;
 import io.gavel.names.JvmNames;
 import org.agrona.CloseHelper;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
 
 /**
  * A PostgreSQL database that several processes share. The one that writes holds an advisory lock, which the server
@@ -39,18 +39,13 @@ public class PostgresDatabase implements Database
     @Override
     public Connection connect() throws SQLException
     {
-        final Properties settings = new Properties();
-        settings.setProperty("ApplicationName", "gavel-gateway");
-        settings.setProperty("connectTimeout", "5");
-        settings.setProperty("socketTimeout", "30");
-        settings.setProperty("reWriteBatchedInserts", "true");
-        // Rows come as they are read, like from a file.
-        settings.setProperty("defaultRowFetchSize", "1000");
-        // The server ends what nobody waits for any more, and the session of a machine that is gone.
-        settings.setProperty("options", "-c statement_timeout=25s -c tcp_keepalives_idle=10 " +
-            "-c tcp_keepalives_interval=5 -c tcp_keepalives_count=3 -c client_min_messages=warning");
-        final Connection connection = DriverManager.getConnection(url, settings);
-        execute(connection, "SET " + CHECKS_VERSION + " = on");
+        final Connection connection = PostgresConnections.open(url,
+            // Rows come as they are read, like from a file.
+            Map.of("ApplicationName", "gavel-gateway", "connectTimeout", "5", "socketTimeout", "30",
+                "reWriteBatchedInserts", "true", "defaultRowFetchSize", "1000"),
+            // The server ends what nobody waits for any more, and the session of a machine that is gone.
+            Map.of("statement_timeout", "25s", "tcp_keepalives_idle", "10", "tcp_keepalives_interval", "5",
+                "tcp_keepalives_count", "3", "client_min_messages", "warning", CHECKS_VERSION, "on"));
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         connection.setAutoCommit(false);
         return connection;
