@@ -145,7 +145,8 @@ public final class AlertMigration
     private void begin(final Transaction sql) throws SQLException
     {
         tables.begin(sql);
-        if (tables.lock(sql).alertId() > tables.baseId())
+        final AlertTables.Head head = tables.lock(sql);
+        if (head.change() > tables.baseId() || head.alerts() > 0 || !tables.triggers(sql, 0, 1, "true").isEmpty())
         {
             throw new GatewayConfigurationException("the database has had alerts already, " +
                 "whose ids these would take: name an empty schema. If they are these, " +

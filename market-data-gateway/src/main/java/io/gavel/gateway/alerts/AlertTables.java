@@ -32,6 +32,11 @@ record AlertTables(int shardId)
     private static final String TRIGGER = "id, alert_id, owner, time_ns, state, attempts, webhook, json";
     private static final int CHANGES_KEPT = 1_000_000;
     private static final int EXPIRIES_AT_ONCE = 1_000;
+    // Changes whenever commits may have been lost: at a restart, at a promoted replica, and in a restored dump.
+    private static final String SERVER = "concat(extract(epoch FROM pg_postmaster_start_time()), ' ', tableoid)";
+    // It grows with time, so that a second restore of the same backup skips further. Ids last for a century.
+    private static final String IDS_SKIPPED =
+        "COALESCE(10000000 + CAST(250 * abs(extract(epoch FROM now() - server_since)) AS bigint), 0)";
 
     /** An alert, which looks at the trades after a place. */
     record Armed(Alert alert, Alerts.Place after)
@@ -75,7 +80,8 @@ record AlertTables(int shardId)
             "event_seq BIGINT NOT NULL, PRIMARY KEY (shard, part))",
             "CREATE TABLE alert_marks (shard INTEGER, minute BIGINT, event_seq BIGINT NOT NULL, " +
             "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL, " +
-            "last_ticks BIGINT[] NOT NULL, PRIMARY KEY (shard, minute))")));
+            "last_ticks BIGINT[] NOT NULL, PRIMARY KEY (shard, minute))"),
+            Migration.additive("ALTER TABLE alert_shards ADD server TEXT, ADD server_since TIMESTAMPTZ")));
     }
 
     /** The shard's ids are above this one. */
@@ -101,9 +107,21 @@ record AlertTables(int shardId)
         return head(sql, "");
     }
 
-    /** Waits for the turn to change alerts, which lasts until the transaction ends. */
+    /**
+     * Waits for the turn to change alerts, which lasts until the transaction ends. Where the database may have lost
+     * commits since the last turn, ids jump ahead, as clients may know the lost ones.
+     */
     Head lock(final Transaction sql) throws SQLException
     {
+        final Optional<Head> head = head(sql, " AND server = " + SERVER + " FOR UPDATE");
+        if (head.isPresent())
+        {
+            return head.get();
+        }
+        sql.update("""
+            UPDATE alert_shards SET alert_id = alert_id + %1$s, trigger_id = trigger_id + %1$s, server = %2$s,
+                server_since = now() WHERE shard = ? AND server IS DISTINCT FROM %2$s
+            """.formatted(IDS_SKIPPED, SERVER), shardId);
         return head(sql, " FOR UPDATE")
             .orElseThrow(() -> new SQLException("shard " + shardId + " has no row in alert_shards"));
     }
@@ -307,8 +325,13 @@ record AlertTables(int shardId)
         sql.update("DELETE FROM alert_changes WHERE number IN (SELECT number FROM alert_changes " +
             "WHERE number BETWEEN ? AND ? ORDER BY number LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(),
             head.change() - CHANGES_KEPT);
+        // The rows are counted only where ids have jumped among them, or they are few.
+        final long newestOldId = sql.number("""
+            SELECT COALESCE((SELECT id - 1 FROM alert_triggers WHERE id = ?),
+                (SELECT id FROM alert_triggers WHERE id BETWEEN ? AND ? ORDER BY id DESC OFFSET ? LIMIT 1), 0)
+            """, head.triggerId() - AlertStore.TRIGGERS_MAX + 1, baseId(), lastId(), AlertStore.TRIGGERS_MAX)
+            .orElseThrow();
         sql.update("DELETE FROM alert_triggers WHERE id IN (SELECT id FROM alert_triggers WHERE id BETWEEN ? AND ? " +
-            "AND state <> 'PENDING' ORDER BY id LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(),
-            head.triggerId() - AlertStore.TRIGGERS_MAX);
+            "AND state <> 'PENDING' ORDER BY id LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(), newestOldId);
     }
 }

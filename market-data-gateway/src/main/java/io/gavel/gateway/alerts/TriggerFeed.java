@@ -63,7 +63,7 @@ final class TriggerFeed implements AutoCloseable
     {
         if (hasFailed)
         {
-            // A database that has lost commits gives their ids out again.
+            // A gateway of release 0.3.0 gives out the ids of lost commits again.
             toldId = Math.min(toldId, store.run(tables::head).orElseThrow().triggerId());
             hasFailed = false;
         }

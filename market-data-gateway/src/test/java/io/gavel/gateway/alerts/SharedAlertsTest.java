@@ -325,6 +325,38 @@ class SharedAlertsTest
     }
 
     @Test
+    void shouldNotGiveOutTheIdsOfLostCommitsAgainAndKeepOlderTriggers() throws Exception
+    {
+        final Gateway gateway = launchWithMailbox();
+        addAt(gateway, "1.00", 0);
+        tradeAt(100);
+        awaitLookedAt();
+        final long lostId = addAt(gateway, "1.01", 0);
+        tradeAt(101);
+        awaitLookedAt();
+        // As on a replica that was promoted without the second alert and its trigger.
+        FrozenStores.execute(server.urlWithoutPassword(), "SET search_path = " + url.replaceFirst(".*=", ""),
+            "DELETE FROM alert_triggers WHERE id = 2; DELETE FROM alert_changes WHERE number > 2; " +
+            "UPDATE alert_shards SET alert_id = 1, trigger_id = 1, change = 2");
+        server.kill();
+        server.start();
+        awaitReady(gateway, events.eventSeq());
+
+        assertTrue(addAt(gateway, "1.02", 0) > lostId);
+        tradeAt(102);
+        awaitLookedAt();
+        try (Store store = new Store(AlertTables.schema(url)))
+        {
+            final List<Long> ids = store.run(sql ->
+            {
+                new AlertTables(0).trim(sql);
+                return new AlertTables(0).triggers(sql, 0, 9, "true").stream().map(Trigger::id).toList();
+            });
+            assertTrue(2 == ids.size() && 1 == ids.get(0) && ids.get(1) > 2, ids::toString);
+        }
+    }
+
+    @Test
     void shouldMigrateADirectoryAndLookAtTheTradesThatPassedMeanwhile() throws Exception
     {
         final Path data = directory.resolve("data");
