@@ -282,7 +282,7 @@ class Webhook extends ValueSection
     /** @param {Settings} settings */
     draw({webhook: {url, secret, oldSecretUntil, lastError}})
     {
-        this.show(url ?? '', lastError ? `A call has failed, and is tried again: ${lastError}.` :
+        this.show(url ?? '', lastError ? `A call has failed: ${lastError}.` :
             'Each notice is posted there as JSON, and signed as Standard Webhooks describes.');
         // Text that is set anew is no longer selected.
         if (secret !== this.secret.textContent)
@@ -302,7 +302,13 @@ function whyNoPush()
     }
     if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window))
     {
-        return 'This browser offers no push to this page. A private window may be the reason.';
+        // An iPad calls itself a Mac, but has a touch screen.
+        const {userAgent, maxTouchPoints} = navigator;
+        const isIos = /iPhone|iPad/.test(userAgent) || (userAgent.includes('Macintosh') && maxTouchPoints > 1);
+        return isIos ?
+            'On an iPhone or iPad, push needs iOS 16.4 or later, and this page as an app. ' +
+                'Choose Share, then Add to Home Screen, and open it from there.' :
+            'This browser offers no push to this page. A private window may be the reason.';
     }
     return 'denied' === Notification.permission ?
         'Notifications of this site are blocked. Allow them in the browser’s settings for this site.' : '';

@@ -56,6 +56,7 @@ final class WebServer implements AutoCloseable
             addFile(config, "/", "index.html", "text/html; charset=utf-8");
             addFile(config, "/page.css", "page.css", "text/css");
             addFile(config, "/page.js", "page.js", "text/javascript");
+            addFile(config, "/manifest.json", "manifest.json", JSON);
             addFile(config, "/v1/openapi.json", "openapi.json", JSON);
             ApiPageRoutes.add(config.routes, new ApiPage("/docs/broker", "/v1/openapi.json"));
             routes.forEach(route ->

@@ -200,6 +200,7 @@ class BrokerNotifierTest
         assertTrue(worker.headers().firstValue("Content-Type").orElseThrow().startsWith("text/javascript"),
             worker::toString);
         assertTrue(worker.headers().firstValue("Content-Security-Policy").isPresent());
+        assertTrue(anonymous("GET", broker.server.url() + "/manifest.json").body().contains("standalone"));
 
         // The clock stands, so nothing refills.
         assertTrue(IntStream.range(0, 500).anyMatch(i -> broker.call(dave, "GET", MAILBOX, "").status() == 429));

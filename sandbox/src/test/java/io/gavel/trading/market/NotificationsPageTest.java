@@ -188,6 +188,12 @@ class NotificationsPageTest extends BrowserFixture
         find("#notifications-open").click();
         until(true, () -> text(".notifier-push p").startsWith("Notifications of this site are blocked."));
 
+        browser().executeScript(
+            "delete window.PushManager; Object.defineProperty(navigator, 'userAgent', {value: 'iPhone'})");
+        until(true, () -> text(".notifier-push p").contains("Add to Home Screen"));
+        assertEquals("standalone", browser().executeScript("return fetch(document.querySelector('[rel=manifest]')" +
+            ".href).then(answer => answer.json()).then(manifest => manifest.display)"));
+
         browser().executeScript("Object.defineProperty(window, 'isSecureContext', {value: false})");
 
         until(true, () -> text(".notifier-push p")
