@@ -6,6 +6,7 @@ The start of a recipient's address says how it is treated: "gone" gets 550, "clo
 mail for "slow" is answered once a line comes on standard input. The server ends with its standard input.
 """
 import asyncio
+import base64
 import collections
 import email
 import email.policy
@@ -23,6 +24,9 @@ class Handler:
     def __init__(self):
         self.attempts = collections.Counter()
         self.released = threading.Event()
+
+    async def auth_XOAUTH2(self, server, arguments):
+        return AuthResult(success=base64.b64decode(arguments[1]) == b"user=gavel\1auth=Bearer good\1\1", handled=False)
 
     async def handle_RCPT(self, server, session, envelope, address, options):
         self.attempts[address] += 1
@@ -42,6 +46,7 @@ class Handler:
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
         print(json.dumps({
             "to": envelope.rcpt_tos,
+            "ehlo": session.host_name,
             "headers": {name: str(value) for name, value in mail.items()},
             "text": mail.get_content(),
             "defects": [str(defect) for defect in mail.defects],

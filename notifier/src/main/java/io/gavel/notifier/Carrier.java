@@ -14,6 +14,10 @@ interface Carrier extends AutoCloseable
         DONE,
         /** It may work later. */
         RETRY,
+        /** It may work later, and the receiver has too much to do. */
+        OVERLOADED,
+        /** No call was made, as the receiver has asked for a pause. The attempt does not count. */
+        PAUSED,
         /** It won't work. */
         REFUSED,
         /** The channel takes no message at all just now. The attempt does not count. */
@@ -25,14 +29,17 @@ interface Carrier extends AutoCloseable
      *
      * @param target       the message's target from now on; null for the same.
      * @param goneBrowsers ids of subscriptions that their push services no longer know.
+     * @param pauses       that receivers have asked for in this attempt.
+     * @param notBeforeMs  the earliest time for the next attempt; 0 for any.
      */
-    record Result(Verdict verdict, String error, String target, List<String> goneBrowsers)
+    record Result(
+        Verdict verdict, String error, String target, List<String> goneBrowsers, List<Pause> pauses, long notBeforeMs)
     {
         static final Result DONE = new Result(Verdict.DONE, "");
 
         Result(final Verdict verdict, final String error)
         {
-            this(verdict, error, null, List.of());
+            this(verdict, error, null, List.of(), List.of(), 0);
         }
     }
 

@@ -5,14 +5,17 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
@@ -36,8 +39,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
- * Sends HTTP requests, and waits for their status alone. A connection stays open for a moment, so that a busy server
+ * Sends HTTP requests, and waits for their headers. A connection stays open for a moment, so that a busy server
  * is not connected to for each request. All its state belongs to one event loop.
  */
 final class Connections implements AutoCloseable
@@ -47,10 +52,12 @@ final class Connections implements AutoCloseable
     static final int OF_SERVER_MAX = 128;
 
     private static final int CONNECT_TIMEOUT_MS = 5_000;
+    private static final int BODY_BYTES_MAX = 1 << 16;
     private static final int IDLE_FACTOR_AMONG_SEVERAL = 10;
 
-    private final Function<Server, CompletableFuture<InetSocketAddress>> addresses;
+    private final Function<Server, CompletableFuture<Route>> routes;
     private final Times times;
+    private final Options options;
     private final SslContext tls;
     private final EventLoopGroup loop;
     private final Map<Server, Deque<Connection>> idle = new HashMap<>();
@@ -62,7 +69,7 @@ final class Connections implements AutoCloseable
     {
     }
 
-    private record Call(Server server, Supplier<FullHttpRequest> request, CompletableFuture<Integer> status)
+    private record Call(Server server, Supplier<FullHttpRequest> request, CompletableFuture<Post.Reply> reply)
     {
     }
 
@@ -76,22 +83,34 @@ final class Connections implements AutoCloseable
      */
     record Times(int answerMs, int idleMs, int reuseMs, int slowMs)
     {
-        static final Times DEFAULT = new Times(10_000, 200, 30_000, 1_000);
+        static final Times DEFAULT = new Times(30_000, 200, 30_000, 1_000);
     }
 
     /**
-     * Each new connection goes to the address that the function gives.
+     * How it talks to all servers.
      *
-     * @param authority a PEM file that vouches for servers; null for the JDK's authorities.
+     * @param authority   a PEM file that vouches for servers; null for the JDK's authorities.
+     * @param proxy       null for none.
+     * @param readsBodies whether it waits for an answer's body too.
      */
-    Connections(
-        final Function<Server, CompletableFuture<InetSocketAddress>> addresses, final Times times, final File authority)
+    record Options(File authority, HttpProxy proxy, boolean readsBodies)
     {
-        this.addresses = addresses;
+    }
+
+    /** A server's address, and the one to connect to: the proxy's, or else the same. */
+    record Route(InetSocketAddress server, InetSocketAddress firstHop)
+    {
+    }
+
+    /** Each new connection takes the route that the function gives. */
+    Connections(final Function<Server, CompletableFuture<Route>> routes, final Times times, final Options options)
+    {
+        this.routes = routes;
         this.times = times;
+        this.options = options;
         try
         {
-            tls = SslContextBuilder.forClient().trustManager(authority).build();
+            tls = SslContextBuilder.forClient().trustManager(options.authority()).build();
         }
         catch (final SSLException e)
         {
@@ -101,11 +120,11 @@ final class Connections implements AutoCloseable
     }
 
     /** Any thread. The request is made a second time where the server closes a used connection without an answer. */
-    CompletableFuture<Integer> send(final Server server, final Supplier<FullHttpRequest> request)
+    CompletableFuture<Post.Reply> send(final Server server, final Supplier<FullHttpRequest> request)
     {
         final Call call = new Call(server, request, new CompletableFuture<>());
         failOnError(call, CompletableFuture.runAsync(() -> lines.computeIfAbsent(server, Line::new).add(call), loop));
-        return call.status();
+        return call.reply();
     }
 
     private void begin(final Call call)
@@ -125,48 +144,52 @@ final class Connections implements AutoCloseable
     {
         step.exceptionally(error ->
         {
-            call.status().completeExceptionally(error);
+            call.reply().completeExceptionally(error);
             return null;
         });
     }
 
     private void connect(final Call call)
     {
-        failOnError(call, CompletableFuture.completedFuture(call.server()).thenCompose(addresses)
-            .thenAcceptAsync(address -> connect(call, address), loop));
+        failOnError(call, CompletableFuture.completedFuture(call.server()).thenCompose(routes)
+            .thenAcceptAsync(route -> connect(call, route), loop));
     }
 
     // On the loop, so that the connection has its call before anything can be read from it.
-    private void connect(final Call call, final InetSocketAddress address)
+    private void connect(final Call call, final Route route)
     {
-        final Server server = call.server();
-        final Connection connection = new Connection(server);
         new Bootstrap().group(loop).channel(NioSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
-            .handler(new ChannelInitializer<>()
+            .handler(new ChannelInboundHandlerAdapter())
+            .connect(route.firstHop()).addListener((final ChannelFuture connected) ->
             {
-                @Override
-                protected void initChannel(final Channel channel)
+                if (!connected.isSuccess())
                 {
-                    if (server.isTls())
-                    {
-                        channel.pipeline().addLast(tls.newHandler(channel.alloc(), server.host(), server.port()));
-                    }
-                    channel.pipeline().addLast(new HttpClientCodec(), connection);
-                    connection.channel = channel;
+                    // A user reads the failure, which must not name the proxy's address.
+                    call.reply().completeExceptionally(null == options.proxy() ? connected.cause() :
+                        new IOException("the venue's proxy can't be reached"));
+                    return;
                 }
-            })
-            .connect(address).addListener((final ChannelFuture connected) ->
-            {
-                if (connected.isSuccess())
-                {
-                    connection.send(call);
-                }
-                else
-                {
-                    call.status().completeExceptionally(connected.cause());
-                }
+                final CompletableFuture<Void> open = null == options.proxy() ? CompletableFuture.completedFuture(null) :
+                    options.proxy().tunnel(connected.channel(), route.server(), times.answerMs());
+                failOnError(call, open.thenRun(() -> speakHttp(connected.channel(), call.server()).send(call)));
             });
+    }
+
+    private Connection speakHttp(final Channel channel, final Server server)
+    {
+        if (server.isTls())
+        {
+            channel.pipeline().addLast(tls.newHandler(channel.alloc(), server.host(), server.port()));
+        }
+        channel.pipeline().addLast(new HttpClientCodec());
+        if (options.readsBodies())
+        {
+            channel.pipeline().addLast(new HttpObjectAggregator(BODY_BYTES_MAX));
+        }
+        final Connection connection = new Connection(server, channel);
+        channel.pipeline().addLast(connection);
+        return connection;
     }
 
     @Override
@@ -197,7 +220,7 @@ final class Connections implements AutoCloseable
             }
             underWay.put(call, loop.schedule(() -> makeRoom(call), times.slowMs(), TimeUnit.MILLISECONDS));
             // As a task of its own, so that the connection is idle by then.
-            call.status().whenCompleteAsync((status, failure) -> makeRoom(call), loop);
+            call.reply().whenCompleteAsync((reply, failure) -> makeRoom(call), loop);
             begin(call);
         }
 
@@ -225,7 +248,7 @@ final class Connections implements AutoCloseable
     {
         private final Server server;
         private final long reuseUntilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(times.reuseMs());
-        private Channel channel;
+        private final Channel channel;
         private Future<?> timeout = CompletableFuture.completedFuture(null);
         // Null once its status has come.
         private Call waiting;
@@ -233,9 +256,10 @@ final class Connections implements AutoCloseable
         private boolean isKeptAlive;
         private boolean isAnswerWhole;
 
-        Connection(final Server server)
+        Connection(final Server server, final Channel channel)
         {
             this.server = server;
+            this.channel = channel;
         }
 
         void send(final Call call)
@@ -261,7 +285,9 @@ final class Connections implements AutoCloseable
                 HttpStatusClass.INFORMATIONAL != response.status().codeClass())
             {
                 isKeptAlive = HttpUtil.isKeepAlive(response);
-                waiting.status().complete(response.status().code());
+                waiting.reply().complete(new Post.Reply(response.status().code(),
+                    response.headers().get(HttpHeaderNames.RETRY_AFTER, ""),
+                    response instanceof FullHttpResponse whole ? whole.content().toString(UTF_8) : ""));
                 waiting = null;
             }
             isAnswerWhole = null == waiting && message instanceof LastHttpContent;
@@ -322,7 +348,7 @@ final class Connections implements AutoCloseable
             }
             else if (null != unanswered)
             {
-                unanswered.status().completeExceptionally(cause);
+                unanswered.reply().completeExceptionally(cause);
             }
         }
 

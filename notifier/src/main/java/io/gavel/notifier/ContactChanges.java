@@ -171,7 +171,21 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     {
         final String url = text(only(body, "url"), "url");
         Poster.check("url", url, Poster.URL_LENGTH_MAX, settings.allowedNetworks());
-        return Contacts.change(sql, person, contacts -> contacts.webhook = url);
+        return replaceWebhook(sql, person, url);
+    }
+
+    /** Also ends the pauses of all the person's webhooks, those of alerts included. An empty URL stands for none. */
+    Contacts replaceWebhook(final Transaction sql, final String person, final String url) throws SQLException
+    {
+        final Contacts changed = Contacts.change(sql, person, contacts ->
+        {
+            contacts.webhook = url;
+            contacts.pauses = contacts.browsers.stream()
+                .flatMap(browser -> contacts.pauseOf(browser.endpoint(), clock.millis()).stream()).toList();
+        });
+        sql.update("UPDATE notifier_messages SET due_ms = ? WHERE person = ? AND channel = ? AND state = ? AND " +
+            "error LIKE ?", clock.millis(), person, Channel.WEBHOOK.name(), Message.WAITING, "%" + Pause.ERROR_END);
+        return changed;
     }
 
     /** The old secret signs beside the new one for a while, so that a receiver can change over without a gap. */

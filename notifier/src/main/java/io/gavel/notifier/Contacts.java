@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 final class Contacts
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PAUSES_MAX = 32;
 
     /** Channels by the topic's name, so that a later build's topics can be read. */
     Map<String, Set<Channel>> choices = new TreeMap<>();
@@ -34,6 +38,8 @@ final class Contacts
     long oldSecretUntilMs;
     /** When he asked for the last few confirmations. */
     List<Long> confirmationsMs = new ArrayList<>();
+    /** At most one for each URL. The one that ends last comes first. */
+    List<Pause> pauses = List.of();
 
     /** An e-mail address, with the token in the links of its mails. */
     record Address(String text, String token, long askedMs, boolean isConfirmed)
@@ -53,6 +59,19 @@ final class Contacts
     boolean hasMail()
     {
         return null != address && address.isConfirmed();
+    }
+
+    Optional<Pause> pauseOf(final String url, final long nowMs)
+    {
+        return pauses.stream().filter(pause -> pause.url().equals(url) && pause.holdsAt(nowMs)).findFirst();
+    }
+
+    void addPauses(final List<Pause> added, final long nowMs)
+    {
+        final Set<String> urls = new HashSet<>();
+        pauses = Stream.concat(pauses.stream(), added.stream()).filter(pause -> pause.holdsAt(nowMs))
+            .sorted(Comparator.comparingLong(Pause::untilMs).reversed()).filter(pause -> urls.add(pause.url()))
+            .limit(PAUSES_MAX).toList();
     }
 
     /** Those of some people. One who has none gets empty ones. */

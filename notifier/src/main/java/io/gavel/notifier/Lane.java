@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +41,17 @@ final class Lane
     static final int BEFORE_DIGEST = 3;
     /** Attempts that one round begins. */
     static final int AT_ONCE = 128;
+    static final long PAUSE_MAX_MS = TimeUnit.HOURS.toMillis(6);
+    /** A stored time that is later than it can be, by more than this, came from a clock that was ahead. */
+    static final long SKEW_MS = 60_000;
 
     private static final Logger LOGGER = System.getLogger(Lane.class.getName());
-    private static final long PAUSE_MAX_MS = TimeUnit.HOURS.toMillis(6);
     private static final long OUTAGE_PAUSE_MAX_MS = 30_000;
     private static final long LEASE_MS = 5_000;
-    // A stored time that is later than it can be, by more than this, came from a clock that was ahead.
-    private static final long SKEW_MS = 60_000;
+    // E-mail takes over from a push that would have to wait longer.
+    private static final long PUSH_WAIT_MAX_MS = 60_000;
+    // Few, so that attempts which end alike still share statements.
+    private static final int JITTER_STEPS = 10;
 
     final Channel channel;
     final AtomicLong delivered = new AtomicLong();
@@ -61,6 +66,8 @@ final class Lane
     // Invariant: has at most one entry for each message that is under way.
     private final Queue<Ended> answers = new ConcurrentLinkedQueue<>();
     private final Map<String, Message> underWay = new HashMap<>();
+    // People whose servers get one call at a time. Each has a message under way, or had one in the last round.
+    private final Set<String> overloaded = new HashSet<>();
     private long leaseUntilMs;
     private long othersUntilMs;
     private long nextSweepMs;
@@ -103,6 +110,7 @@ final class Lane
         }
 
         ended.forEach(each -> noteOutage(each.result(), nowMs));
+        noteOverload(ended);
         final Map<String, Message> stillUnderWay = new HashMap<>(underWay);
         ended.forEach(each -> stillUnderWay.remove(each.message().id()));
         // Also now and then under one lease, as a crash of PostgreSQL may have lost the end of an attempt.
@@ -121,7 +129,10 @@ final class Lane
         for (final Ended each : ended)
         {
             underWay.remove(answers.remove().message().id());
-            (Carrier.Verdict.DONE == each.result().verdict() ? delivered : failed).incrementAndGet();
+            if (Carrier.Verdict.PAUSED != each.result().verdict())
+            {
+                (Carrier.Verdict.DONE == each.result().verdict() ? delivered : failed).incrementAndGet();
+            }
         }
         Objects.requireNonNullElse(attempts, List.<Attempt>of()).forEach(this::begin);
         return ended.size() + (null == attempts ? 0 : attempts.size());
@@ -136,8 +147,10 @@ final class Lane
             for (int attempts = 0; attempts <= ATTEMPTS_MAX; attempts++)
             {
                 sql.update("UPDATE notifier_messages SET due_ms = ? WHERE channel = ? AND state IN (?, ?) AND " +
-                    "attempts = ? AND due_ms > ?", nowMs, channel.name(), Message.WAITING, Message.SENDING, attempts,
-                    latestMs + (0 == attempts ? settings.digestMs() : pauseMs(attempts)));
+                    "attempts = ? AND due_ms > ? AND (error NOT LIKE ? OR due_ms > ?)",
+                    nowMs, channel.name(), Message.WAITING, Message.SENDING, attempts,
+                    latestMs + (0 == attempts ? settings.digestMs() : pauseMs(attempts)),
+                    "%" + Pause.ERROR_END, latestMs + PAUSE_MAX_MS);
             }
             sql.update("DELETE FROM notifier_paces WHERE channel = ? AND until_ms > ?",
                 channel.name(), latestMs + settings.digestMs());
@@ -175,6 +188,22 @@ final class Lane
     {
         final int most = nowMs < outageUntilMs ? 0 : outagePauseMs > 0 ? 1 : carrier.underWayMax();
         return (int)Math.max(0, Math.min(Math.min(AT_ONCE, most - underWayNow), rate.getAvailableTokens()));
+    }
+
+    private void noteOverload(final List<Ended> ended)
+    {
+        if (!overloaded.isEmpty())
+        {
+            overloaded.retainAll(countByPerson(underWay.values()).keySet());
+            ended.forEach(each -> overloaded.remove(each.message().person()));
+        }
+        ended.stream().filter(each -> Carrier.Verdict.OVERLOADED == each.result().verdict())
+            .forEach(each -> overloaded.add(each.message().person()));
+    }
+
+    private boolean isBusy(final String person, final long underWayNow)
+    {
+        return underWayNow >= (overloaded.contains(person) ? 1 : OF_PERSON_MAX);
     }
 
     private void noteOutage(final Carrier.Result result, final long nowMs)
@@ -228,11 +257,13 @@ final class Lane
         final String lock) throws SQLException
     {
         final List<String> busy =
-            countByPerson(sent).entrySet().stream().filter(each -> each.getValue() >= OF_PERSON_MAX)
+            countByPerson(sent).entrySet().stream().filter(each -> isBusy(each.getKey(), each.getValue()))
             .map(Map.Entry::getKey).toList();
+        // What looks like an outage may be one message's fault, so not always the same one tries.
+        final String order = outagePauseMs > 0 ? "random()" : "due_ms, number";
         return sql.list(Message::read, "SELECT " + Message.COLUMNS + " FROM notifier_messages " +
             "WHERE channel = ? AND state = " + Message.WAITING + " AND due_ms <= ? AND NOT person" + sql.isAmong() +
-            " ORDER BY due_ms, number LIMIT ?" + lock, channel.name(), nowMs, sql.texts(busy), max);
+            " ORDER BY " + order + " LIMIT ?" + lock, channel.name(), nowMs, sql.texts(busy), max);
     }
 
     private List<Attempt> claim(final Transaction sql, final long nowMs, final Collection<Message> sent)
@@ -264,7 +295,7 @@ final class Lane
         boolean hasPassedOver = false;
         for (final Message next : due(sql, nowMs, sent, room, sql.skipLocked()))
         {
-            if (sentIds.contains(next.id()) || ofPerson.getOrDefault(next.person(), 0L) >= OF_PERSON_MAX)
+            if (sentIds.contains(next.id()) || isBusy(next.person(), ofPerson.getOrDefault(next.person(), 0L)))
             {
                 hasPassedOver = true;
                 continue;
@@ -334,7 +365,7 @@ final class Lane
         {
             final Message message = each.message();
             final Carrier.Result result = each.result();
-            final int state = settle(sql, message, result);
+            final int state = settle(sql, message, result, nowMs);
             if (Message.DELIVERED == state && 0 == message.triggerId())
             {
                 deleted.add(message.id());
@@ -342,8 +373,10 @@ final class Lane
             else
             {
                 final boolean isOutage = Carrier.Verdict.OUTAGE == result.verdict();
-                idsByValues.computeIfAbsent(Arrays.asList(state, message.attempts() - (isOutage ? 1 : 0),
-                    isOutage ? 1 : 0, nowMs + (Message.WAITING == state ? pauseMs(message.attempts()) : 0),
+                final boolean counts = !isOutage && Carrier.Verdict.PAUSED != result.verdict();
+                final long nextMs = Math.max(result.notBeforeMs(), nowMs + (counts ? spreadPauseMs(message) : 0));
+                idsByValues.computeIfAbsent(Arrays.asList(state, message.attempts() - (counts ? 0 : 1),
+                    isOutage ? 1 : 0, Message.WAITING == state ? nextMs : nowMs,
                     result.error(), result.target(), message.triggerId() > 0 ? 1 : 0, message.attempts()),
                     values -> new ArrayList<>()).add(message.id());
             }
@@ -357,9 +390,14 @@ final class Lane
         }
     }
 
-    /** Drops subscriptions that are gone, lets e-mail take over from push, and returns the message's next state. */
-    private int settle(final Transaction sql, final Message message, final Carrier.Result result) throws SQLException
+    /** Stores what receivers have asked for, lets e-mail take over from push, and returns the message's next state. */
+    private int settle(final Transaction sql, final Message message, final Carrier.Result result, final long nowMs)
+        throws SQLException
     {
+        if (!result.pauses().isEmpty())
+        {
+            Contacts.change(sql, message.person(), contacts -> contacts.addPauses(result.pauses(), nowMs));
+        }
         if (!result.goneBrowsers().isEmpty())
         {
             Contacts.change(sql, message.person(),
@@ -377,7 +415,9 @@ final class Lane
         }
 
         final boolean isRefused = Carrier.Verdict.REFUSED == result.verdict();
-        if (Channel.PUSH == channel && (isRefused || message.attempts() >= PUSH_ATTEMPTS))
+        final int attempts = message.attempts() - (Carrier.Verdict.PAUSED == result.verdict() ? 1 : 0);
+        final boolean isTooLate = attempts >= PUSH_ATTEMPTS || result.notBeforeMs() > nowMs + PUSH_WAIT_MAX_MS;
+        if (Channel.PUSH == channel && (isRefused || isTooLate))
         {
             final boolean hasReachedABrowser = null != result.target() && !result.target().isEmpty();
             if (hasReachedABrowser || Contacts.of(sql, message.person()).hasMail())
@@ -386,7 +426,14 @@ final class Lane
                 return Message.DELIVERED;
             }
         }
-        return isRefused || message.attempts() >= ATTEMPTS_MAX ? Message.DEAD : Message.WAITING;
+        return isRefused || attempts >= ATTEMPTS_MAX ? Message.DEAD : Message.WAITING;
+    }
+
+    /** Up to 18 % shorter, so that messages which have failed together don't come back together. */
+    private long spreadPauseMs(final Message message)
+    {
+        final int step = Math.floorMod(Objects.hash(message.id(), message.attempts()), JITTER_STEPS);
+        return pauseMs(message.attempts()) * (100 - 2 * step) / 100;
     }
 
     private long pauseMs(final int attempts)

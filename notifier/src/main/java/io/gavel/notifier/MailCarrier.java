@@ -1,12 +1,14 @@
 package io.gavel.notifier;
 
 import io.gavel.process.Threads;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeUtility;
+import org.agrona.CloseHelper;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -31,11 +34,21 @@ final class MailCarrier implements Carrier
     private static final Logger LOGGER = System.getLogger(MailCarrier.class.getName());
     private static final int CONNECTIONS = 4;
     private static final int ENCODED_WORD_CHARACTERS = 10;
+    // Replies about the logon (RFC 4954), the sender or its quota, and this host. Postfix and Exim hold them back
+    // until RCPT, and Microsoft until the end of DATA. An address that a reply quotes has no space, so it can't match.
+    private static final Pattern ABOUT_ALL_MAIL = Pattern.compile("(?i)^(432|53[0458])|" +
+        "^\\d{3}[ -][45]\\.(1\\.[78]|2\\.252|4\\.5|7\\.(8|57|60))\\s|authentication (is )?required|" +
+        "(sender address|client host|helo command) rejected|sender verify failed");
+    // At RCPT, these may be about one recipient, or about a setting that the operator will mend.
+    private static final Pattern ABOUT_POLICY =
+        Pattern.compile("(?i)^\\d{3}[ -]5\\.7\\.|relay(ing)? (access |not |denied)|to relay");
 
     private final NotifierSettings settings;
     private final MailServer server;
     private final Clock clock;
     private final Session session;
+    // Null where a password logs on.
+    private final MailTokens tokens;
     private final Queue<Transport> idle = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS, Threads.daemons("notifier-mail"));
 
@@ -45,6 +58,7 @@ final class MailCarrier implements Carrier
         this.clock = clock;
         server = settings.mailServer();
         session = Session.getInstance(server.properties());
+        tokens = null == server.oauth() ? null : new MailTokens(server.oauth(), settings.proxy(), clock);
     }
 
     @Override
@@ -63,11 +77,16 @@ final class MailCarrier implements Carrier
             if (null == connection || !connection.isConnected())
             {
                 connection = session.getTransport("smtp");
-                connection.connect(server.host(), server.port(), server.user(), server.password());
+                connection.connect(
+                    server.host(), server.port(), server.user(), null == tokens ? server.password() : tokens.token());
             }
         }
         catch (final MessagingException e)
         {
+            if (null != tokens && e instanceof AuthenticationFailedException)
+            {
+                tokens.forget();
+            }
             return new Result(Verdict.OUTAGE, server.host() + ":" + server.port() + ": " + Carrier.reason(e) +
                 (Carrier.reason(e).contains("certification path") ? ": name its authority in mail.ca.file" : ""));
         }
@@ -86,9 +105,14 @@ final class MailCarrier implements Carrier
         }
     }
 
-    /** A server that refuses the sender would refuse each mail. Any later refusal may be this mail's alone. */
+    /** A server that refuses the sender would refuse each mail. A later reply says whom it is about. */
     private static Verdict verdict(final MessagingException failure)
     {
+        final String reply = Carrier.reason(failure);
+        if (ABOUT_ALL_MAIL.matcher(reply).find())
+        {
+            return Verdict.OUTAGE;
+        }
         int code = 0;
         for (Throwable cause = failure; null != cause; cause = cause.getCause())
         {
@@ -100,7 +124,7 @@ final class MailCarrier implements Carrier
                 }
                 code = refusal.getReturnCode();
             }
-            else if (cause instanceof SMTPAddressFailedException refusal)
+            else if (cause instanceof SMTPAddressFailedException refusal && !ABOUT_POLICY.matcher(reply).find())
             {
                 code = refusal.getReturnCode();
             }
@@ -164,5 +188,6 @@ final class MailCarrier implements Carrier
     {
         threads.execute(() -> idle.forEach(MailCarrier::hangUp));
         threads.shutdown();
+        CloseHelper.close(tokens);
     }
 }

@@ -2,14 +2,13 @@ package io.gavel.notifier;
 
 import io.gavel.names.JvmNames;
 import io.gavel.settings.Settings;
-import io.gavel.text.TextFile;
+import io.gavel.text.PemFile;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -27,9 +26,11 @@ import javax.net.ssl.TrustManagerFactory;
  * The operator's mail server, and how to log on there.
  *
  * @param user       null for no logon.
+ * @param oauth      null where the password itself logs on.
  * @param properties for Angus Mail.
  */
-record MailServer(String host, int port, String user, String password, InternetAddress from, Properties properties)
+record MailServer(String host, int port, String user, String password, MailTokens.Grant oauth, InternetAddress from,
+    Properties properties)
 {
     private static final String PREFIX = "mail.smtp.";
 
@@ -57,11 +58,24 @@ record MailServer(String host, int port, String user, String password, InternetA
             settings.check(!"none".equals(tls), "mail.ca.file", "no such file without TLS");
             properties.put(PREFIX + "ssl.socketFactory", trusting(settings, directory));
         }
+        final String ownName = settings.text("mail.ehlo", "");
+        settings.check(ownName.matches("[A-Za-z0-9.-]{0,253}|\\[(IPv6:)?[\\p{XDigit}.:]+]"), "mail.ehlo",
+            "this host's name, such as gateway.example.com");
+        // Where it is empty, the library asks the system.
+        properties.put(PREFIX + "localhost", ownName);
+        final String password =
+            user.isEmpty() ? null : NotifierSettings.secret(settings, "mail.password.file", directory);
+        final boolean hasOauth = NotifierSettings.hasAny(settings, "mail.oauth.");
+        if (hasOauth)
+        {
+            settings.check(!user.isEmpty(), "mail.user", "the mailbox that sends, as keys of mail.oauth are set");
+            properties.put(PREFIX + "auth.mechanisms", "XOAUTH2");
+        }
         JvmNames.expect("smtp://" + settings.text("mail.host", ""));
         return new MailServer(settings.text("mail.host", ""),
             settings.number("mail.port", "starttls".equals(tls) ? 587 : "implicit".equals(tls) ? 465 : 25, 1, 65_535),
-            user.isEmpty() ? null : user, user.isEmpty() ? null : password(settings, directory), from(settings),
-            properties);
+            user.isEmpty() ? null : user, password,
+            hasOauth ? MailTokens.Grant.of(settings, directory, password) : null, from(settings), properties);
     }
 
     private static InternetAddress from(final Settings settings)
@@ -78,24 +92,9 @@ record MailServer(String host, int port, String user, String password, InternetA
         }
     }
 
-    private static String password(final Settings settings, final Path directory)
-    {
-        try
-        {
-            final String password = TextFile.lines(directory.resolve(settings.path("mail.password.file", ""))).stream()
-                .findFirst().orElse("");
-            settings.check(!password.isEmpty(), "mail.password.file", "a file with the password in its first line");
-            return password;
-        }
-        catch (final IOException e)
-        {
-            throw settings.wrong("mail.password.file", "a file that can be read (" + e + ")");
-        }
-    }
-
     private static SSLSocketFactory trusting(final Settings settings, final Path directory)
     {
-        try (InputStream file = Files.newInputStream(directory.resolve(settings.path("mail.ca.file", ""))))
+        try (InputStream file = PemFile.read(directory.resolve(settings.path("mail.ca.file", ""))))
         {
             final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);

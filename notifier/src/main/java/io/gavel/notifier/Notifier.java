@@ -95,7 +95,8 @@ public final class Notifier implements AutoCloseable
     public Notifier start()
     {
         // One for each channel, as names that take long to resolve hold up all others of a poster.
-        return start(() -> new Poster(settings.allowedNetworks()));
+        return start(
+            () -> new Poster(settings.allowedNetworks(), new Connections.Options(null, settings.proxy(), false)));
     }
 
     /** The same with another way to webhooks and push services, which is closed with this. */
@@ -126,7 +127,7 @@ public final class Notifier implements AutoCloseable
                 channel, settings.mailbox().contains(channel) ? new Mailbox(store, queues, settings) : switch (channel)
             {
                 case EMAIL -> new MailCarrier(settings, clock);
-                case PUSH -> new PushCarrier(open(opener), keys, settings);
+                case PUSH -> new PushCarrier(open(opener), keys, settings, clock);
                 case WEBHOOK -> new WebhookCarrier(open(opener), keys, clock);
             });
         }

@@ -90,7 +90,8 @@ public final class NotifierApi
         add("POST", ROOT + "/push", change(changes::addBrowser));
         add("DELETE", BROWSER, call -> edit(call, contacts -> removeBrowser(contacts, call.path())));
         add("PUT", ROOT + "/webhook", change(changes::setWebhook));
-        add("DELETE", ROOT + "/webhook", call -> edit(call, contacts -> contacts.webhook = ""));
+        add("DELETE", ROOT + "/webhook",
+            call -> view(call.person(), store.transact(sql -> changes.replaceWebhook(sql, call.person(), ""))));
         add("POST", ROOT + "/webhook/secret", change(changes::rotateSecret));
         add("GET", ROOT + "/mailbox", this::mailbox);
         // Scanners of mail open each link, so only a POST changes anything.
@@ -276,7 +277,8 @@ public final class NotifierApi
             "whsec_" + Base64.getEncoder().encodeToString(keys.webhookSecret(person, contacts.secretGeneration)))
             .put("oldSecretUntil", changes.clock().millis() < contacts.oldSecretUntilMs ?
             Instant.ofEpochMilli(contacts.oldSecretUntilMs).toString() : null)
-            .put("lastError", store.<String>run(sql -> Queues.lastError(sql, person, Channel.WEBHOOK)));
+            .put("lastError", contacts.pauseOf(contacts.webhook, changes.clock().millis()).map(Pause::error)
+            .orElseGet(() -> store.run(sql -> Queues.lastError(sql, person, Channel.WEBHOOK))));
         return new Answer(200, JSON_TYPE, view.toString());
     }
 

@@ -5,7 +5,9 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.settings.Settings;
+import io.gavel.text.TextFile;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,7 +25,9 @@ public final class NotifierSettings
     public static final List<String> KEYS =
         List.of("database", "name", "public.url", "mail.host", "mail.port", "mail.tls",
         "mail.user", "mail.password.file", "mail.ca.file", "mail.from", "mail.rate", "push.contact", "push.rate",
-        "webhooks.allowed", "webhooks.rate", "mailbox", "digest.seconds", "retry.ms");
+        "webhooks.allowed", "webhooks.rate", "mailbox", "digest.seconds", "retry.ms", "mail.ehlo", "mail.oauth.url",
+        "mail.oauth.client", "mail.oauth.scope", "mail.oauth.refresh.file", "proxy.url", "proxy.user",
+        "proxy.password.file");
 
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int RATE_MAX = 100_000;
@@ -33,6 +37,7 @@ public final class NotifierSettings
     private final String pushContact;
     private final String allowedNetworks;
     private final MailServer mailServer;
+    private final HttpProxy proxy;
     private final Set<Channel> mailbox = EnumSet.noneOf(Channel.class);
     private final Map<Channel, Integer> rates;
     private final long digestMs;
@@ -50,7 +55,8 @@ public final class NotifierSettings
             }
         }
         final Settings settings = new Settings(values::get, (key, value, fault, expected) ->
-            new GatewayConfigurationException(source + ": " + key + "='" + value + "': expected " + expected));
+            new GatewayConfigurationException(source + ": " + key + "='" +
+            String.valueOf(value).replaceFirst("//.*@", "//...@") + "': expected " + expected));
         final String given = settings.text("database", "");
         settings.check(
             given.startsWith(POSTGRES) || !given.isEmpty() && !given.matches("(jdbc|postgres\\w*):.*"), "database",
@@ -82,6 +88,28 @@ public final class NotifierSettings
             settings.number("webhooks.rate", 5_000, 1, RATE_MAX));
         digestMs = 1_000L * settings.number("digest.seconds", 60, 0, 86_400);
         firstPauseMs = settings.number("retry.ms", 1_000, 0, 3_600_000);
+        proxy = hasAny(settings, "proxy.") ? new HttpProxy(settings, directory) : null;
+    }
+
+    static boolean hasAny(final Settings settings, final String prefix)
+    {
+        return KEYS.stream().anyMatch(key -> key.startsWith(prefix) && !settings.text(key, "").isEmpty());
+    }
+
+    /** The first line of the file that a key names. */
+    static String secret(final Settings settings, final String key, final Path directory)
+    {
+        try
+        {
+            final String secret =
+                TextFile.lines(directory.resolve(settings.path(key, ""))).stream().findFirst().orElse("");
+            settings.check(!secret.isEmpty(), key, "a file with the secret in its first line");
+            return secret;
+        }
+        catch (final IOException e)
+        {
+            throw settings.wrong(key, "a file that can be read (" + e + ")");
+        }
     }
 
     private MailServer mailServer(final Settings settings, final Set<String> keys, final Path directory)
@@ -172,6 +200,12 @@ public final class NotifierSettings
     String allowedNetworks()
     {
         return allowedNetworks;
+    }
+
+    /** Null for none. */
+    HttpProxy proxy()
+    {
+        return proxy;
     }
 
     MailServer mailServer()

@@ -38,6 +38,9 @@ public final class Poster implements Post
     /** Names the trigger that a request tells of. */
     public static final String TRIGGER_ID_HEADER = "gavel-trigger-id";
 
+    /** Common firewalls refuse a request without one. */
+    static final String USER_AGENT = "Gavel-Notifier";
+
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final int PORT_MAX = 65_535;
@@ -63,10 +66,17 @@ public final class Poster implements Post
      */
     public Poster(final String allowedNetworks)
     {
+        this(allowedNetworks, new Connections.Options(null, null, false));
+    }
+
+    Poster(final String allowedNetworks, final Connections.Options options)
+    {
         allowed = rules(allowedNetworks);
-        connections = new Connections(
-            server -> CompletableFuture.supplyAsync(() -> address(server.host(), server.port()), resolvers),
-            Connections.Times.DEFAULT, null);
+        connections = new Connections(server -> CompletableFuture.supplyAsync(() ->
+        {
+            final InetSocketAddress checked = address(server.host(), server.port());
+            return new Connections.Route(checked, null == options.proxy() ? checked : options.proxy().address());
+        }, resolvers), Connections.Times.DEFAULT, options);
     }
 
     /** Whether the constructor takes a text. */
@@ -151,6 +161,12 @@ public final class Poster implements Post
     @Override
     public CompletableFuture<Integer> post(final String url, final Map<String, String> headers, final byte[] body)
     {
+        return call(url, headers, body).thenApply(Reply::status);
+    }
+
+    @Override
+    public CompletableFuture<Reply> call(final String url, final Map<String, String> headers, final byte[] body)
+    {
         final URI uri = URI.create(URI.create(url).toASCIIString());
         return connections.send(
             new Connections.Server(uri.getHost(), port(uri), isTls(uri)), () -> request(uri, headers, body));
@@ -182,6 +198,7 @@ public final class Poster implements Post
         final FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST,
             null == uri.getRawQuery() ? path : path + "?" + uri.getRawQuery(),
             Unpooled.wrappedBuffer(body));
+        request.headers().set(HttpHeaderNames.USER_AGENT, USER_AGENT);
         headers.forEach(request.headers()::set);
         request.headers()
             .set(HttpHeaderNames.HOST, uri.getPort() < 0 ? uri.getHost() : uri.getHost() + ":" + uri.getPort())

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -48,6 +49,7 @@ class ConnectionsTest
     private final List<Socket> sockets = new ArrayList<>();
     private ServerSocket server;
     private Connections connections;
+    private HttpProxy proxy;
 
     @BeforeEach
     void start() throws IOException
@@ -67,14 +69,17 @@ class ConnectionsTest
     private void open(final Times times, final File authority)
     {
         CloseHelper.close(connections);
-        connections = new Connections(
-            any -> completedFuture((InetSocketAddress)server.getLocalSocketAddress()), times, authority);
+        connections = new Connections(any ->
+        {
+            final InetSocketAddress address = (InetSocketAddress)server.getLocalSocketAddress();
+            return completedFuture(new Connections.Route(address, address));
+        }, times, new Connections.Options(authority, proxy, false));
     }
 
     private CompletableFuture<Integer> send(final String host)
     {
         return connections.send(new Connections.Server(host, server.getLocalPort(), server instanceof SSLServerSocket),
-            () -> new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/"));
+            () -> new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/")).thenApply(Post.Reply::status);
     }
 
     private Socket accept() throws IOException
@@ -272,6 +277,25 @@ class ConnectionsTest
             final CompletableFuture<Integer> again = send("a.example");
             answer(socket, DONE);
             assertEquals(204, again.join());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldSpeakTlsWithTheServerBehindAProxy(@TempDir final Path directory) throws IOException
+    {
+        final SSLContext tls = Certificates.forJdk(Certificates.selfSigned(directory, "a.example"));
+        proxy = NotifierSettings.of(
+            Map.of("database", "unused", "proxy.url", "http://127.0.0.1:" + server.getLocalPort())).proxy();
+        open(Times.DEFAULT, directory.resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME).toFile());
+        final CompletableFuture<Post.Reply> call = connections.send(new Connections.Server("a.example", 443, true),
+            () -> new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/"));
+        try (Socket socket = accept())
+        {
+            ReceiversTest.answer(socket, "200 Open");
+            answer(tls.getSocketFactory().createSocket(socket, null, true), DONE);
+
+            assertEquals(204, call.join().status());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gavel.notifier;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import io.gavel.cluster.TestCluster;
 import io.gavel.process.Threads;
 import io.gavel.suite.Prerequisites;
@@ -11,18 +12,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import static io.gavel.notifier.NotifierRig.await;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -203,6 +209,44 @@ class MailTest
         });
         assertEquals(IntStream.rangeClosed(1, 60).mapToObj(minute -> "B\u00f6rse: Minute " + minute).sorted().toList(),
             mails("ann", 61).stream().skip(1).map(mail -> mail.at("/headers/Subject").asText()).sorted().toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"client_credentials", "refresh_token&refresh_token=a%2Bb"})
+    void shouldLogOnByOauthOnceTheProviderGivesAGoodToken(final String grant) throws IOException
+    {
+        final List<String> forms = new CopyOnWriteArrayList<>();
+        final List<String> answers = List.of("{'error':'invalid_client'}",
+            "{'access_token':'revoked','expires_in':3599}", "{'access_token':'good','expires_in':3599}");
+        final HttpServer provider = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        provider.createContext("/token", exchange ->
+        {
+            forms.add(new String(exchange.getRequestBody().readAllBytes(), US_ASCII));
+            exchange.sendResponseHeaders(1 == forms.size() ? 401 : 200, 0);
+            exchange.getResponseBody().write(answers.get(forms.size() - 1).replace('\'', '"').getBytes(US_ASCII));
+            exchange.close();
+        });
+        provider.start();
+        try
+        {
+            rig.close();
+            final String secret = Files.writeString(directory.resolve("password"), "a+b").toString();
+            rig = new NotifierRig(directory.resolve("notifier.db"), "public.url", "https://example.com",
+                "mail.host", "127.0.0.1", "mail.port", Integer.toString(port), "mail.from", "a@example.com",
+                "mail.ca.file", directory.resolve("ca.pem").toString(), "mail.ehlo", "gateway.example.com",
+                "mail.user", "gavel", "mail.password.file", secret, "mail.oauth.client", "id", "retry.ms", "0",
+                "mail.oauth.url", "http://127.0.0.1:" + provider.getAddress().getPort() + "/token",
+                "mail.oauth.scope", "send", "mail.oauth.refresh.file", grant.startsWith("refresh") ? secret : "");
+            ask("ann");
+
+            assertEquals("gateway.example.com", mails("ann", 1).get(0).get("ehlo").asText());
+            assertEquals(
+                Collections.nCopies(3, "grant_type=" + grant + "&client_id=id&client_secret=a%2Bb&scope=send"), forms);
+        }
+        finally
+        {
+            provider.stop(0);
+        }
     }
 
     @Test

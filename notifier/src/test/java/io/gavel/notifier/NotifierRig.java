@@ -39,6 +39,9 @@ final class NotifierRig implements AutoCloseable
         "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
     static final String AUTH = "BTBZMqHH6r4Tts7J_aSIgg";
 
+    // As a mail program may post it (RFC 8058).
+    private static final String ONE_CLICK =
+        "--b\r\nContent-Disposition: form-data; name=\"List-Unsubscribe\"\r\n\r\nOne-Click\r\n--b--\r\n";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final AtomicLong CAUSES = new AtomicLong();
 
@@ -97,6 +100,21 @@ final class NotifierRig implements AutoCloseable
         });
     }
 
+    /** Starts again, and sends real requests from then on. */
+    NotifierRig overHttp()
+    {
+        close();
+        notifier = Notifier.open(NotifierSettings.of(settings), clock).start();
+        return this;
+    }
+
+    /** Waits until so many messages fit a condition in SQL, and are not under way. */
+    void awaitMessages(final int count, final String condition)
+    {
+        await(() -> count == notifier.outbox().store().run(sql -> sql.number("SELECT COUNT(*) FROM " +
+            "notifier_messages WHERE state <> " + Message.SENDING + " AND " + condition)).orElseThrow());
+    }
+
     void advance(final Duration time)
     {
         aheadMs.addAndGet(time.toMillis());
@@ -137,7 +155,8 @@ final class NotifierRig implements AutoCloseable
     int follow(final String method, final String path, final String text)
     {
         final String query = text.substring(text.indexOf(path + "?") + path.length() + 1).split("[\\s>]")[0];
-        return notifier.api().answer(null, method, path, query, new byte[0]).join().status();
+        return notifier.api().answer(null, method, path, query, ONE_CLICK.getBytes(StandardCharsets.UTF_8)).join()
+            .status();
     }
 
     List<JsonNode> mailbox(final String person)

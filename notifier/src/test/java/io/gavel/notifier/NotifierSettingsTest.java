@@ -54,6 +54,11 @@ class NotifierSettingsTest
         MAIL + "mail.user=gavel;mail.password.file=none | a file that can be read",
         MAIL + "mail.user=gavel;mail.password.file=none;mail.tls=none | as a password is sent",
         MAIL + "mail.ca.file=notifier.properties | a PEM file",
+        MAIL + "mail.ehlo=my host | this host's name",
+        MAIL + "mail.oauth.client=id | the mailbox that sends",
+        MAIL + "mail.user=a;mail.password.file=notifier.properties;mail.oauth.url=http://a.example/ | https://HOST",
+        "database=n.db;proxy.url=http://a:secret@proxy:3128 | proxy.url='http://...@proxy:3128'",
+        "database=n.db;proxy.url=http://proxy:3128;proxy.user=a | both proxy.user and",
         MAIL + "mailbox=EMAIL | as mail.host is set",
         MAIL + "mail.rate=0 | from 1 to"})
     void shouldNameTheMistake(final String lines, final String expected)
