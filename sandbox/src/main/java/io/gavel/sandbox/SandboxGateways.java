@@ -190,6 +190,7 @@ public final class SandboxGateways implements AutoCloseable
         gateway.requestsPerSecond = 0;
         gateway.idleTimeout = IDLE_TIMEOUT;
         gateway.fix = new FixAcceptor.Settings();
+        gateway.fix.isForTests = true;
         gateway.fix.port = settings.fixPort;
         gateway.fix.directory = fixDirectory;
         gateway.notifier = NotifierSettings.read(notifierFile);

@@ -11,6 +11,7 @@ import io.gavel.trading.service.TradingService;
 import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
+import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.RejectLogon;
@@ -26,10 +27,12 @@ import quickfix.field.SendingTime;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -39,6 +42,8 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int RENEWALS_PER_TIMEOUT = 4;
     private static final int HEARTBEAT_SECONDS_MAX = 3_600;
+    // A Reject of these would keep the session from ending or recovering.
+    private static final Set<String> NEVER_REJECTED = Set.of(MsgType.LOGOUT, MsgType.REJECT, MsgType.SEQUENCE_RESET);
 
     private final Link link;
     private final Logons.Proof proof;
@@ -83,7 +88,17 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     @Override
     public void fromAdmin(final Message message, final SessionID id) throws FieldNotFound, RejectLogon
     {
-        if (!orders.hasBegun() && MsgType.LOGON.equals(message.getHeader().getString(MsgType.FIELD)))
+        final String type = message.getHeader().getString(MsgType.FIELD);
+        final Optional<FieldException> refusal = SessionFields.refusal(message);
+        if (refusal.isPresent() && MsgType.LOGON.equals(type))
+        {
+            throw new RejectLogon(refusal.get().getMessage());
+        }
+        if (refusal.isPresent() && !NEVER_REJECTED.contains(type))
+        {
+            throw refusal.get();
+        }
+        if (!orders.hasBegun() && MsgType.LOGON.equals(type))
         {
             if (id.isFIXT() && !ApplVerID.FIX50SP2.equals(message.getString(DefaultApplVerID.FIELD)))
             {
@@ -148,19 +163,33 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
 
     private void answer(final String type, final Message question) throws FieldNotFound
     {
-        final Optional<String> refusal = RequestFields.refusal(question);
+        final Optional<String> refusal = refusal(question);
         if (refusal.isPresent())
         {
             link.send(reports.businessReject(question, BusinessRejectReason.OTHER, refusal.get()));
             return;
         }
+        final Route route = Route.backTo(question);
+        final Consumer<Message> out = answer -> link.send(route.address(answer));
         switch (type)
         {
             case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(question);
             case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(question);
             case MsgType.SECURITY_LIST_REQUEST ->
-                Securities.list(question, service.listings().instruments(), link::send);
-            default -> Securities.define(question, service.listings().instruments(), link::send);
+                Securities.list(question, service.listings().instruments(), link.transport().sentBytesMax(), out);
+            default -> Securities.define(question, service.listings().instruments(), out);
+        }
+    }
+
+    private Optional<String> refusal(final Message question)
+    {
+        try
+        {
+            return new RequestFields(service.listings(), link.definition()).refusal(question);
+        }
+        catch (final CompletionException | GavelException e)
+        {
+            return Optional.of(Errors.of(e).getMessage());
         }
     }
 

@@ -77,6 +77,8 @@ public final class FixAcceptor implements AutoCloseable
         public SSLContext tls;
         /** Whether a port with TLS also takes clients without. */
         public boolean isPlainToo;
+        /** Whether the venue is for tests, and so takes a Logon with TestMessageIndicator (464) = Y. */
+        public boolean isForTests;
         /** Of an address. */
         public int connections = 200;
         public Duration logonTimeout = Duration.ofSeconds(10);

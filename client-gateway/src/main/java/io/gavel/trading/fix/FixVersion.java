@@ -5,6 +5,7 @@ import quickfix.DataDictionary;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
+import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.Password;
 import quickfix.field.Username;
 
@@ -71,6 +72,7 @@ public enum FixVersion
         {
             tags.add(new UserTags.Tag(Username.FIELD, "Username", "STRING", "A"));
             tags.add(new UserTags.Tag(Password.FIELD, "Password", "STRING", "A"));
+            tags.add(new UserTags.Tag(NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", "INT", "A"));
         }
         try (InputStream in = DataDictionary.class.getResourceAsStream("/" + name + ".xml"))
         {

@@ -31,7 +31,8 @@ final class JournalFile implements AutoCloseable
     static final int FULL_BYTES = 16 << 20;
 
     private static final long MAGIC = 0x474156454C464958L;
-    private static final int VERSION = 1;
+    // Version 1 has no routes.
+    private static final int VERSION = 2;
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
     private static final int RECORD_HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
     // They are written ahead, as a sync that leaves the size alone need not wait for the file system's own journal.
@@ -173,7 +174,7 @@ final class JournalFile implements AutoCloseable
             return false;
         }
         final Object version = header.getLong() == MAGIC ? header.getInt() : "none";
-        if (!version.equals(VERSION))
+        if (!version.equals(1) && !version.equals(VERSION))
         {
             throw new UnknownFormatException("FIX journal", path, version, VERSION);
         }

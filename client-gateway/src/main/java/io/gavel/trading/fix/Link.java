@@ -26,22 +26,27 @@ import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
+import quickfix.field.BeginString;
+import quickfix.field.DefaultApplVerID;
 import quickfix.field.EndSeqNo;
 import quickfix.field.GapFillFlag;
 import quickfix.field.HeartBtInt;
+import quickfix.field.MaxMessageSize;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
+import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.NoMDEntries;
 import quickfix.field.OrigSendingTime;
 import quickfix.field.PossDupFlag;
+import quickfix.field.SenderCompID;
 import quickfix.field.SendingTime;
+import quickfix.field.TargetCompID;
+import quickfix.field.TestMessageIndicator;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -71,8 +76,11 @@ final class Link extends ApplicationAdapter
     private static final int PUBLISHED_MAX = 10_000;
     private static final int PUBLISHED_ENTRIES_MAX = 100_000;
     private static final int RESEND_PAGE = 1_000;
+    private static final int MAX_MESSAGE_SIZE_MIN = 1_024;
     // The engine counts up to each NewSeqNo.
     private static final int NEW_SEQ_NO_MAX = 100_000_000;
+    // Stands for each ApplVerID that is not served, until the message is refused.
+    private static final String OTHER_VERSION = ApplVerID.FIX27;
     private static final DefaultMessageFactory MESSAGES = new DefaultMessageFactory();
 
     private final FixAcceptor.Settings settings;
@@ -95,6 +103,11 @@ final class Link extends ApplicationAdapter
     private String heldLogout;
     private boolean hasAsked;
     private boolean wasLoggedOn;
+    private boolean isTest;
+    private Route logonRoute = Route.NONE;
+    // The first message that the broker's Logon says he lacks, until it is resent; else 0.
+    private int missedSeqNum;
+    private int logonSeqNum;
     private Desk desk;
     private Application application;
 
@@ -233,16 +246,21 @@ final class Link extends ApplicationAdapter
         engine.setString(id, Session.SETTING_DEFAULT_APPL_VER_ID, ApplVerID.FIX50SP2);
         // The factory takes dictionaries only as files. It gets the smallest, and ours replace it below.
         engine.setString(id, Session.SETTING_DATA_DICTIONARY, "FIXT11.xml");
+        // A broker's dictionary of FIX 4.2 lacks the tag, so there a ResendRequest asks for what the gateway lacks.
+        engine.setBool(id, Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM,
+            logon.isSetField(NextExpectedMsgSeqNum.FIELD) && version != FixVersion.FIX42);
         settings.engine.forEach((name, value) -> engine.setString(id, name, value));
         session = new DefaultSessionFactory(this, any -> store, any -> log, MESSAGES).create(id, engine);
         if (session.getDataDictionaryProvider() instanceof DefaultDataDictionaryProvider dictionaries)
         {
             dictionaries.addTransportDictionary(version.beginString(), version.transportDictionary());
+            dictionaries.addApplicationDictionary(new ApplVerID(OTHER_VERSION), version.dictionary());
             dictionaries.addApplicationDictionary(id.isFIXT() ? new ApplVerID(ApplVerID.FIX50SP2) :
                 MessageUtils.toApplVerID(version.beginString()), version.dictionary());
         }
         session.setHeartBeatInterval(logon.isSetField(HeartBtInt.FIELD) ? logon.getInt(HeartBtInt.FIELD) : 0);
         session.setResponder(transport);
+        logonRoute = Route.backTo(logon);
     }
 
     private void serve() throws IOException, SQLException, InterruptedException
@@ -337,8 +355,13 @@ final class Link extends ApplicationAdapter
         log.onIncoming(text);
         try
         {
-            final Message message = MessageUtils.parse(session, text);
+            final Message message = parse(text);
             session.next(message);
+            if (missedSeqNum != 0 && session.isLoggedOn())
+            {
+                fillGap(resendPages(missedSeqNum, logonSeqNum - 1, 0), logonSeqNum + 1);
+                missedSeqNum = 0;
+            }
             final int seqNum = message.getHeader().getInt(MsgSeqNum.FIELD);
             behindGap.add(seqNum);
             behindGap.headSet(store.getNextTargetMsgSeqNum()).clear();
@@ -362,33 +385,107 @@ final class Link extends ApplicationAdapter
         }
     }
 
+    /** The engine would look for the dictionary of any version that a message names, and fail where it has none. */
+    private Message parse(final String text) throws InvalidMessage
+    {
+        if (!namesOtherVersion(text, ApplVerID.FIELD) && !namesOtherVersion(text, DefaultApplVerID.FIELD))
+        {
+            return MessageUtils.parse(session, text);
+        }
+        final Message message = version.parse(text);
+        message.getHeader().getOptionalString(ApplVerID.FIELD).filter(id -> !ApplVerID.FIX50SP2.equals(id))
+            .ifPresent(id -> message.getHeader().setString(ApplVerID.FIELD, OTHER_VERSION));
+        return message;
+    }
+
+    private static boolean namesOtherVersion(final String text, final int tag)
+    {
+        final String id = MessageUtils.getStringField(text, tag);
+        return id != null && !ApplVerID.FIX50SP2.equals(id);
+    }
+
     @Override
     public void fromAdmin(final Message message, final SessionID id)
         throws FieldNotFound, IncorrectDataFormat, IncorrectTagValue, RejectLogon
     {
         final String type = message.getHeader().getString(MsgType.FIELD);
-        if (MsgType.LOGON.equals(type) && definition.heartbeatSeconds != 0 &&
-            definition.heartbeatSeconds != message.getInt(HeartBtInt.FIELD))
+        if (MsgType.LOGON.equals(type))
         {
-            throw new RejectLogon("expected HeartBtInt=" + definition.heartbeatSeconds);
+            agreeTo(message);
+            findMissed(message);
         }
         if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > NEW_SEQ_NO_MAX)
         {
             throw new IncorrectTagValue(NewSeqNo.FIELD);
         }
+        application.fromAdmin(message, id);
         if (MsgType.RESEND_REQUEST.equals(type))
         {
-            resendAllButLastPage(message);
+            // The engine gets the request for the last page.
+            final int asked = message.getInt(EndSeqNo.FIELD);
+            final int last = Math.min(asked == 0 ? Integer.MAX_VALUE : asked, store.getNextSenderMsgSeqNum() - 1);
+            message.setInt(BeginSeqNo.FIELD, resendPages(message.getInt(BeginSeqNo.FIELD), last, RESEND_PAGE));
         }
-        application.fromAdmin(message, id);
     }
 
-    /** The engine would hold a whole day's messages in memory. It gets the request for what is left. */
-    private void resendAllButLastPage(final Message request) throws FieldNotFound
+    private void agreeTo(final Message logon) throws FieldNotFound, RejectLogon
     {
-        final int asked = request.getInt(EndSeqNo.FIELD);
-        final int last = Math.min(asked == 0 ? Integer.MAX_VALUE : asked, store.getNextSenderMsgSeqNum() - 1);
-        int next = Math.max(1, request.getInt(BeginSeqNo.FIELD));
+        if (definition.heartbeatSeconds != 0 && definition.heartbeatSeconds != logon.getInt(HeartBtInt.FIELD))
+        {
+            throw new RejectLogon("expected HeartBtInt=" + definition.heartbeatSeconds);
+        }
+        isTest = logon.isSetField(TestMessageIndicator.FIELD) && logon.getBoolean(TestMessageIndicator.FIELD);
+        if (isTest && !settings.isForTests)
+        {
+            throw new RejectLogon("TestMessageIndicator (464): expected N, as this venue's orders are real");
+        }
+        final int bytesMax = logon.isSetField(MaxMessageSize.FIELD) ? logon.getInt(MaxMessageSize.FIELD) : 0;
+        if (bytesMax != 0 && bytesMax < MAX_MESSAGE_SIZE_MIN)
+        {
+            throw new RejectLogon("MaxMessageSize (383): expected at least " + MAX_MESSAGE_SIZE_MIN);
+        }
+        transport.limit(bytesMax == 0 ? Integer.MAX_VALUE : bytesMax,
+            bytes -> logOut("a message for you has " + bytes + " bytes: log on with a higher MaxMessageSize (383)"));
+    }
+
+    private void findMissed(final Message logon) throws FieldNotFound, RejectLogon
+    {
+        if (logon.isSetField(NextExpectedMsgSeqNum.FIELD))
+        {
+            logonSeqNum = store.getNextSenderMsgSeqNum();
+            final int next = logon.getInt(NextExpectedMsgSeqNum.FIELD);
+            if (next < 1 || next > logonSeqNum)
+            {
+                throw new RejectLogon("NextExpectedMsgSeqNum (789): expected 1 to " + logonSeqNum + ", actual " + next);
+            }
+            missedSeqNum = next < logonSeqNum ? next : 0;
+            // The link resends in the engine's place.
+            logon.removeField(NextExpectedMsgSeqNum.FIELD);
+        }
+    }
+
+    @Override
+    public void toAdmin(final Message message, final SessionID id)
+    {
+        logonRoute.address(message);
+        final boolean isLogon = message.isSetField(HeartBtInt.FIELD);
+        if (isLogon && isTest)
+        {
+            message.setBoolean(TestMessageIndicator.FIELD, true);
+        }
+        if (isLogon && transport.sentBytesMax() != Integer.MAX_VALUE)
+        {
+            message.setInt(MaxMessageSize.FIELD, Transport.MESSAGE_BYTES_MAX);
+        }
+    }
+
+    /**
+     * Resends until at most {@code leftMax} numbers are left, and returns the number that the broker expects then. The
+     * engine would hold a whole day's messages in memory.
+     */
+    private int resendPages(final int first, final int last, final int leftMax) throws FieldNotFound
+    {
+        int next = Math.max(1, first);
         final int goneSeqNum = (int)store.trimmer().goneSeqNum();
         if (next <= goneSeqNum)
         {
@@ -397,7 +494,7 @@ final class Link extends ApplicationAdapter
         }
         try
         {
-            for (int from = Math.max(next, goneSeqNum + 1); (long)from + RESEND_PAGE <= last; from += RESEND_PAGE)
+            for (int from = Math.max(next, goneSeqNum + 1); (long)from + leftMax <= last; from += RESEND_PAGE)
             {
                 store.commit();
                 desk.onResending();
@@ -414,28 +511,39 @@ final class Link extends ApplicationAdapter
         {
             throw new IllegalStateException("cannot resend", e);
         }
-        request.setInt(BeginSeqNo.FIELD, next);
+        return next;
     }
 
     private int resend(final Message message, final int expectedSeqNum) throws FieldNotFound
     {
         final FieldMap header = message.getHeader();
         final int seqNum = header.getInt(MsgSeqNum.FIELD);
-        header.setBoolean(PossDupFlag.FIELD, true);
-        header.setString(OrigSendingTime.FIELD, header.getString(SendingTime.FIELD));
-        header.setUtcTimeStamp(SendingTime.FIELD, LocalDateTime.now(settings.clock.withZone(ZoneOffset.UTC)), true);
         if (seqNum > expectedSeqNum)
         {
-            final Message gapFill = new Message();
-            gapFill.getHeader().setFields(header);
-            gapFill.getHeader().setString(MsgType.FIELD, MsgType.SEQUENCE_RESET);
-            gapFill.getHeader().setInt(MsgSeqNum.FIELD, expectedSeqNum);
-            gapFill.setBoolean(GapFillFlag.FIELD, true);
-            gapFill.setInt(NewSeqNo.FIELD, seqNum);
-            transport.send(gapFill.toString());
+            fillGap(expectedSeqNum, seqNum);
         }
-        transport.send(message.toString());
+        sendAgain(message, header.getString(SendingTime.FIELD));
         return seqNum + 1;
+    }
+
+    private void fillGap(final int seqNum, final int newSeqNum)
+    {
+        final Message gapFill = logonRoute.address(Reports.message(MsgType.SEQUENCE_RESET));
+        gapFill.getHeader().setString(BeginString.FIELD, version.beginString());
+        gapFill.getHeader().setString(SenderCompID.FIELD, definition.venueCompId);
+        gapFill.getHeader().setString(TargetCompID.FIELD, definition.compId);
+        gapFill.getHeader().setInt(MsgSeqNum.FIELD, seqNum);
+        gapFill.setBoolean(GapFillFlag.FIELD, true);
+        gapFill.setInt(NewSeqNo.FIELD, newSeqNum);
+        sendAgain(gapFill, FixTime.text(settings.clock.instant()));
+    }
+
+    private void sendAgain(final Message message, final String firstSent)
+    {
+        message.getHeader().setBoolean(PossDupFlag.FIELD, true);
+        message.getHeader().setString(OrigSendingTime.FIELD, firstSent);
+        message.getHeader().setString(SendingTime.FIELD, FixTime.text(settings.clock.instant()));
+        transport.send(message.toString());
     }
 
     @Override
@@ -466,7 +574,7 @@ final class Link extends ApplicationAdapter
     void send(final Message message)
     {
         counts.sent.increment();
-        session.send(message);
+        session.send(logonRoute.address(message));
     }
 
     /** Sends from any thread, and never blocks. A broker that is too far behind is disconnected. */

@@ -70,23 +70,24 @@ final class MarketData implements AutoCloseable
     void onRequest(final Message request) throws FieldNotFound
     {
         final String id = request.getString(MDReqID.FIELD);
+        final Route route = Route.backTo(request);
         try
         {
             if (SubscriptionRequestType.DISABLE_PREVIOUS_SNAPSHOT_UPDATE_REQUEST ==
                 request.getChar(SubscriptionRequestType.FIELD))
             {
-                handOver(id, () -> unsubscribe(id));
+                handOver(id, route, () -> unsubscribe(id, route));
             }
             else
             {
                 final MarketFeed.Subscription checked = check(id, request);
                 final Set<Listing> instruments = instruments(request);
-                handOver(id, () -> subscribe(checked, instruments));
+                handOver(id, route, () -> subscribe(checked, route, instruments));
             }
         }
         catch (final Refused refused)
         {
-            reject(id, refused.reason, refused.getMessage());
+            reject(id, route, refused.reason, refused.getMessage());
         }
     }
 
@@ -144,7 +145,7 @@ final class MarketData implements AutoCloseable
         return instruments;
     }
 
-    private void handOver(final String id, final Runnable task) throws Refused
+    private void handOver(final String id, final Route route, final Runnable task) throws Refused
     {
         if (!room.tryAcquire())
         {
@@ -159,22 +160,22 @@ final class MarketData implements AutoCloseable
             }
             catch (final RuntimeException e)
             {
-                fail(id, e);
+                fail(id, route, e);
             }
         });
     }
 
-    private void subscribe(final MarketFeed.Subscription request, final Set<Listing> instruments)
+    private void subscribe(final MarketFeed.Subscription request, final Route route, final Set<Listing> instruments)
     {
         final String id = request.id();
         feeds.values().removeIf(each -> each.stream().noneMatch(MarketFeed::isOpen));
         if (feeds.containsKey(id))
         {
-            reject(id, MDReqRejReason.DUPLICATE_MDREQID, "a subscription has this MDReqID, and goes on");
+            reject(id, route, MDReqRejReason.DUPLICATE_MDREQID, "a subscription has this MDReqID, and goes on");
         }
         else if (feeds.values().stream().mapToInt(List::size).sum() + instruments.size() > FEEDS_MAX)
         {
-            reject(id, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
+            reject(id, route, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
                 "a session's subscriptions have at most " + FEEDS_MAX + " symbols together");
         }
         else if (feeds.values().stream().flatMap(List::stream)
@@ -182,31 +183,31 @@ final class MarketData implements AutoCloseable
             .anyMatch(each -> each.getValue() >= FEEDS_OF_SYMBOL_MAX &&
                 instruments.contains(listings.instrument(each.getKey()))))
         {
-            reject(id, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
+            reject(id, route, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
                 "a session has at most " + FEEDS_OF_SYMBOL_MAX + " subscriptions to one symbol");
         }
         else
         {
             final List<MarketFeed> added = new ArrayList<>();
             feeds.put(id, added);
-            instruments.forEach(instrument -> added.add(new MarketFeed(
-                request, instrument, upstream, out, why -> fail(id, Upstream.unavailable(why)))));
+            instruments.forEach(instrument -> added.add(new MarketFeed(request, instrument, upstream,
+                update -> out.accept(route.address(update)), why -> fail(id, route, Upstream.unavailable(why)))));
         }
     }
 
-    private void unsubscribe(final String id)
+    private void unsubscribe(final String id, final Route route)
     {
         if (!feeds.containsKey(id))
         {
-            reject(id, null, "no subscription has this MDReqID");
+            reject(id, route, null, "no subscription has this MDReqID");
         }
         end(id);
     }
 
-    private void fail(final String id, final RuntimeException failure)
+    private void fail(final String id, final Route route, final RuntimeException failure)
     {
         end(id);
-        reject(id, null, Errors.of(failure).getMessage());
+        reject(id, route, null, Errors.of(failure).getMessage());
     }
 
     private void end(final String id)
@@ -216,7 +217,7 @@ final class MarketData implements AutoCloseable
     }
 
     /** The reason is null where FIX has none that fits. */
-    private void reject(final String id, final Character reason, final String text)
+    private void reject(final String id, final Route route, final Character reason, final String text)
     {
         final Message reject = Reports.message(MsgType.MARKET_DATA_REQUEST_REJECT);
         reject.setString(MDReqID.FIELD, id);
@@ -225,6 +226,6 @@ final class MarketData implements AutoCloseable
             reject.setChar(MDReqRejReason.FIELD, reason);
         }
         reject.setString(Text.FIELD, text);
-        out.accept(reject);
+        out.accept(route.address(reject));
     }
 }

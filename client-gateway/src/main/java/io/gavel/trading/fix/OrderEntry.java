@@ -73,6 +73,7 @@ final class OrderEntry
     private final Listings listings;
     private final int participantId;
     private final Reports reports;
+    private final RequestFields fields;
     // The open orders that this connection has reported, by ClOrdID. Their replaces need no look-up.
     private final Map<String, OrderRecord> open = new HashMap<>();
 
@@ -90,12 +91,13 @@ final class OrderEntry
         }
     }
 
-    OrderEntry(final TradingService service, final int participantId, final Reports reports)
+    OrderEntry(final TradingService service, final SessionDefinition session, final Reports reports)
     {
         trading = service.trading();
         lookups = service.lookups();
         listings = service.listings();
-        this.participantId = participantId;
+        participantId = session.participantId;
+        fields = new RequestFields(listings, session);
         this.reports = reports;
     }
 
@@ -115,7 +117,7 @@ final class OrderEntry
     {
         try
         {
-            final Optional<String> unsupported = RequestFields.refusal(request.message());
+            final Optional<String> unsupported = fields.refusal(request.message());
             if (unsupported.isPresent())
             {
                 return refuse(request, new Refusal(RejectReason.INVALID_ORD_TYPE, unsupported.get(), 0), afterSeq);

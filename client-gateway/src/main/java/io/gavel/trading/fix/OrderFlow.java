@@ -111,7 +111,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         this.reports = reports;
         this.sharedCommands = sharedCommands;
         store = link.store();
-        entry = new OrderEntry(service, link.definition().participantId, reports);
+        entry = new OrderEntry(service, link.definition(), reports);
     }
 
     static <T> T await(final CompletableFuture<T> answer)
@@ -208,8 +208,33 @@ final class OrderFlow implements AccountListener, AutoCloseable
     /** The order is the session's all the same, so its later fills are reported. */
     private void onAnswerNotKept(final Request request)
     {
-        Optional.ofNullable(entry.order(request)).ifPresent(order -> store.addOrder(order.orderId()));
+        Optional.ofNullable(entry.order(request)).ifPresent(order -> own(order.orderId(), request));
         onAnswered(request);
+    }
+
+    /** Later reports go to whoever has placed the order, or has last replaced it with a route of his own. */
+    private void own(final long orderId, final Request request)
+    {
+        final Route before = store.route(orderId);
+        final Route asker = Route.backTo(request.message());
+        final Route route = switch (request.type())
+        {
+            case MsgType.ORDER_SINGLE -> asker;
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> asker.or(before);
+            default -> before.or(asker);
+        };
+        store.addOrder(orderId);
+        if (!route.equals(before))
+        {
+            store.setRoute(orderId, route);
+        }
+    }
+
+    /** The exit of a bracket begins with the route of its entry. */
+    private Route route(final OrderRecord order)
+    {
+        final Route route = store.route(order.orderId());
+        return route.isNone() ? store.route(parentId(order)) : route;
     }
 
     private void recover(final long reportedSeq)
@@ -398,7 +423,8 @@ final class OrderFlow implements AccountListener, AutoCloseable
         while (!replies.isEmpty() && replies.element().afterSeq <= store.get(Mark.REPORTED_SEQ))
         {
             final Reply reply = replies.remove();
-            reply.messages.forEach(link::send);
+            final Route asker = Route.backTo(reply.request.message());
+            reply.messages.forEach(answer -> link.send(asker.or(store.route(Reports.orderId(answer))).address(answer)));
             onAnswered(reply.request);
             barrier = barrier == reply.request ? null : barrier;
         }
@@ -411,7 +437,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         if (request != null)
         {
             onAnswered(request);
-            store.addOrder(event.orderId());
+            own(event.orderId(), request);
         }
         if (request != null || link.definition().isDropCopy || isOwn(execution.order()) || mayBeOwn(execution))
         {
@@ -424,15 +450,17 @@ final class OrderFlow implements AccountListener, AutoCloseable
             {
                 report.getHeader().setBoolean(PossResend.FIELD, true);
             }
-            link.send(report);
+            final Route asker = request == null ? Route.NONE : Route.backTo(request.message());
+            final Route route = route(execution.order());
+            link.send(asker.or(route).address(report));
             entry.onReported(execution.order());
-            keepWhileOpen(execution);
+            keepWhileOpen(execution, route);
         }
         store.set(Mark.REPORTED_SEQ, event.eventSeq());
     }
 
-    /** The exit of a bracket outlasts its entry, so the store has its id too. */
-    private void keepWhileOpen(final Execution execution)
+    /** The exit of a bracket outlasts its entry, so the store has its id and route too. */
+    private void keepWhileOpen(final Execution execution, final Route route)
     {
         final OrderRecord order = execution.order();
         if (link.definition().isDropCopy || order.orderId() < 0)
@@ -446,6 +474,10 @@ final class OrderFlow implements AccountListener, AutoCloseable
         else if (order.terms().parentOrderId() != 0)
         {
             store.addOrder(order.orderId());
+            if (!route.isNone())
+            {
+                store.setRoute(order.orderId(), route);
+            }
         }
     }
 
@@ -459,12 +491,16 @@ final class OrderFlow implements AccountListener, AutoCloseable
             !execution.order().isOpen() && last.eventSeq() <= goneSeq);
     }
 
-    private boolean isOwn(final OrderRecord order)
+    private static long parentId(final OrderRecord order)
     {
         // The exit of a bracket that the venue rejects has no terms: only its id names the entry.
-        final Matcher exit = EXIT.matcher(order.last().clOrdId());
-        final long parentId = exit.matches() && order.last().clientSeq() == 0 ?
-            Long.parseLong(exit.group(1)) : order.terms().parentOrderId();
+        final Matcher exit = order.last().clientSeq() == 0 ? EXIT.matcher(order.last().clOrdId()) : null;
+        return exit != null && exit.matches() ? Long.parseLong(exit.group(1)) : order.terms().parentOrderId();
+    }
+
+    private boolean isOwn(final OrderRecord order)
+    {
+        final long parentId = parentId(order);
         return order.placedNs() <= store.get(Mark.ADOPTED_NS) || store.hasOrder(order.orderId()) ||
             parentId != 0 && store.hasOrder(parentId);
     }

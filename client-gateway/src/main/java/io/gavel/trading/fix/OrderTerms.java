@@ -17,6 +17,7 @@ import io.gavel.trading.service.OrderId;
 import io.gavel.trading.service.OrderRequest;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import quickfix.FieldMap;
 import quickfix.Message;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
@@ -43,6 +44,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
@@ -56,6 +58,14 @@ import static io.gavel.trading.fix.SessionDefinition.expect;
 record OrderTerms(Request request, Function<String, Listing> instruments, Function<Listing, DayEnd> dayEnds)
 {
     private static final int DECIMAL_LENGTH_MAX = 40;
+    private static final Set<String> TYPES_WITHOUT_PRICE = Set.of("1", "3", "J", Request.MARKET_ON_CLOSE);
+    private static final Set<String> TYPES_WITHOUT_STOP =
+        Set.of("1", "2", Request.MARKET_ON_CLOSE, Request.LIMIT_ON_CLOSE);
+    private static final String HELD = "5";
+    private static final String ALL_OR_NONE = "G";
+    // Each allows what the venue need not do, or forbids what it never does, such as to route or to adjust an order.
+    private static final Set<String> USUAL_INSTRUCTIONS =
+        Set.of("1", HELD, "B", "E", "F", "H", "J", "N", "X", "g", "h", "n");
 
     /** The venue's reason for refusing a request that could not be sent to it. */
     RejectReason fault()
@@ -106,7 +116,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         order.stopLimitPrice = decimal(UserTags.STOP_LIMIT_PX);
         order.trail = decimal(UserTags.TRAIL_PX);
         order.trailBps = message().getOptionalString(UserTags.TRAIL_BPS).map(Integer::valueOf).orElse(null);
-        order.displayQty = displayQty();
+        order.displayQty = displayQty(false);
         order.minQty = decimal(MinQty.FIELD);
         order.expireTime = expireTime();
         order.selfTradePrevention = Mapping.SELF_TRADE_PREVENTION.read(message());
@@ -134,10 +144,11 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         checkCurrencyAndStart();
         // The broker counts without the trades that were taken back, and the venue with them.
         final BigDecimal quantity = decimal(OrderQty.FIELD);
+        final boolean isIceberg = recorded.terms().displayQty() != null;
         final ReplaceOrder replace = id.toReplace().symbol(order.symbol()).clOrdId(text(ClOrdID.FIELD))
             .quantity(quantity == null ? null : quantity.add(order.instrument().quantity(recorded.reversed().lots())))
             .price(decimal(Price.FIELD)).stopPrice(stopPrice()).expireTime(expireTime())
-            .displayQuantity(Objects.requireNonNullElse(displayQty(), BigDecimal.ZERO));
+            .displayQuantity(Objects.requireNonNullElse(displayQty(isIceberg), BigDecimal.ZERO));
         if (postOnly() != null && (recorded.terms().postOnly() == null ||
             message().isSetField(UserTags.POST_ONLY_REPRICE) && postOnly() != recorded.terms().postOnly()))
         {
@@ -167,7 +178,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         final Listing instrument = instrument();
         final String currency = text(Currency.FIELD);
         expect(currency == null || currency.equals(instrument.quote().symbol()) ||
-            currency.equals(instrument.base().symbol()) && !message().isSetField(CashOrderQty.FIELD),
+            currency.equals(instrument.base().symbol()) && decimal(CashOrderQty.FIELD) == null,
             "Currency (15): expected " + instrument.quote().symbol());
         final Instant start = Request.time(message(), EffectiveTime.FIELD);
         expect(start == null || !start.isAfter(Request.time(message().getHeader(), SendingTime.FIELD)),
@@ -183,7 +194,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
             default -> Mapping.ORD_TYPE.read(message());
         };
         return type == OrdType.LIMIT && message().isSetField(UserTags.OCO_STOP_PX) ? OrdType.ONE_CANCELS_OTHER :
-            type == OrdType.MARKET_IF_TOUCHED && message().isSetField(Price.FIELD) ? OrdType.LIMIT_IF_TOUCHED : type;
+            type == OrdType.MARKET_IF_TOUCHED && decimal(Price.FIELD) != null ? OrdType.LIMIT_IF_TOUCHED : type;
     }
 
     private TimeInForce timeInForce()
@@ -219,11 +230,19 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
 
     private PostOnly postOnly()
     {
-        final String instruction = text(ExecInst.FIELD);
-        expect(instruction == null || Request.POST_ONLY.equals(instruction),
-            "ExecInst: only 6, post only, is supported");
-        return "Y".equals(text(UserTags.POST_ONLY_REPRICE)) ? PostOnly.REPRICE :
-            instruction == null ? null : PostOnly.REJECT;
+        PostOnly postOnly = null;
+        for (final String instruction : message().getOptionalString(ExecInst.FIELD).orElse(HELD).split(" "))
+        {
+            switch (instruction)
+            {
+                case Request.POST_ONLY -> postOnly = PostOnly.REJECT;
+                case ALL_OR_NONE -> expect(timeInForce() == TimeInForce.FOK,
+                    "ExecInst (18) G, all or none, is supported only with TimeInForce (59) 4");
+                default -> expect(USUAL_INSTRUCTIONS.contains(instruction),
+                    "ExecInst (18) " + instruction + " is not supported: leave it out");
+            }
+        }
+        return "Y".equals(text(UserTags.POST_ONLY_REPRICE)) ? PostOnly.REPRICE : postOnly;
     }
 
     private BigDecimal stopPrice()
@@ -231,11 +250,17 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         return either(UserTags.OCO_STOP_PX, StopPx.FIELD);
     }
 
-    private BigDecimal displayQty()
+    /** An order that shows all does not become an iceberg. One that is an iceberg stays one. */
+    private BigDecimal displayQty(final boolean isIceberg)
     {
         final BigDecimal shown = either(DisplayQty.FIELD, MaxFloor.FIELD);
         expect(shown == null || shown.signum() != 0, "MaxFloor (111) or DisplayQty (1138) of 0: no order is hidden");
-        return shown;
+        final BigDecimal quantity = decimal(OrderQty.FIELD);
+        if (shown == null || quantity == null || shown.compareTo(quantity) < 0)
+        {
+            return shown;
+        }
+        return isIceberg ? quantity : null;
     }
 
     /** The value of two tags that mean the same. */
@@ -248,9 +273,31 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         return value == null ? other : value;
     }
 
+    /** Null also for a zero in a field that the order has no use for: some systems fill in every field. */
     private BigDecimal decimal(final int tag)
     {
-        final String text = text(tag);
+        final BigDecimal value = decimal(message(), tag);
+        return value != null && value.signum() == 0 && isUnused(tag) ? null : value;
+    }
+
+    private boolean isUnused(final int tag)
+    {
+        final String type = text(Mapping.ORD_TYPE.tag);
+        return switch (tag)
+        {
+            case Price.FIELD -> TYPES_WITHOUT_PRICE.contains(type);
+            case StopPx.FIELD -> TYPES_WITHOUT_STOP.contains(type) || message().isSetField(UserTags.TRAIL_PX) ||
+                message().isSetField(UserTags.TRAIL_BPS);
+            case OrderQty.FIELD -> request.is(MsgType.ORDER_SINGLE) && message().isSetField(CashOrderQty.FIELD);
+            case CashOrderQty.FIELD -> message().isSetField(OrderQty.FIELD);
+            case MinQty.FIELD -> request.is(MsgType.ORDER_SINGLE);
+            default -> false;
+        };
+    }
+
+    static BigDecimal decimal(final FieldMap fields, final int tag)
+    {
+        final String text = fields.getOptionalString(tag).orElse(null);
         // Dividing takes the square of the length.
         expect(text == null || text.length() <= DECIMAL_LENGTH_MAX, "expected numbers of at most 40 characters");
         return text == null ? null : Asset.decimal(text, "tag " + tag);

@@ -212,7 +212,7 @@ final class Reports
         final boolean isKnown = version.dictionary().isFieldValue(BusinessRejectReason.FIELD, Integer.toString(reason));
         reject.setInt(BusinessRejectReason.FIELD, isKnown ? reason : BusinessRejectReason.OTHER);
         reject.setString(Text.FIELD, text);
-        return reject;
+        return Route.backTo(request).address(reject);
     }
 
     private Message cancelReject(final Request request, final Refusal refusal, final OrderRecord order)
@@ -353,6 +353,13 @@ final class Reports
         }
         Mapping.EXEC_TYPE.write(report, type, version);
         return report;
+    }
+
+    /** Of the order whose status an answer tells; 0 for none. */
+    static long orderId(final Message answer)
+    {
+        return !answer.isSetField(Mapping.ORD_STATUS.tag) ? 0 :
+            answer.getOptionalString(OrderID.FIELD).filter(Request::isGiven).map(Long::valueOf).orElse(0L);
     }
 
     private static String orderId(final OrderRecord order)

@@ -1,22 +1,34 @@
 package io.gavel.trading.fix;
 
+import io.gavel.trading.service.Listings;
+import io.gavel.venue.Listing;
 import quickfix.Field;
 import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.BeginString;
-import quickfix.field.DeliverToCompID;
+import quickfix.field.Currency;
 import quickfix.field.ExDestination;
+import quickfix.field.ExecInst;
+import quickfix.field.MarketID;
+import quickfix.field.MaxShow;
 import quickfix.field.MsgType;
+import quickfix.field.NoSecurityAltID;
+import quickfix.field.NoTradingSessions;
+import quickfix.field.OrderQty;
+import quickfix.field.SecurityAltID;
+import quickfix.field.SecurityAltIDSource;
 import quickfix.field.SecurityID;
+import quickfix.field.SecurityIDSource;
+import quickfix.field.SettlCurrency;
 import quickfix.field.Symbol;
 import quickfix.field.SymbolSfx;
-import quickfix.field.TargetCompID;
 
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import static java.util.Map.entry;
 
@@ -38,70 +50,145 @@ final class RequestFields
         MsgType.SECURITY_DEFINITION_REQUEST, Set.of(55, 320, 321),
         MsgType.TRADING_SESSION_STATUS_REQUEST, Set.of(263, 335));
 
-    /** Texts, times, and what tells of the sender. */
-    static final Set<Integer> INERT = Set.of(21, 22, 47, 58, 60, 75, 76, 77, 106, 107, 109, 140, 204, 207, 229, 348,
-        349, 350, 351, 354, 355, 376, 377, 453, 526, 528, 529, 581, 582, 583, 586, 660, 768, 1028, 1091);
+    /** Texts, times, what tells of the sender or the issuer, and the units of fields that are checked. */
+    static final Set<Integer> INERT = Set.of(21, 22, 47, 58, 60, 75, 76, 77, 106, 107, 109, 140, 204, 207, 225, 229,
+        255, 348, 349, 350, 351, 354, 355, 376, 377, 453, 456, 470, 471, 472, 479, 481, 526, 528, 529, 581, 582, 583,
+        586, 660, 768, 1028, 1029, 1030, 1032, 1091, 1133);
 
     /** A cancel repeats the order's size, and ends all that is left. */
     static final Set<Integer> INERT_IN_CANCEL = Set.of(38, 152);
 
+    private static final String ZERO = "0*+\\.?0*";
+    private static final String ONE = "1(\\.0*)?";
+
     /** Patterns of the values that say what the venue does anyway. */
-    static final Map<Integer, String> USUAL = Map.ofEntries(
-        entry(63, "0|1"), entry(81, "0"), entry(114, "N"), entry(121, "N"), entry(167, "CS|FOR|FXSPOT|NONE"),
-        entry(231, "1"), entry(263, "0"), entry(336, "1"), entry(423, "2"), entry(460, "4|5"), entry(461, "E.*"),
-        entry(544, "1"), entry(547, "N"), entry(775, "0"), entry(854, "0"), entry(1083, "2"), entry(1084, "1"));
+    private static final Map<Integer, String> USUAL = Map.ofEntries(
+        entry(12, ZERO), entry(13, "[1-6]"), entry(63, "0|1"), entry(81, "0"), entry(114, "N"), entry(121, "N"),
+        entry(152, ZERO), entry(167, "CS|FOR|FXSPOT|NONE"), entry(192, ZERO), entry(202, ZERO), entry(203, "0"),
+        entry(211, ZERO), entry(223, ZERO), entry(228, ONE), entry(231, ONE), entry(263, "0"), entry(336, "1"),
+        entry(338, "1"), entry(339, "3"), entry(388, "0"), entry(389, ZERO), entry(423, "2"), entry(427, "0"),
+        entry(460, "4|5"), entry(461, "E.*"), entry(468, "1"), entry(480, "M|N|O"), entry(497, "N"), entry(544, "1"),
+        entry(546, "1"), entry(547, "N"), entry(589, "0"), entry(590, "0"), entry(640, ZERO), entry(775, "0"),
+        entry(815, "0"), entry(854, "0"), entry(965, "1"), entry(1070, "1"), entry(1083, "2"), entry(1084, "1"),
+        entry(1092, "0"), entry(1193, "P"));
 
-    private RequestFields()
+    /** Groups that ask for no more than the fields of their entries do. */
+    private static final Set<Integer> LISTS = Set.of(NoTradingSessions.FIELD, NoSecurityAltID.FIELD);
+
+    /** By SecurityIDSource, how the ISINs begin that contain a CUSIP, a SEDOL or a WKN. */
+    private static final Map<String, String> ISIN_PREFIXES = Map.of("1", "US|CA", "2", "GB00|IE00", "B", "DE000");
+    private static final Pattern ISIN = Pattern.compile("(?!BBG)[A-Z]{2}[A-Z0-9]{9}\\d");
+
+    private final Listings listings;
+    private final SessionDefinition session;
+
+    RequestFields(final Listings listings, final SessionDefinition session)
     {
+        this.listings = listings;
+        this.session = session;
     }
 
-    /** Why the request can't be done as it is written; empty where it can. */
-    static Optional<String> refusal(final Message request)
+    /** Why the request can't be done as it is written; empty where it can. It may wait for the venue's listings. */
+    Optional<String> refusal(final Message request)
     {
-        final String venue = text(request.getHeader(), TargetCompID.FIELD);
-        return request.getHeader().getOptionalString(DeliverToCompID.FIELD).filter(other -> !other.equals(venue))
-            .map(other -> "DeliverToCompID (128) is not supported: the venue passes nothing on")
-            .or(() -> refusal(request, request));
+        final String instructions = text(request, ExecInst.FIELD);
+        if (session.cancelOnDisconnectSeconds != 0 && (instructions.contains("H") || instructions.contains("n")))
+        {
+            return Optional.of("ExecInst (18) H and n are not supported: this session cancels on disconnect");
+        }
+        return SessionFields.refusal(request).map(Exception::getMessage).or(() -> refusal(request, request, null));
     }
 
-    private static Optional<String> refusal(final Message request, final FieldMap fields)
+    private Optional<String> refusal(final Message request, final FieldMap fields, final String outerSymbol)
     {
         final String type = text(request.getHeader(), MsgType.FIELD);
+        final String symbol = fields.getOptionalString(Symbol.FIELD).orElse(outerSymbol);
         for (final Iterator<Field<?>> each = fields.iterator(); each.hasNext();)
         {
             final int tag = each.next().getTag();
-            if (HONOURED.get(type).contains(tag))
+            if (HONOURED.get(type).contains(tag) || LISTS.contains(tag) && fields.hasGroup(tag))
             {
                 for (final Group group : fields.hasGroup(tag) ? fields.getGroups(tag) : Set.<Group>of())
                 {
-                    final Optional<String> refusal = refusal(request, group);
+                    final Optional<String> refusal = refusal(request, group, symbol);
                     if (refusal.isPresent())
                     {
                         return refusal;
                     }
                 }
             }
-            else if (!changesNothing(request, fields, tag))
+            else if (!isInert(type, tag) && !asksForNothing(request, fields, tag, symbol))
             {
-                final String name =
-                    FixVersion.of(text(request.getHeader(), BeginString.FIELD)).dictionary().getFieldName(tag);
-                // Without its suffix, the symbol of a preferred share is that of the common one.
-                return Optional.of(name + " (" + tag + ") is not supported" +
-                    (USUAL.containsKey(tag) ? " with this value" : "") +
-                    (tag == SymbolSfx.FIELD ? ": put the whole symbol into Symbol (55)" : ": leave it out"));
+                return Optional.of(name(request, tag) + " (" + tag + ") " + advice(tag));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean changesNothing(final Message request, final FieldMap fields, final int tag)
+    private static String advice(final int tag)
+    {
+        return switch (tag)
+        {
+            // Without its suffix, the symbol of a preferred share is that of the common one.
+            case SymbolSfx.FIELD -> "is not supported: put the whole symbol into Symbol (55)";
+            case SecurityID.FIELD, SecurityAltID.FIELD -> "is not an id that the venue has for Symbol (55)";
+            case Currency.FIELD, SettlCurrency.FIELD -> "is not the quote asset of Symbol (55)";
+            case MaxShow.FIELD -> "below OrderQty is not supported: use MaxFloor (111)";
+            default -> "is not supported" + (USUAL.containsKey(tag) ? " with this value" : "") + ": leave it out";
+        };
+    }
+
+    private static boolean isInert(final String type, final int tag)
+    {
+        return INERT.contains(tag) || INERT_IN_CANCEL.contains(tag) && MsgType.ORDER_CANCEL_REQUEST.equals(type);
+    }
+
+    private boolean asksForNothing(final Message request, final FieldMap fields, final int tag, final String symbol)
     {
         final String value = text(fields, tag);
-        return INERT.contains(tag) || USUAL.containsKey(tag) && value.matches(USUAL.get(tag)) ||
-            INERT_IN_CANCEL.contains(tag) &&
-            MsgType.ORDER_CANCEL_REQUEST.equals(text(request.getHeader(), MsgType.FIELD)) ||
-            tag == SecurityID.FIELD && value.equals(text(fields, Symbol.FIELD)) ||
-            tag == ExDestination.FIELD && value.equals(text(request.getHeader(), TargetCompID.FIELD));
+        return switch (tag)
+        {
+            case SecurityID.FIELD -> isIdOf(symbol, value, text(fields, SecurityIDSource.FIELD));
+            case SecurityAltID.FIELD -> isIdOf(symbol, value, text(fields, SecurityAltIDSource.FIELD));
+            case Currency.FIELD, SettlCurrency.FIELD ->
+                instrument(symbol).filter(each -> each.quote().symbol().equals(value)).isPresent();
+            case ExDestination.FIELD, MarketID.FIELD -> value.equals(session.venueCompId);
+            case MaxShow.FIELD -> fields.isSetField(OrderQty.FIELD) &&
+                OrderTerms.decimal(fields, tag).compareTo(OrderTerms.decimal(fields, OrderQty.FIELD)) >= 0;
+            default -> USUAL.containsKey(tag) ? value.matches(USUAL.get(tag)) : isEmptyGroup(name(request, tag), value);
+        };
+    }
+
+    /** Only its name tells the count of a group in FIX 4.2. */
+    private static boolean isEmptyGroup(final String name, final String value)
+    {
+        return "0".equals(value) && name != null && name.matches("No[A-Z].*");
+    }
+
+    private boolean isIdOf(final String symbol, final String id, final String source)
+    {
+        if (id.equals(symbol))
+        {
+            return true;
+        }
+        final String known = instrument(symbol)
+            .map(each -> OrderFlow.await(listings.outsideIds()).get(each.base().assetId())).orElse("");
+        if (source.isEmpty() || SecurityIDSource.ISIN_NUMBER.equals(source) || !ISIN.matcher(known).matches())
+        {
+            return id.equals(known);
+        }
+        return ISIN_PREFIXES.containsKey(source) &&
+            known.matches("(" + ISIN_PREFIXES.get(source) + ")" + Pattern.quote(id) + "\\d");
+    }
+
+    private Optional<Listing> instrument(final String symbol)
+    {
+        return Optional.ofNullable(symbol).filter(Request::isGiven).map(listings::find).map(OrderFlow::await);
+    }
+
+    private static String name(final Message request, final int tag)
+    {
+        return FixVersion.of(text(request.getHeader(), BeginString.FIELD)).dictionary().getFieldName(tag);
     }
 
     private static String text(final FieldMap fields, final int tag)

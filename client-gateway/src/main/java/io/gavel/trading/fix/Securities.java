@@ -32,6 +32,8 @@ import java.util.function.Consumer;
 final class Securities
 {
     private static final int FRAGMENT_SIZE = 100;
+    private static final int HEAD_BYTES = 512;
+    private static final int ENTRY_BYTES = 200;
     private static final int[] TAGS_44 = {
         Symbol.FIELD, Currency.FIELD, RoundLot.FIELD, MinTradeVol.FIELD, Text.FIELD };
     private static final int[] TAGS_50 = {
@@ -41,8 +43,9 @@ final class Securities
     {
     }
 
-    /** Answers a SecurityListRequest with one or more fragments. */
-    static void list(final Message request, final List<Listing> all, final Consumer<Message> out) throws FieldNotFound
+    /** Answers a SecurityListRequest with one or more fragments, each of at most so many bytes. */
+    static void list(final Message request, final List<Listing> all, final int bytesMax, final Consumer<Message> out)
+        throws FieldNotFound
     {
         final int type = request.getInt(SecurityListRequestType.FIELD);
         final boolean isServed =
@@ -51,9 +54,10 @@ final class Securities
             request.getOptionalString(Symbol.FIELD).filter(Request::isGiven).isPresent();
         final List<Listing> found = !isServed ? List.of() : isNarrowed ? named(request, all) : all;
         final boolean isFix50 = FixVersions.BEGINSTRING_FIXT11.equals(request.getHeader().getString(BeginString.FIELD));
-        for (int from = 0; from < Math.max(1, found.size()); from += FRAGMENT_SIZE)
+        final int size = Math.min(FRAGMENT_SIZE, (bytesMax - HEAD_BYTES) / ENTRY_BYTES);
+        for (int from = 0; from < Math.max(1, found.size()); from += size)
         {
-            final int to = Math.min(found.size(), from + FRAGMENT_SIZE);
+            final int to = Math.min(found.size(), from + size);
             final Message list = answer(MsgType.SECURITY_LIST, request, found.size());
             list.setInt(SecurityRequestResult.FIELD, !isServed ? SecurityRequestResult.INVALID_OR_UNSUPPORTED_REQUEST :
                 found.isEmpty() ? SecurityRequestResult.NO_INSTRUMENTS_FOUND_THAT_MATCH_SELECTION_CRITERIA :

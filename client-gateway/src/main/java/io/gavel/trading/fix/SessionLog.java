@@ -55,7 +55,7 @@ final class SessionLog implements Log
         if (LOGGER.isLoggable(level))
         {
             LOGGER.log(level, "FIX " + name + ": " + text.substring(0, Math.min(text.length(), LENGTH_MAX))
-                .replaceAll("\\b(96|554|925)=[^\001]*", "$1=***").replaceAll("\\p{Cntrl}", "|"));
+                .replaceAll("\\b(96|554|925|1402|1404)=[^\001]*", "$1=***").replaceAll("\\p{Cntrl}", "|"));
         }
     }
 }

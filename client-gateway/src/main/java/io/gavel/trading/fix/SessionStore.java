@@ -63,7 +63,10 @@ final class SessionStore implements MessageStore, AutoCloseable
         "CREATE TABLE IF NOT EXISTS messages (seq_num INTEGER PRIMARY KEY, text TEXT)",
         "CREATE TABLE IF NOT EXISTS requests (id INTEGER PRIMARY KEY, text TEXT)",
         "CREATE TABLE IF NOT EXISTS orders (order_id INTEGER PRIMARY KEY)"),
-        Migration.additive("CREATE TABLE later_marks (name TEXT PRIMARY KEY, value INTEGER)"), StoreTrimmer.STEP);
+        Migration.additive("CREATE TABLE later_marks (name TEXT PRIMARY KEY, value INTEGER)"), StoreTrimmer.STEP,
+        Migration.additive("CREATE TABLE routes (order_id INTEGER PRIMARY KEY, fields TEXT)",
+        "CREATE TRIGGER order_gone AFTER DELETE ON orders " +
+        "BEGIN DELETE FROM routes WHERE order_id = old.order_id; END"));
 
     private final Connection connection;
     private final Statements sql;
@@ -82,6 +85,8 @@ final class SessionStore implements MessageStore, AutoCloseable
     private long journaledNs;
     // Whether the transaction has a change that no record can tell, or the file has no key.
     private boolean mustSave;
+    // Spares a session without routes a look-up for each report.
+    private boolean hasRoutes;
 
     /** The numbers that are kept; each is 0 at first. */
     enum Mark
@@ -245,6 +250,7 @@ final class SessionStore implements MessageStore, AutoCloseable
             save();
         }
         Files.deleteIfExists(journalPath);
+        hasRoutes = sql.number("SELECT EXISTS (SELECT 1 FROM routes)") != 0;
         mustSave = true;
     }
 
@@ -288,6 +294,25 @@ final class SessionStore implements MessageStore, AutoCloseable
     void addOrder(final long orderId)
     {
         unsaved.addOrder(orderId);
+    }
+
+    /** For an order that was added. The route is kept as long as the order's id. */
+    void setRoute(final long orderId, final Route route)
+    {
+        hasRoutes = true;
+        unsaved.setRoute(orderId, route.fields());
+    }
+
+    Route route(final long orderId)
+    {
+        if (!hasRoutes || orderId <= 0)
+        {
+            return Route.NONE;
+        }
+        final String fields = unsaved.route(orderId);
+        return fields != null ? new Route(fields) :
+            sql.list(row -> new Route(row.getString(1)), "SELECT fields FROM routes WHERE order_id = ?", orderId)
+            .stream().findAny().orElse(Route.NONE);
     }
 
     /** Its id may be deleted once this time is long ago. */

@@ -28,6 +28,7 @@ final class TradingStatus
     private CompletableFuture<Map<Integer, TradingPhase>> asked;
     private Map<Integer, TradingPhase> told = Map.of();
     private String subscriptionId;
+    private Route subscriber;
 
     TradingStatus(final Link link, final Listings listings)
     {
@@ -47,10 +48,11 @@ final class TradingStatus
         try
         {
             final Map<Integer, TradingPhase> phases = OrderFlow.await(ask());
-            phases.forEach((groupId, phase) -> tell(id, groupId, phase, false));
+            phases.forEach((groupId, phase) -> tell(id, Route.backTo(request), groupId, phase, false));
             if (type != SubscriptionRequestType.SNAPSHOT)
             {
                 subscriptionId = id;
+                subscriber = Route.backTo(request);
                 told = phases;
                 asked = completedFuture(phases);
             }
@@ -69,7 +71,7 @@ final class TradingStatus
             // A question that failed is asked again.
             final Map<Integer, TradingPhase> phases = asked.isCompletedExceptionally() ? told : asked.join();
             phases.keySet().stream().filter(groupId -> phases.get(groupId) != told.get(groupId))
-                .forEach(groupId -> tell(subscriptionId, groupId, phases.get(groupId), true));
+                .forEach(groupId -> tell(subscriptionId, subscriber, groupId, phases.get(groupId), true));
             told = phases;
             asked = ask();
         }
@@ -82,7 +84,8 @@ final class TradingStatus
                 group -> market.isMarketHalted() || market.isMarketKilled() ? TradingPhase.HALTED : group.phase())));
     }
 
-    private void tell(final String id, final int groupId, final TradingPhase phase, final boolean isUnsolicited)
+    private void tell(
+        final String id, final Route route, final int groupId, final TradingPhase phase, final boolean isUnsolicited)
     {
         final Message status = Reports.message(MsgType.TRADING_SESSION_STATUS);
         status.setString(TradSesReqID.FIELD, id);
@@ -91,6 +94,6 @@ final class TradingStatus
         Mapping.PHASE.write(status, phase, link.version());
         status.setString(Text.FIELD, phase.name());
         status.setInt(UserTags.GROUP_ID, groupId);
-        link.send(status);
+        link.send(route.address(status));
     }
 }

@@ -10,7 +10,6 @@ import io.netty.handler.ssl.SslHandler;
 import quickfix.MessageUtils;
 import quickfix.Responder;
 
-import javax.net.ssl.SSLPeerUnverifiedException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -19,15 +18,18 @@ import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Cuts a socket's bytes into messages, and bounds what waits in both directions. For the thread of its link. */
 final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Responder
 {
-    private static final int MESSAGE_BYTES_MAX = 16 * 1024;
+    static final int MESSAGE_BYTES_MAX = 16 * 1024;
+
     private static final int CHUNKS_MAX = 8;
     private static final int UNSENT_BYTES_MAX = 256 * 1024;
     private static final int WRITE_SECONDS_MAX = 30;
@@ -45,6 +47,8 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     private String received = "";
     private int position;
     private boolean isEnded;
+    private int sentBytesMax = Integer.MAX_VALUE;
+    private IntConsumer onTooLong;
 
     Transport(final Channel channel, final Runnable wake, final LongAdder badInput)
     {
@@ -146,10 +150,27 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         return new IOException(reason);
     }
 
+    /** A longer message is not sent, and the listener hears its length. */
+    void limit(final int bytesMax, final IntConsumer listener)
+    {
+        sentBytesMax = bytesMax;
+        onTooLong = listener;
+    }
+
+    int sentBytesMax()
+    {
+        return sentBytesMax;
+    }
+
     /** Holds the message back until {@link #flush}. */
     @Override
     public boolean send(final String message)
     {
+        if (message.length() > sentBytesMax)
+        {
+            onTooLong.accept(message.length());
+            return false;
+        }
         unsent.append(message);
         return true;
     }

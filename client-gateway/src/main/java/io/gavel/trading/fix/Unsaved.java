@@ -26,6 +26,7 @@ final class Unsaved
     private static final char ANSWERED = 'A';
     private static final char ORDER = 'O';
     private static final char ORDER_ENDED = 'E';
+    private static final char ROUTE = 'T';
 
     private final ByteBuf record = Unpooled.buffer();
     private final List<Object[]> messages = new ArrayList<>();
@@ -34,6 +35,7 @@ final class Unsaved
     private final List<Long> answeredIds = new ArrayList<>();
     private final LongHashSet orderIds = new LongHashSet();
     private final List<Object[]> endedOrders = new ArrayList<>();
+    private final Map<Long, String> routes = new LinkedHashMap<>();
 
     /** Its owner clears it at each commit. */
     ByteBuf record()
@@ -78,6 +80,18 @@ final class Unsaved
         return orderIds.contains(orderId);
     }
 
+    void setRoute(final long orderId, final String fields)
+    {
+        routes.put(orderId, fields);
+        write(ROUTE, orderId, fields);
+    }
+
+    /** Null where it has not changed. */
+    String route(final long orderId)
+    {
+        return routes.get(orderId);
+    }
+
     void endOrder(final long eventSeq, final long orderId, final long timeMs)
     {
         endedOrders.add(new Object[] {eventSeq, orderId, timeMs});
@@ -104,6 +118,7 @@ final class Unsaved
                 case REQUEST -> addRequest(number, text(from));
                 case ANSWERED -> removeRequest(number);
                 case ORDER -> addOrder(number);
+                case ROUTE -> setRoute(number, text(from));
                 case ORDER_ENDED -> endOrder(number, from.readLong(), from.readLong());
                 default -> throw new IllegalStateException("the journal has a change of the unknown kind " + kind);
             }
@@ -129,6 +144,9 @@ final class Unsaved
         }
         sql.updateEach(
             "REPLACE INTO ended_orders (event_seq, order_id, time_ms) VALUES (?, ?, ?)", endedOrders, row -> row);
-        List.of(messages, answeredIds, orderIds, endedOrders, requests.keySet()).forEach(Collection::clear);
+        sql.updateEach("REPLACE INTO routes (order_id, fields) VALUES (?, ?)", routes.entrySet(),
+            row -> new Object[] {row.getKey(), row.getValue()});
+        List.of(messages, answeredIds, orderIds, endedOrders, requests.keySet(), routes.keySet())
+            .forEach(Collection::clear);
     }
 }

@@ -44,6 +44,7 @@ public final class Listings
     private final Map<Integer, Recent<Optional<TradingHours>>> hours = new ConcurrentHashMap<>();
     private final Recent<TradingStates> states = new Recent<>(this::askStates);
     private final Recent<List<InstrumentGroup>> groups;
+    private final Recent<Map<Integer, String>> outsideIds;
     private final Recent<Optional<DayRoll>> roll = new Recent<>(this::askRoll);
     // Those that are not delisted; null from a restore until the venue has answered.
     private volatile List<Listing> instruments;
@@ -97,6 +98,7 @@ public final class Listings
         this.client = client;
         this.patience = patience;
         groups = new Recent<>(client::groups);
+        outsideIds = new Recent<>(client::outsideIds);
         instruments = client.instruments();
     }
 
@@ -108,6 +110,7 @@ public final class Listings
         hours.clear();
         states.forget();
         groups.forget();
+        outsideIds.forget();
         roll.forget();
         states.get();
     }
@@ -139,6 +142,12 @@ public final class Listings
     public CompletableFuture<List<InstrumentGroup>> groups()
     {
         return groups.get();
+    }
+
+    /** Such as ISINs, by assetId. Up to a second old. */
+    public CompletableFuture<Map<Integer, String>> outsideIds()
+    {
+        return outsideIds.get();
     }
 
     /** Up to a second old; empty for a group without a calendar. */
@@ -222,7 +231,7 @@ public final class Listings
     }
 
     /** As {@link #instrument(String)}, after a question to the venue where the symbol is new. */
-    CompletableFuture<Listing> find(final String symbol)
+    public CompletableFuture<Listing> find(final String symbol)
     {
         return (client.knownInstrument(symbol) != null ? completedFuture(null) : tradingStates())
             .thenApply(listed -> instrument(symbol));

@@ -113,6 +113,7 @@ class SessionJournalTest
             eve.commit();
             List.of(1L, 2L).forEach(bob::removeRequest);
             bob.addOrder(7);
+            bob.setRoute(7, new Route("57=DESK\001"));
             bob.set(Mark.EPOCH, 2);
             StoreTrimmerTest.send(bob, Instant.now());
             sent = messages(bob);
@@ -130,6 +131,7 @@ class SessionJournalTest
                 assertEquals(sent, messages(bob));
                 assertEquals(List.of(2L, 2L), List.of((long)bob.getNextSenderMsgSeqNum(), bob.get(Mark.EPOCH)));
                 assertEquals(List.of(true, false), List.of(bob.hasOrder(7), bob.hasOrder(8)));
+                assertEquals(new Route("57=DESK\001"), bob.route(7));
                 assertEquals(List.of(Map.entry(1L, "saved"), Map.entry(2L, "of another")), eve.requests());
             }
         }
@@ -211,10 +213,10 @@ class SessionJournalTest
     {
         logOn("BOB").close();
         final Path fix = settings.directory;
-        final Path file = Files.writeString(journal(fix, "BOB"), "GAVELFIX\0\0\0\2");
+        final Path file = Files.writeString(journal(fix, "BOB"), "GAVELFIX\0\0\0\3");
 
-        FrozenStores.assertRefused(fix, "FIX journal", file, 1, () -> FixAcceptor.inspect(fix));
-        FrozenStores.assertRefused(fix, "FIX journal", file, 1, () -> new SessionStore(fix, session("BOB")));
+        FrozenStores.assertRefused(fix, "FIX journal", file, 2, () -> FixAcceptor.inspect(fix));
+        FrozenStores.assertRefused(fix, "FIX journal", file, 2, () -> new SessionStore(fix, session("BOB")));
     }
 
     @Test

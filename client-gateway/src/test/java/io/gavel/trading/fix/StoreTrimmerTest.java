@@ -58,6 +58,7 @@ class StoreTrimmerTest
         try (SessionStore store = open(Retention.DEFAULT))
         {
             List.of(1L, 2L, 3L).forEach(store::addOrder);
+            List.of(1L, 2L).forEach(orderId -> store.setRoute(orderId, new Route("57=DESK\001")));
             store.addRequest("unanswered");
             store.endOrder(10, 1, now.toEpochMilli());
             store.endOrder(20, 2, now.toEpochMilli());
@@ -74,6 +75,7 @@ class StoreTrimmerTest
             store.commit();
             assertEquals(2, messages(store));
             assertEquals(List.of(false, true, true), List.of(store.hasOrder(1), store.hasOrder(2), store.hasOrder(3)));
+            assertEquals(List.of(true, false), List.of(store.route(1).isNone(), store.route(2).isNone()));
             assertEquals(1, store.requests().size());
             assertEquals(List.of(1L, 10L), List.of(store.trimmer().goneSeqNum(), store.trimmer().goneEventSeq()));
             store.reset();

@@ -46,6 +46,7 @@ class RequestFieldsTest extends BrokerAtVenue
     void shouldRefuseEveryOtherFieldByItsName(final FixVersion version)
     {
         final DataDictionary dictionary = version.dictionary();
+        final RequestFields fields = new RequestFields(venue.gateway().service().listings(), new SessionDefinition());
         int refused = 0;
         for (final String type : RequestFields.HONOURED.keySet())
         {
@@ -57,7 +58,7 @@ class RequestFieldsTest extends BrokerAtVenue
                 {
                     final Message request = Broker.with(new Message(), "8=" + version.beginString() + "|35=" + type);
                     request.setString(tag, "9");
-                    assertTrue(RequestFields.refusal(request).orElse("").startsWith(
+                    assertTrue(fields.refusal(request).orElse("").startsWith(
                         dictionary.getFieldName(tag) + " (" + tag + ")"), type + " " + tag);
                     refused++;
                 }
