@@ -90,6 +90,12 @@ public final class FixInitiator implements AutoCloseable
      */
     public FixInitiator(final Logon logon, final boolean isCareful, final Listener listener)
     {
+        this(logon, isCareful, false, listener);
+    }
+
+    /** With {@code sendsNextExpected}, its Logon asks for missed messages by NextExpectedMsgSeqNum (789). */
+    FixInitiator(final Logon logon, final boolean isCareful, final boolean sendsNextExpected, final Listener listener)
+    {
         this.logon = logon;
         this.listener = listener;
         final SessionID id = new SessionID(logon.beginString, logon.name, "GAVEL");
@@ -114,6 +120,7 @@ public final class FixInitiator implements AutoCloseable
         settings.setString(id, Session.SETTING_APP_DATA_DICTIONARY, "FIX50SP2.xml");
         settings.setLong(id, Session.SETTING_LOGON_TIMEOUT, 60);
         settings.setBool(id, Session.SETTING_NON_STOP_SESSION, true);
+        settings.setBool(id, Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
         settings.setBool(id, Session.SETTING_PERSIST_MESSAGES, isCareful);
         settings.setBool(id, Session.SETTING_VALIDATE_INCOMING_MESSAGE, isCareful);
         settings.setBool(id, Session.SETTING_VALIDATE_USER_DEFINED_FIELDS, false);

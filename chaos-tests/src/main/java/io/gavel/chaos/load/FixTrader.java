@@ -48,13 +48,14 @@ public final class FixTrader extends GatewayTrader
     {
     }
 
-    FixTrader(final FixInitiator.Logon logon, final int participantId, final long seed, final FaultClock clock)
+    FixTrader(final FixInitiator.Logon logon, final boolean sendsNextExpected, final int participantId, final long seed,
+        final FaultClock clock)
     {
         super(logon.name(), participantId);
         this.clock = clock;
         random = new SplittableRandom(seed);
         dropsConnections = logon.trustStore() == null;
-        initiator = new FixInitiator(logon, true, this::onMessage);
+        initiator = new FixInitiator(logon, true, sendsNextExpected, this::onMessage);
     }
 
     @Override

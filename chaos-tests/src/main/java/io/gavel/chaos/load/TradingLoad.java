@@ -200,10 +200,12 @@ public final class TradingLoad implements AutoCloseable
         }
         gateway.addFixSession(name, participantId, password);
         final String version = FixVersion.values()[number % FixVersion.values().length].beginString();
+        // The first of each version does not, as it may trade at the gateway of an older release.
+        final boolean sendsNextExpected = number >= FixVersion.values().length;
         return new FixTrader(
             new FixInitiator.Logon(gateway.fixPort(), version, name, password, URI.create(gateway.url()).getHost(),
                 gateway.hasAuthority() ? trustStore(gateway, name, password) : null),
-            participantId, seed, clock);
+            sendsNextExpected, participantId, seed, clock);
     }
 
     private static Path trustStore(final LocalClientGateway gateway, final String name, final String password)
