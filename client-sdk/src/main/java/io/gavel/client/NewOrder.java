@@ -338,7 +338,8 @@ public final class NewOrder
 
     /**
      * Has a market buy rejected as {@code INSUFFICIENT_BALANCE} where the balance does not pay for it at the prices in
-     * the book. Without this it buys what it can. Needs behaviour 3.
+     * the book. Without this it buys what it can. Needs behaviour 3. From behaviour 13, a buy stop without a limit is
+     * rejected if it has this.
      */
     public NewOrder requireFunds()
     {

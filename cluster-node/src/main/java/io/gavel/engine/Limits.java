@@ -26,7 +26,7 @@ public final class Limits
     /** Orders and peaks that fill-or-kill, or a minimum quantity, looks at: what needs more is not filled at once. */
     public static final int DRY_RUN_MAX = 1 << 20;
 
-    /** Orders of an instrument whose stop price is compared with each trade, and those of one participant. */
+    /** Before behaviour 13: the watched orders of an instrument, and those of one participant in it. */
     public static final int WATCHED_MAX = 1_024;
     public static final int WATCHED_PER_PARTICIPANT_MAX = 64;
 

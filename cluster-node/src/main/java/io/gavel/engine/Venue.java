@@ -59,11 +59,12 @@ public record Venue(
         final KillSwitches killSwitches = new KillSwitches();
         final Participants participants = new Participants();
         final Accounts accounts = new Accounts(assets.ids());
+        final Orders orders = new Orders(participants.ids());
         counts.custody = new Custody((id) -> participants.get(id).hashSalt());
         counts.shards = new Shards(pool, killSwitches, counts.custody);
 
-        return new Venue(behaviour, assets, pool, new Instruments(assets, pool),
-            participants, accounts, new Orders(participants.ids()), new Sessions(), new Markets(),
+        return new Venue(behaviour, assets, pool, new Instruments(assets, pool, orders),
+            participants, accounts, orders, new Sessions(), new Markets(),
             new LimitTable(accounts.ids()), new LimitTable(participants.ids()), new Exposures(), new Exposures(),
             killSwitches, new FeeSchedule(participants.ids()),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Orders;
@@ -44,7 +45,8 @@ final class DrivenVenue implements VenueCommand.Handler
     {
         final RecordedOutput output = new RecordedOutput();
         output.consumer = reports::onEvent;
-        exchange = new Exchange(output, BehaviourTest.NEXT);
+        exchange = new Exchange(output, NodeBuild.newestBehaviour());
+        exchange.onNewLeadershipTerm(nowNs(), NodeBuild.newestBehaviour());
         open(0);
         send(0, encoder.addAsset(seq(0), "USD", 4));
         send(0, encoder.addAsset(seq(0), "ACME", 0));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.book.OrderBook;
+import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
@@ -216,17 +217,16 @@ final class OpenOrderChecks
         final Orders orders = venue.orders();
         final long last = instrument.trading().lastTicks;
         long entrySeq = 0;
-        for (int i = 0; i < watched.count(); i++)
+        for (final int slot : watched.slotsByEntry())
         {
-            final int slot = watched.slot(i);
+            watched.refresh(slot);
             final long stop = orders.stopTicks(slot);
             assertTrue(orders.isWatched(slot) && orders.entrySeq(slot) > entrySeq, "in the order of entry");
             entrySeq = orders.entrySeq(slot);
-            assertTrue(!instrument.trading().isContinuous() || 0 == last || !watched.isReached(i, last),
+            assertTrue(!instrument.trading().isContinuous() || 0 == last ||
+                (orders.awaitsRise(slot) ? last < stop : last > stop) && !watched.isAnyReached(last),
                 "no order is watched whose stop price is reached");
-            final long before = Side.BUY == orders.side(slot) ? stop - 1 : stop + 1;
-            assertTrue(watched.isReached(i, stop) && !watched.isReached(i, before),
-                "the stop price is the one that is told");
+            assertTrue(watched.isAnyReached(stop), "the stop price is the one that is told");
             if (side == orders.side(slot) && !orders.isOneCancelsOther(slot))
             {
                 check(slot, instrument, Orders.PLACE_STOPS);
@@ -277,10 +277,46 @@ final class OpenOrderChecks
         {
             held[orders.baseRow(slot)] += leaves * instrument.lotSize();
         }
+        if (orders.reservesExit(slot))
+        {
+            addExit(slot, instrument);
+        }
         if (TimeInForce.GTD == tif)
         {
             firstExpireNs = Math.min(firstExpireNs, orders.expireTimeNs(slot));
         }
+    }
+
+    private void addExit(final int entry, final Instrument instrument)
+    {
+        final Orders orders = venue.orders();
+        final long tickMinor = instrument.tickLotMinor();
+        final long limitMinor = Math.max(orders.takeProfitTicks(entry), orders.stopLossLimitTicks(entry)) * tickMinor;
+        final long countedMinor = Math.max(limitMinor, orders.stopLossTicks(entry) * tickMinor);
+        final Side side = Side.BUY == orders.side(entry) ? Side.SELL : Side.BUY;
+        final int traded = orders.cumQty(entry);
+        final int leaves = orders.leavesQty(entry);
+        accounts.add(orders.accountExposure(entry), side, traded, traded * countedMinor);
+        accounts.add(orders.accountExposure(entry), Side.SELL, leaves, leaves * countedMinor);
+        participants.add(orders.participantExposure(entry), side, traded, traded * countedMinor);
+        participants.add(orders.participantExposure(entry), Side.SELL, leaves, leaves * countedMinor);
+        if (Side.SELL == side)
+        {
+            held[orders.baseRow(entry)] += traded * instrument.lotSize();
+        }
+        else if (0 != limitMinor)
+        {
+            final long soldMinor = orders.priceTicks(entry) * tickMinor;
+            final long cost = limitMinor + feeAbove(limitMinor, orders.feeRate(entry));
+            final long proceeds = soldMinor - feeAbove(soldMinor, orders.feeRate(entry));
+            held[orders.quoteRow(entry)] +=
+                traded * cost + (0 == soldMinor ? 0 : leaves) * Math.max(0, cost - proceeds);
+        }
+    }
+
+    private static long feeAbove(final long minor, final int rate)
+    {
+        return 0 == rate ? 0 : FeeSchedule.feeMinor(minor, rate) + 1;
     }
 
     // As a command names it.

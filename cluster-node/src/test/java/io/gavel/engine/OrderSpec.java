@@ -32,4 +32,15 @@ final class OrderSpec
     SelfTradePrevention prevention = SelfTradePrevention.NONE;
     SelfTradeScope scope = SelfTradeScope.ACCOUNT;
     PostOnly postOnly = PostOnly.NONE;
+
+    /** Good till cancelled. */
+    static OrderSpec limit(final Side side, final long lots, final long price)
+    {
+        final OrderSpec order = new OrderSpec();
+        order.side = side;
+        order.lots = lots;
+        order.price = price;
+        order.tif = TimeInForce.GTC;
+        return order;
+    }
 }

@@ -1,18 +1,27 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdStatus;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
+import io.gavel.venue.Feature;
 import org.agrona.collections.Long2ObjectHashMap;
+
+import java.util.Set;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the reports say of each order, added up. */
 final class OrderTally
 {
+    private static final Set<RejectReason> ENDS_ALL_ORDERS = Set.of(RejectReason.INSTRUMENT_DELISTED,
+        RejectReason.INSTRUMENT_CHANGED, RejectReason.WRONG_SHARD, RejectReason.INSTRUMENT_HALTED,
+        RejectReason.MARKET_KILLED, RejectReason.PARTICIPANT_KILLED, RejectReason.ACCOUNT_KILLED,
+        RejectReason.ACCOUNT_NOT_VERIFIED);
+
     private final Venue venue;
     private final Long2ObjectHashMap<Order> orders = new Long2ObjectHashMap<>();
     private int open;
@@ -59,6 +68,8 @@ final class OrderTally
             case REJECTED, CANCEL_REJECTED, REPLACE_REJECTED ->
             {
                 rejected++;
+                assertTrue(!isReservedExit(report) || ENDS_ALL_ORDERS.contains(report.rejectReason()),
+                    "an accepted bracket gets its exit");
                 return;
             }
             case TRADE_CANCEL, TRADE_CORRECT ->
@@ -120,9 +131,19 @@ final class OrderTally
         }
     }
 
+    private boolean isReservedExit(final ExecutionReportDecoder report)
+    {
+        return 0 == report.clientSeq() && venue.behaviour().has(Feature.RESERVED_EXITS);
+    }
+
     private void checkMayEnter(final ExecutionReportDecoder report)
     {
         checkStanding(report);
+        if (isReservedExit(report))
+        {
+            // The limits of its entry's time apply.
+            return;
+        }
         final int account = (int)report.accountId();
         final int instrumentId = report.instrumentId();
         final long minor = report.priceTicks() *

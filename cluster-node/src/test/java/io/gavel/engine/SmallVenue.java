@@ -1,7 +1,10 @@
 package io.gavel.engine;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
@@ -9,11 +12,16 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongToIntFunction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** An engine with a capacity, whose commands give their reject reason. A participant's id is its session's too. */
 final class SmallVenue implements EngineOutput
@@ -22,12 +30,15 @@ final class SmallVenue implements EngineOutput
 
     final CommandEncoder encoder = new CommandEncoder();
     final OrderSpec order = new OrderSpec();
-    Exchange exchange = new Exchange(this, Behaviour.EIGHTH);
+    Exchange exchange = new Exchange(this, NodeBuild.newestBehaviour());
     // As the last HashState gave them.
     long stateHash;
     long businessHash;
+    // Null where nobody listens.
+    Consumer<ExecutionReportDecoder> reports;
 
     private final Random random = new Random(1);
+    private final ExecutionReportDecoder report = new ExecutionReportDecoder();
     private RejectReason reason;
     private long ids;
 
@@ -50,6 +61,16 @@ final class SmallVenue implements EngineOutput
     public void onEventBatch(
         final long firstSeq, final long lastSeq, final DirectBuffer buffer, final int offset, final int length)
     {
+        if (null != reports)
+        {
+            EventStream.forEachEvent(new MessageHeaderDecoder(), buffer, offset, length, (id, event, at, bytes, seq) ->
+            {
+                if (ExecutionReportDecoder.TEMPLATE_ID == id)
+                {
+                    reports.accept(report.wrapAndApplyHeader(event, at, new MessageHeaderDecoder()));
+                }
+            });
+        }
     }
 
     @Override
@@ -146,6 +167,20 @@ final class SmallVenue implements EngineOutput
         return send(trader, encoder.newOrder(seq(trader), order));
     }
 
+    /** Enters an order for the trader's first account, with an id that counts up. */
+    RejectReason enter(final int trader, final OrderSpec terms)
+    {
+        terms.account = venue().participants().get(trader).accountIds().getInt(0);
+        terms.clOrdId = Long.toString(++ids);
+        return send(trader, encoder.newOrder(seq(trader), terms));
+    }
+
+    /** Sends the operator's command that is encoded for a clientSeq. It must be accepted. */
+    void operate(final LongToIntFunction command)
+    {
+        assertEquals(RejectReason.NONE, send(OPERATOR, command.applyAsInt(seq(OPERATOR))));
+    }
+
     String randomId()
     {
         return new UUID(random.nextLong(), random.nextLong()).toString();
@@ -170,7 +205,7 @@ final class SmallVenue implements EngineOutput
     void restart()
     {
         final Exchange before = exchange;
-        exchange = new Exchange(this, Behaviour.EIGHTH);
+        exchange = new Exchange(this, NodeBuild.newestBehaviour());
         before.writeSnapshot(exchange::onSnapshotRecord);
     }
 }

@@ -14,6 +14,10 @@ public enum Feature
     /** The log of corporate actions. */
     ACTION_LOG(8),
     SHARDS(9),
+    /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
+    RESERVED_EXITS(13),
+    /** An order by amount knows when the book is too thin, and terms that can't hold together are refused. */
+    STRICT_ORDER_TERMS(13),
     /** Payments, and the roles of custodians and sign-up services. */
     FUNDING(10),
     /** A payment belongs to its custodian and its asset, and withdrawals wait for staff too after a restore. */

@@ -128,7 +128,7 @@
     <sbe:message name="SnapshotOrders" id="13" description="By ascending instrument, the book before the stops before those at the close before the trailing stops, buys before sells, in priority: best price first, oldest first">
         <field name="instrumentId" id="1" type="int32"/>
         <field name="side" id="2" type="Side" description="where they lie: a buy stop lies on the side of the sells"/>
-        <field name="place" id="14" type="uint8" description="1 book, 2 stops, 3 at the close, 4 trailing stops"/>
+        <field name="place" id="14" type="uint8" description="1 book, 2 stops, 3 at the close, 4 trailing stops, and exits that wait outside the book"/>
         <group name="orders" id="3" dimensionType="groupSizeEncoding">
             <field name="orderId" id="4" type="int64"/>
             <field name="priceTicks" id="6" type="int64"/>

@@ -240,7 +240,7 @@
         <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows. A newer one was for one of its assets, or freed the symbol that the asset has now. Or a payment counts, or may count, in the shares before an action.">136</validValue>
         <validValue name="UNKNOWN_ORDER" description="The participant has no such open order.">25</validValue>
         <validValue name="INVALID_SIDE" description="The side is not a value of the schema. The report has the null value for it.">26</validValue>
-        <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, or is ONE_CANCELS_OTHER with a bracket.">27</validValue>
+        <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, is ONE_CANCELS_OTHER with a bracket, or is a buy stop without a limit that has fundsRequired.">27</validValue>
         <validValue name="INVALID_TIME_IN_FORCE" description="It is not a value of the schema; a stop is for an auction only; or ONE_CANCELS_OTHER is not DAY, GTC or GTD.">28</validValue>
         <validValue name="INVALID_PRICE" description="A limit or stopLimitTicks is not 1 to 2^40 - 1; an order without a limit has a price; a limit does not fit its bracket; or a split would take a price or a volume out of its range.">29</validValue>
         <validValue name="INVALID_QUANTITY" description="The quantity is not 1 to 1,000,000,000; it stands beside an amount; or a correction raises it.">30</validValue>
@@ -250,7 +250,7 @@
         <validValue name="ORDERS_FULL" description="The venue's capacity has no room for another order of this participant.">35</validValue>
         <validValue name="PRICE_LEVELS_FULL" description="There is no room for another price level.">36</validValue>
         <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant has as many open orders as it may, and this one could rest.">37</validValue>
-        <validValue name="WATCHED_ORDERS_FULL" description="The instrument, or the participant in it, has as many trailing stops and ONE_CANCELS_OTHER orders as it may.">39</validValue>
+        <validValue name="WATCHED_ORDERS_FULL" description="Before behaviour 13: the instrument, or the participant in it, has as many trailing stops and ONE_CANCELS_OTHER orders as it may.">39</validValue>
         <validValue name="CL_ORD_IDS_FULL" description="The venue's capacity has no room for another clOrdId of this participant today.">38</validValue>
         <validValue name="MARKET_KILLED" description="The market's kill switch is engaged.">70</validValue>
         <validValue name="PARTICIPANT_KILLED" description="The kill switch of the participant, or of the gateway that sends for it, is engaged.">71</validValue>

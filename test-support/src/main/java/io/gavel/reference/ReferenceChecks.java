@@ -41,6 +41,10 @@ record ReferenceChecks(ReferenceState state)
         {
             return RejectReason.AMOUNT_TOO_SMALL;
         }
+        if (!isQuantity(lots(order)))
+        {
+            return RejectReason.INVALID_QUANTITY;
+        }
         if (0 != order.trail() && 0 == order.stop())
         {
             final long from = state.bands().auctionReference();
@@ -82,6 +86,7 @@ record ReferenceChecks(ReferenceState state)
         final ReferenceOrder aggressor = new ReferenceOrder(order, 0);
         long left = order.amount();
         long lots = 0;
+        long lastPrice = Long.MAX_VALUE;
         for (final ReferenceOrder resting : state.book(Side.BUY == order.side() ? Side.SELL : Side.BUY))
         {
             if (SelfTradePrevention.CANCEL_RESTING == order.stp() && aggressor.shuns(resting))
@@ -91,12 +96,14 @@ record ReferenceChecks(ReferenceState state)
             final long paid = Math.min(resting.open(), left / resting.price());
             lots += paid;
             left -= paid * resting.price();
+            lastPrice = resting.price();
             if (paid < resting.open())
             {
                 break;
             }
         }
-        return Math.min(lots, ReferenceMatcher.QUANTITY_MAX);
+        // One lot stands for what the book lacks.
+        return lots > 0 && left >= lastPrice ? lots + 1 : lots;
     }
 
     RejectReason replace(final ReferenceOrder order, final VenueCommand.Replace command)

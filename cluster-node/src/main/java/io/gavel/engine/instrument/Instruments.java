@@ -24,6 +24,7 @@ public final class Instruments
 
     private final Assets assets;
     private final OrderPool pool;
+    private final WatchedOrders.Terms orders;
     private final SymbolTable symbols = new SymbolTable(Ids.upTo(Limits.INSTRUMENTS_MAX));
     private final IntHashSet quoteAssetIds = new IntHashSet();
     // By id, and by the index of the base asset; null where there is none.
@@ -31,10 +32,11 @@ public final class Instruments
     private Instrument[] firstOfBase = {};
 
     /** No instruments; every book will take its orders from the pool. */
-    public Instruments(final Assets assets, final OrderPool pool)
+    public Instruments(final Assets assets, final OrderPool pool, final WatchedOrders.Terms orders)
     {
         this.assets = assets;
         this.pool = pool;
+        this.orders = orders;
     }
 
     /**
@@ -74,7 +76,7 @@ public final class Instruments
         final Instrument predecessor = get(symbols.newestId(buffer, offset));
         final Instrument instrument = new Instrument(id, baseAssetId, quoteAssetId, tickSize, lotSize, tickLotMinor,
             firstOfBase(baseAssetId), new OrderBook(pool, id),
-            new TradingState(new OrderBook(pool, id), new OrderBook(pool, id)));
+            new TradingState(new OrderBook(pool, id), new OrderBook(pool, id), new WatchedOrders(orders)));
         if (null != predecessor && predecessor.trading().isDelisted)
         {
             symbols.handOver(predecessor.instrumentId());

@@ -42,7 +42,7 @@ public final class TradingState
     public long uncountedTrades;
 
     private final DayStatistics day = new DayStatistics();
-    private final WatchedOrders watched = new WatchedOrders();
+    private final WatchedOrders watched;
     private final OrderBook stops;
     private final OrderBook atClose;
     private TradingPhase phase = TradingPhase.CONTINUOUS;
@@ -55,8 +55,9 @@ public final class TradingState
         public static final Indicative NONE = new Indicative(0, 0, 0, Side.NULL_VAL);
     }
 
-    TradingState(final OrderBook stops, final OrderBook atClose)
+    TradingState(final OrderBook stops, final OrderBook atClose, final WatchedOrders watched)
     {
+        this.watched = watched;
         this.stops = stops;
         this.atClose = atClose;
     }
@@ -75,7 +76,7 @@ public final class TradingState
         return stops;
     }
 
-    /** Trailing stops, which wait here and not among the others, and orders of the book that may become stops. */
+    /** The stops that have no level in {@link #stops()}. */
     public WatchedOrders watched()
     {
         return watched;

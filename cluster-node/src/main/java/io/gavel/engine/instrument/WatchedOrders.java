@@ -4,28 +4,61 @@ import io.gavel.engine.Limits;
 import java.util.Arrays;
 
 /**
- * Orders whose stop price is compared with each trade, since it moves, or since they rest in the book meanwhile: in the
- * order of their entry.
+ * The stops of an instrument that have no level in its book of stops: those that trail, those that rest in the order
+ * book meanwhile, and the exits of brackets, which must never lack room.
  */
 public final class WatchedOrders
 {
     private static final int BPS = 10_000;
 
-    // What is behind the count is used again.
-    private Row[] rows = {};
+    private final Terms terms;
+    private final StopTree awaitingRise;
+    private final StopTree awaitingFall;
+    // Of both trees, so that a trade in an instrument without such orders reads neither.
     private int count;
-    // Of the last trade that all were compared with, 0 where one came or the price moved since.
-    private long seenTicks;
 
-    /** One order. */
-    private static final class Row
+    /** What is read of an order, by its slot, and what is kept with it. */
+    public interface Terms
     {
-        private int slot;
-        private int participantId;
-        private long entrySeq;
-        private boolean isBuy;
-        private long stopTicks;
-        private long trail;
+        int participantId(int slot);
+
+        long entrySeq(int slot);
+
+        boolean awaitsRise(int slot);
+
+        /** As in {@link WatchedOrders#trailed}; 0 for a stop price that stays. */
+        long trail(int slot);
+
+        /** That of a watched trailing stop lags behind the market until {@link WatchedOrders#refresh}. */
+        long stopTicks(int slot);
+
+        void stopTicks(int slot, long ticks);
+
+        /** As it was last set; any number from 0 before that. */
+        int watchPosition(int slot);
+
+        void watchPosition(int slot, int position);
+    }
+
+    WatchedOrders(final Terms terms)
+    {
+        this.terms = terms;
+        awaitingRise = new StopTree(terms, true);
+        awaitingFall = new StopTree(terms, false);
+    }
+
+    /** These orders in their table, or in a copy of it that was just made, for a snapshot to read. */
+    public WatchedOrders in(final Terms termsOrCopy)
+    {
+        if (termsOrCopy == terms)
+        {
+            return this;
+        }
+        final WatchedOrders copy = new WatchedOrders(termsOrCopy);
+        awaitingRise.copyTo(copy.awaitingRise);
+        awaitingFall.copyTo(copy.awaitingFall);
+        copy.count = count;
+        return copy;
     }
 
     /**
@@ -45,105 +78,77 @@ public final class WatchedOrders
         return count;
     }
 
-    /** The slot of an order: of 0 to one less than the count. */
-    public int slot(final int at)
+    /** The slots of all orders, in the order of their entry. */
+    public int[] slotsByEntry()
     {
-        return rows[at].slot;
+        final long[] entrySeqs = new long[count];
+        Arrays.setAll(entrySeqs, (i) -> terms.entrySeq(slot(i)));
+        Arrays.sort(entrySeqs);
+        final int[] slots = new int[count];
+        for (int i = 0; i < count; i++)
+        {
+            slots[Arrays.binarySearch(entrySeqs, terms.entrySeq(slot(i)))] = slot(i);
+        }
+        return slots;
     }
 
-    /** Whether another order of a participant may be watched. */
+    private int slot(final int at)
+    {
+        return at < awaitingRise.count() ? awaitingRise.slot(at) : awaitingFall.slot(at - awaitingRise.count());
+    }
+
+    /** Before behaviour 13: whether another order of a participant may be watched. */
     public boolean hasRoomFor(final int participantId)
     {
         int own = 0;
         for (int i = 0; i < count; i++)
         {
-            own += participantId == rows[i].participantId ? 1 : 0;
+            own += participantId == terms.participantId(slot(i)) ? 1 : 0;
         }
         return count < Limits.WATCHED_MAX && own < Limits.WATCHED_PER_PARTICIPANT_MAX;
     }
 
-    /**
-     * Watches an order.
-     *
-     * @param trail as in {@link #trailed(boolean, long, long)}; 0 for a stop price that stays.
-     */
-    public void add(
-        final int slot, final int participantId, final long entrySeq,
-        final boolean isBuy, final long stopTicks, final long trail)
+    /** Watches an order. Nobody else may change its stop price until it is removed. */
+    public void add(final int slot)
     {
-        if (count == rows.length)
-        {
-            rows = Arrays.copyOf(rows, Math.max(8, count * 2));
-        }
-        final Row row = null == rows[count] ? new Row() : rows[count];
-        row.slot = slot;
-        row.participantId = participantId;
-        row.entrySeq = entrySeq;
-        row.isBuy = isBuy;
-        row.stopTicks = stopTicks;
-        row.trail = trail;
-        // Mostly the newest; one that was replaced or put back goes where it was.
-        int at = count++;
-        for (; at > 0 && rows[at - 1].entrySeq > entrySeq; at--)
-        {
-            rows[at] = rows[at - 1];
-        }
-        rows[at] = row;
-        seenTicks = 0;
+        tree(slot).add(slot);
+        count++;
     }
 
-    /** Watches an order no longer, where it was watched. */
+    /** Watches an order no longer, where it was watched. Its stop price is up to date then. */
     public void remove(final int slot)
     {
-        for (int i = 0; i < count; i++)
-        {
-            if (slot == rows[i].slot)
-            {
-                removeAt(i);
-                return;
-            }
-        }
+        tree(slot).remove(slot);
+        count = awaitingRise.count() + awaitingFall.count();
     }
 
-    /** Watches one no longer; those behind it move up. */
-    public void removeAt(final int at)
+    /** Brings the stop price of an order up to date, where it is watched. */
+    public void refresh(final int slot)
     {
-        final Row row = rows[at];
-        System.arraycopy(rows, at + 1, rows, at, --count - at);
-        rows[count] = row;
+        tree(slot).refresh(slot);
     }
 
-    /** Whether a price says anything that the last one did not, to the orders that there are. */
-    public boolean isNews(final long priceTicks)
+    /** Has the trailing stops follow a trade, never back. */
+    public void follow(final long priceTicks)
     {
-        final boolean isNews = 0 != count && priceTicks != seenTicks;
-        seenTicks = isNews ? priceTicks : seenTicks;
-        return isNews;
+        awaitingRise.follow(priceTicks);
+        awaitingFall.follow(priceTicks);
     }
 
-    /** The price moved without the orders being compared with it: whatever comes next is news. */
-    public void forgetPrice()
+    public boolean isAnyReached(final long priceTicks)
     {
-        seenTicks = 0;
+        return awaitingRise.isAnyReached(priceTicks) || awaitingFall.isAnyReached(priceTicks);
     }
 
-    /** Has a stop price follow a trade, never back. Gives the new one, 0 where it stays. */
-    public long follow(final int at, final long priceTicks)
+    /** Removes any one of the orders that a price has reached, and gives its slot. There must be one. */
+    public int pollReached(final long priceTicks)
     {
-        final Row row = rows[at];
-        final long next = trailed(row.isBuy, priceTicks, row.trail);
-        if (0 == row.trail || (row.isBuy ? next >= row.stopTicks : next <= row.stopTicks))
-        {
-            return 0;
-        }
-        row.stopTicks = next;
-        return next;
+        count--;
+        return (awaitingRise.isAnyReached(priceTicks) ? awaitingRise : awaitingFall).pollNearest();
     }
 
-    /** Whether a trade reaches the stop price of an order. */
-    public boolean isReached(final int at, final long priceTicks)
+    private StopTree tree(final int slot)
     {
-        final Row row = rows[at];
-        return row.isBuy ? priceTicks >= row.stopTicks : priceTicks <= row.stopTicks;
+        return terms.awaitsRise(slot) ? awaitingRise : awaitingFall;
     }
 }

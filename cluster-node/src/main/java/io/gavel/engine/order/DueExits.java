@@ -1,7 +1,9 @@
 package io.gavel.engine.order;
 
 import io.gavel.engine.Venue;
+import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.CancelReason;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +22,16 @@ final class DueExits
     /** What an exit takes from its entry, whose slot may have another order by then. */
     static final class Exit
     {
-        final OrderForm form = new OrderForm();
+        ExitReserve reserve;
+        // Whether the reserve is still bound, so that nothing else in the command can spend it.
+        boolean isReserved;
+        long entryOrderId;
+        int entryFlags;
+        int lots;
+        int feeRate;
+        long profitTicks;
+        long lossTicks;
+        long lossLimitTicks;
         int accountId;
         int instrumentId;
         int connection;
@@ -42,12 +53,27 @@ final class DueExits
         if (tail == exits.size())
         {
             exits.add(new Exit());
+            exits.get(tail).reserve = new ExitReserve(venue);
         }
         final Exit exit = exits.get(tail++);
-        exit.form.exitOf(orders, slot, venue.pool().orderId(slot));
+        exit.entryOrderId = venue.pool().orderId(slot);
+        exit.entryFlags = orders.flags(slot);
+        exit.lots = orders.cumQty(slot);
+        exit.feeRate = orders.feeRate(slot);
+        exit.profitTicks = orders.takeProfitTicks(slot);
+        exit.lossTicks = orders.stopLossTicks(slot);
+        exit.lossLimitTicks = orders.stopLossLimitTicks(slot);
         exit.accountId = venue.accountId(slot);
         exit.instrumentId = orders.instrumentId(slot);
         exit.connection = orders.connection(slot);
+        // A delisting or a corporate action rejects the exit, and may need the balances before that.
+        final Instrument instrument = venue.instruments().get(exit.instrumentId);
+        exit.isReserved = orders.reservesExit(slot) && !instrument.trading().isDelisted &&
+            !venue.corporateAction().freezes(instrument);
+        if (exit.isReserved)
+        {
+            exit.reserve.of(slot).bind();
+        }
     }
 
     // Whoever takes orders out of the market wants no new one for it.

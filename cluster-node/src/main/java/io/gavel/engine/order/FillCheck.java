@@ -9,6 +9,7 @@ import io.gavel.engine.risk.DayAllowance;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
 import java.util.Arrays;
 
 /**
@@ -58,8 +59,7 @@ final class FillCheck
         traded = 0;
         left = orders.leavesQty(slot);
         lastTicks = ofOrder.trading().lastTicks;
-        cashMinor = isBuy && 0 == orders.priceTicks(slot) ?
-            venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
+        cashMinor = order.paysAsItTrades() ? venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
         OpenOrders.begin(allowance, order);
         if (SelfTradePrevention.NONE == orders.prevention(slot) && cashMinor < 0 && !allowance.isLimited() &&
             0 == ofOrder.trading().collar.dynamicBandBps() &&
@@ -141,7 +141,7 @@ final class FillCheck
         if (cashMinor >= 0)
         {
             final long costMinor = openOrders.lotCostMinor(aggressor, priceTicks);
-            affordable = (int)Math.min(lots, cashMinor / costMinor);
+            affordable = OpenOrders.lotsPaidFor(cashMinor, costMinor, lots);
             cashMinor -= affordable * costMinor;
         }
         if (allowance.isLimited())
@@ -157,32 +157,43 @@ final class FillCheck
      * How many lots an amount buys or sells at the prices that are in the book. Own orders that the order would take
      * out do not count, so that it never trades at worse prices than were looked at. A buyer's fee is part of the
      * amount, unless the order says that it comes on top.
+     *
+     * <p>From behaviour 13, an amount that would pay for more than the book has, at its last price, gets one lot more.
+     * That lot can't trade, so the order does not count as filled. An amount that no order can trade gives more than
+     * {@link Limits#ORDER_LOTS_MAX}.
      */
     int lotsFor(final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate)
     {
         final Orders orders = venue.orders();
         final boolean isBuy = Side.BUY == form.side;
         final int rate = isBuy && !form.isAmountBeforeFee ? feeRate : 0;
+        final boolean isStrict = venue.behaviour().has(Feature.STRICT_ORDER_TERMS);
+        final int lotsMax = Limits.ORDER_LOTS_MAX + (isStrict ? 1 : 0);
         long leftMinor = form.amountMinor;
+        long lotMinor = 0;
         int lots = 0;
         int resting = ofOrder.book().first(OpenOrders.opposite(form.side));
         for (int looked = 0; Orders.NIL != resting && looked < Limits.DRY_RUN_MAX; looked++)
         {
             if (!wouldCancel(form, accountId, resting))
             {
-                final long lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
-                final int open = Math.min(orders.leavesQty(resting), Limits.ORDER_LOTS_MAX - lots);
+                lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
+                final int open = Math.min(orders.leavesQty(resting), lotsMax - lots);
                 final int paid = (int)Math.min(open, FeeSchedule.notionalWithin(leftMinor, rate) / lotMinor);
                 lots += paid;
                 if (paid < orders.leavesQty(resting))
                 {
-                    break;
+                    return lots;
                 }
                 leftMinor -= lotMinor * paid + FeeSchedule.feeMinor(lotMinor * paid, rate);
             }
             resting = ofOrder.book().next(resting);
         }
-        return lots;
+        if (!isStrict || 0 == lots || FeeSchedule.notionalWithin(leftMinor, rate) < lotMinor)
+        {
+            return lots;
+        }
+        return Orders.NIL == resting ? lots + 1 : lotsMax;
     }
 
     /** How many of a market buy's lots a balance pays for. Lots that the book lacks cost nothing. */

@@ -75,6 +75,25 @@ final class Matcher implements MatchListener
         }
     }
 
+    /** The same for a reserved exit. Like an order that rests already, it stays if a limit was lowered meanwhile. */
+    void enterExit(final Order exit)
+    {
+        instrument = exit.instrument;
+        if (putAside(exit))
+        {
+            return;
+        }
+        if (exit.is(OrderFlags.TRIGGERED) || instrument.book().wouldMatch(exit.side(), exit.priceTicks))
+        {
+            trade(exit);
+            runTriggered();
+        }
+        else
+        {
+            openOrders.rest(exit);
+        }
+    }
+
     // Has an order wait that may not trade now, and triggers a stop order that may. False where it trades.
     private boolean putAside(final Order order)
     {
@@ -146,7 +165,7 @@ final class Matcher implements MatchListener
         final Orders orders = venue.orders();
         if (Orders.PLACE_BOOK == orders.place(slot))
         {
-            openOrders.watch(slot, instrument);
+            instrument.trading().watched().add(slot);
         }
         else if (orders.isWatched(slot) ||
             OpenOrders.canAwaitStop(orders.awaitsRise(slot), orders.stopTicks(slot), instrument))
@@ -260,10 +279,10 @@ final class Matcher implements MatchListener
     private int affordableLots(final long priceTicks, final int lots)
     {
         int affordable = lots;
-        if (0 == aggressor.priceTicks && aggressor.isBuy())
+        if (aggressor.paysAsItTrades())
         {
-            affordable = (int)Math.min(lots, venue.accounts().balances().available(aggressor.quoteRow) /
-                openOrders.lotCostMinor(aggressor, priceTicks));
+            affordable = OpenOrders.lotsPaidFor(venue.accounts().balances().available(aggressor.quoteRow),
+                openOrders.lotCostMinor(aggressor, priceTicks), lots);
             stop = affordable < lots ? CancelReason.BALANCE_EXHAUSTED : stop;
         }
         if (allowance.isLimited())
@@ -311,9 +330,9 @@ final class Matcher implements MatchListener
         {
             enqueueReached(priceTicks);
         }
-        if (instrument.trading().watched().isNews(priceTicks))
+        if (instrument.trading().watched().count() > 0)
         {
-            follow(instrument.trading().watched(), priceTicks);
+            instrument.trading().watched().follow(priceTicks);
             enqueueWatched(priceTicks);
         }
         sort(from);
@@ -322,20 +341,7 @@ final class Matcher implements MatchListener
     /** An auction traded: stop prices that trail follow, and what is reached waits for continuous trading. */
     void onAuction(final Instrument traded, final long priceTicks)
     {
-        follow(traded.trading().watched(), priceTicks);
-        traded.trading().watched().forgetPrice();
-    }
-
-    private void follow(final WatchedOrders watched, final long priceTicks)
-    {
-        for (int i = 0; i < watched.count(); i++)
-        {
-            final long stopTicks = watched.follow(i, priceTicks);
-            if (0 != stopTicks)
-            {
-                venue.orders().stopTicks(watched.slot(i), stopTicks);
-            }
-        }
+        traded.trading().watched().follow(priceTicks);
     }
 
     private void enqueueReached(final long priceTicks)
@@ -359,18 +365,14 @@ final class Matcher implements MatchListener
     private void enqueueWatched(final long priceTicks)
     {
         final WatchedOrders watched = instrument.trading().watched();
-        for (int i = watched.count() - 1; i >= 0; i--)
+        while (watched.isAnyReached(priceTicks))
         {
-            if (watched.isReached(i, priceTicks))
+            final int slot = watched.pollReached(priceTicks);
+            if (Orders.PLACE_STOPS == venue.orders().place(slot))
             {
-                final int slot = watched.slot(i);
-                watched.removeAt(i);
-                if (Orders.PLACE_STOPS == venue.orders().place(slot))
-                {
-                    venue.orders().place(slot, Orders.PLACE_NONE);
-                }
-                enqueue(slot);
+                venue.orders().place(slot, Orders.PLACE_NONE);
             }
+            enqueue(slot);
         }
     }
 

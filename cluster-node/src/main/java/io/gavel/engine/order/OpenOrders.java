@@ -41,6 +41,7 @@ public final class OpenOrders
     private final ReportEncoder reports;
     private final Indicatives indicatives;
     private final ExpiryQueue expiry;
+    private final ExitReserve exitReserve;
     private final Orders orders;
     private final OrderPool pool;
     private final Ledger ledger;
@@ -65,6 +66,7 @@ public final class OpenOrders
         accountExposures = venue.accountExposures();
         participantExposures = venue.participantExposures();
         expiry = new ExpiryQueue(orders);
+        exitReserve = new ExitReserve(venue);
         taken = new Order(venue);
     }
 
@@ -110,7 +112,7 @@ public final class OpenOrders
         }
         if (order.is(WATCHED))
         {
-            watch(slot, instrument);
+            instrument.trading().watched().add(slot);
         }
         if (order.is(LISTED))
         {
@@ -163,13 +165,6 @@ public final class OpenOrders
         order.boundMinor = 0;
         hold(order);
         put(order, order.place(), order.leavesQty() - hiddenLots);
-    }
-
-    /** Has the stop price of an order compared with each trade, wherever the order is. */
-    void watch(final int slot, final Instrument instrument)
-    {
-        instrument.trading().watched().add(slot, orders.participantId(slot), orders.entrySeq(slot),
-            Side.BUY == orders.side(slot), orders.stopTicks(slot), orders.trail(slot));
     }
 
     /** Takes an order out of where it is; it stays among the open ones, and what it binds stays bound. */
@@ -311,6 +306,7 @@ public final class OpenOrders
     {
         if (order.is(OF_BRACKET))
         {
+            releaseExit(order);
             dueExits.onEnded(order.slot, reason);
         }
         if (!order.is(LISTED))
@@ -347,8 +343,7 @@ public final class OpenOrders
         {
             reports.order(owner, 0, order, ExecType.CANCELED, OrdStatus.CANCELED, 0);
         }
-        order.terms(order.priceTicks, order.orderQty - lots, order.feeRate);
-        hold(order);
+        changeTerms(order, order.priceTicks, order.orderQty - lots, order.feeRate);
         if (leaves > 0)
         {
             reports.order(owner, 0, order, ExecType.RESTATED, order.status(), leaves);
@@ -391,6 +386,32 @@ public final class OpenOrders
         bind(order, order.boundLots - lotsBefore, order.boundMinor - minorBefore, order.heldMinor - heldBefore);
     }
 
+    /** Gives an order another limit, quantity or highest fee, and has it bind what it needs then. */
+    void changeTerms(final Order order, final long priceTicks, final int lots, final int feeRate)
+    {
+        releaseExit(order);
+        order.terms(priceTicks, lots, feeRate);
+        hold(order);
+        reserveExit(order);
+    }
+
+    /** Has a bracket's entry bind its {@link ExitReserve}. That must be released before the entry changes. */
+    void reserveExit(final Order order)
+    {
+        if (order.is(OrderFlags.RESERVES_EXIT))
+        {
+            exitReserve.of(order.slot).bind();
+        }
+    }
+
+    private void releaseExit(final Order order)
+    {
+        if (order.is(OrderFlags.RESERVES_EXIT))
+        {
+            exitReserve.of(order.slot).release();
+        }
+    }
+
     private void release(final Order order)
     {
         bind(order, -order.boundLots, -order.boundMinor, -order.heldMinor);
@@ -418,19 +439,29 @@ public final class OpenOrders
         return isBuy ? neededMinor(instrument, heldTicks, lots, feeRate) : lots * instrument.lotSize();
     }
 
-    /** Lots of an order trade: frees what it held for them, and counts them as traded today instead of open. */
+    /**
+     * Lots of an order trade: frees what it held for them, and counts them as traded today instead of open. The caller
+     * calls {@link #reserveExit} once the order has its proceeds.
+     */
     void onTrade(final Order order, final int lots, final long notionalMinor)
     {
+        releaseExit(order);
         order.fill(lots);
         hold(order);
         accountExposures.onTrade(order.accountExposure, lots, notionalMinor);
         participantExposures.onTrade(order.participantExposure, lots, notionalMinor);
     }
 
-    /** What a lot costs an aggressor, its fee rounded up, so that what is paid for is never too much: minor units. */
+    /** The cash that a lot needs of an order that {@link Order#paysAsItTrades}, with fees rounded up. It may be 0. */
     long lotCostMinor(final Order order, final long priceTicks)
     {
-        return lotCostMinor(priceTicks * order.instrument.tickLotMinor(), feeRate(order, FeeSchedule.TAKER));
+        return !order.isBuy() ? exitReserve.of(order.slot).shortfallMinor(priceTicks, order.feeRate) :
+            lotCostMinor(priceTicks * order.instrument.tickLotMinor(), feeRate(order, FeeSchedule.TAKER));
+    }
+
+    static int lotsPaidFor(final long cashMinor, final long lotCostMinor, final int lots)
+    {
+        return 0 == lotCostMinor ? lots : (int)Math.min(lots, cashMinor / lotCostMinor);
     }
 
     static long lotCostMinor(final long lotMinor, final int rate)

@@ -76,6 +76,10 @@ public final class Order
         orderId = pool.orderId(slot);
         accountId = venue.accountExposures().owner(accountExposure);
         noteBound(leavesQty());
+        if (is(OrderFlags.WATCHED))
+        {
+            instrument.trading().watched().refresh(slot);
+        }
         return this;
     }
 
@@ -220,6 +224,12 @@ public final class Order
     long worstTicks()
     {
         return 0 != priceTicks ? priceTicks : isBuy() ? Limits.PRICE_TICKS_MAX : 1;
+    }
+
+    /** Whether each fill is bounded by the cash that is available then: its own cost, or that of its exit. */
+    boolean paysAsItTrades()
+    {
+        return 0 == priceTicks && (isBuy() || is(OrderFlags.RESERVES_EXIT));
     }
 
     /** The row that it holds something of: the quote asset's for a buy, the base asset's for a sell. */

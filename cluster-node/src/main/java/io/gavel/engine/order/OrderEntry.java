@@ -15,11 +15,13 @@ import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -46,6 +48,8 @@ public final class OrderEntry
     private final Order order;
     private final OrderCancelRequestDecoder cancel = new OrderCancelRequestDecoder();
     private final OrderForm commandForm = new OrderForm();
+    private final OrderForm exitForm = new OrderForm();
+    private final ExitReserve exitReserve;
     private final UnsafeBuffer exitId = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId origClOrdId = new ClOrdId();
@@ -78,6 +82,7 @@ public final class OrderEntry
         pool = venue.pool();
         accounts = venue.accounts();
         order = new Order(venue);
+        exitReserve = new ExitReserve(venue);
     }
 
     /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
@@ -154,7 +159,7 @@ public final class OrderEntry
     {
         for (DueExits.Exit exit = openOrders.dueExits.poll(); null != exit; exit = openOrders.dueExits.poll())
         {
-            form = exit.form;
+            form = exitForm;
             place(exit);
             form = commandForm;
         }
@@ -165,24 +170,46 @@ public final class OrderEntry
     {
         final Participant owner = venue.participants().get(accounts.participantId(exit.accountId));
         final Connection connection = venue.participants().connection(exit.connection);
-        clOrdId.ofExit(form.parentOrderId, exitId, owner.hashSalt());
         instrument = venue.instruments().get(exit.instrumentId);
+        form.exitOf(exit, instrument.book());
+        clOrdId.ofExit(form.parentOrderId, exitId, owner.hashSalt());
         priceTicks = form.priceTicks;
         isReduction = false;
         findRows(exit.accountId, owner.participantId(), exit.instrumentId);
-        RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
-            venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
-            risk.checkStanding(exit.accountId, owner, connection.participantId());
-        reason = NONE != reason ? reason : checkMeansAndRoom(owner);
-        if (NONE == reason)
+        if (exit.isReserved)
         {
-            accept(owner, connection, 0);
-            matcher.enter(order, risk.isWithinDayNotional());
+            exit.reserve.release();
+        }
+        final RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
+            venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
+            check(exit, owner, connection.participantId());
+        if (NONE != reason)
+        {
+            reject(owner, connection, 0, exit.accountId, exit.instrumentId, reason);
+            return;
+        }
+        accept(owner, connection, 0);
+        if (exit.isReserved)
+        {
+            matcher.enterExit(order);
         }
         else
         {
-            reject(owner, connection, 0, exit.accountId, exit.instrumentId, reason);
+            matcher.enter(order, risk.isWithinDayNotional());
         }
+    }
+
+    private RejectReason check(final DueExits.Exit exit, final Participant owner, final int senderId)
+    {
+        if (exit.isReserved)
+        {
+            feeRate =
+                Math.min(exit.feeRate, venue.fees().highestRate(owner.participantId(), instrument.trading().feeClass));
+            // The entry has left a slot free, unless that slot has used up its order ids.
+            return pool.isFull() ? RejectReason.ORDERS_FULL : risk.checkMayHaveOrders(exit.accountId, owner, senderId);
+        }
+        final RejectReason reason = risk.checkStanding(exit.accountId, owner, senderId);
+        return NONE != reason ? reason : checkMeansAndRoom(owner);
     }
 
     private void reject(
@@ -211,6 +238,7 @@ public final class OrderEntry
         {
             acceptRareTerms(order.slot);
             order.readAgain();
+            openOrders.reserveExit(order);
         }
         openOrders.hold(order);
         reports.order(connection, clientSeq, order, ExecType.NEW, OrdStatus.NEW, order.orderQty);
@@ -224,6 +252,7 @@ public final class OrderEntry
         if (form.isOfBracket())
         {
             orders.bracket(slot, form.parentOrderId, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
+            orders.flags(slot, orders.allFlags(slot) | (reservesExit() ? OrderFlags.RESERVES_EXIT : 0));
         }
         if (0 != form.amountMinor || orders.hasMoreTerms(slot))
         {
@@ -249,7 +278,7 @@ public final class OrderEntry
             null == instrument || instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
             hasMissedAction() ? RejectReason.CORPORATE_ACTION_MISSED :
-            form.isPlain ? NONE : form.check(venue.timeNs());
+            form.isPlain ? NONE : form.check(venue.timeNs(), isStrict());
         reason = NONE != reason ? reason : risk.checkStanding((int)account, participant, senderId);
         priceTicks = form.priceTicks;
         reason = NONE != reason ? reason : form.isPlain && instrument.trading().isContinuous() ?
@@ -288,8 +317,26 @@ public final class OrderEntry
         {
             return RejectReason.DISK_FULL;
         }
-        return admission.isRoomy() ? NONE : admission.checkOrder(participant, mayStay(),
-            mayStay() && needsLevel(form.isStop(), form.side), rows.needsExposure(), rows.needsBalance());
+        return admission.isRoomy() ? NONE : admission.checkOrder(participant, mayStay() || reservesExit(),
+            mayStay() && needsLevel(form.isStop(), form.side) || needsLevelForExit(),
+            rows.needsExposure(), rows.needsBalance());
+    }
+
+    private boolean isStrict()
+    {
+        return venue.behaviour().has(Feature.STRICT_ORDER_TERMS);
+    }
+
+    // Of a new order.
+    private boolean reservesExit()
+    {
+        return 0 != (form.takeProfitTicks | form.stopLossTicks) && venue.behaviour().has(Feature.RESERVED_EXITS);
+    }
+
+    private boolean needsLevelForExit()
+    {
+        return reservesExit() && 0 != form.takeProfitTicks &&
+            !instrument.book().hasLevel(OpenOrders.opposite(form.side), form.takeProfitTicks);
     }
 
     private boolean mayStay()
@@ -340,7 +387,7 @@ public final class OrderEntry
             return isForAuction && !collar.hasStaticBand() ? RejectReason.NO_REFERENCE_PRICE : NONE;
         }
         return isOutsideCollar(priceTicks) || isOutsideCollar(form.stopLimitTicks) ?
-            RejectReason.PRICE_OUTSIDE_COLLAR : checkPostOnly(form.side, form.postOnly);
+            RejectReason.PRICE_OUTSIDE_COLLAR : checkPostOnly(form.side, form.postOnly, form.stopLossTicks);
     }
 
     private RejectReason checkOpen()
@@ -358,7 +405,7 @@ public final class OrderEntry
     }
 
     // One that may only rest is moved to where it does, if it asks for that.
-    private RejectReason checkPostOnly(final Side side, final PostOnly postOnly)
+    private RejectReason checkPostOnly(final Side side, final PostOnly postOnly, final long stopLossTicks)
     {
         final boolean isBuy = Side.BUY == side;
         final long opposite = instrument.book().bestPriceTicks(OpenOrders.opposite(side));
@@ -368,8 +415,9 @@ public final class OrderEntry
             return NONE;
         }
         priceTicks = isBuy ? opposite - 1 : opposite + 1;
-        return PostOnly.REJECT == postOnly || !OrderForm.isPrice(priceTicks) || isOutsideCollar(priceTicks) ?
-            RejectReason.POST_ONLY_WOULD_TRADE : NONE;
+        final boolean mayMove = OrderForm.isPrice(priceTicks) && !isOutsideCollar(priceTicks) &&
+            (!isStrict() || OrderForm.isGain(side, stopLossTicks, priceTicks));
+        return PostOnly.REJECT == postOnly || !mayMove ? RejectReason.POST_ONLY_WOULD_TRADE : NONE;
     }
 
     // What the order leaves to the market: its quantity, or its first stop price.
@@ -379,7 +427,8 @@ public final class OrderEntry
         {
             form.lots = fillCheck.lotsFor(form, instrument, accountId,
                 venue.fees().rate(participantId, instrument.trading().feeClass, FeeSchedule.TAKER));
-            return 0 == form.lots ? RejectReason.AMOUNT_TOO_SMALL : NONE;
+            return 0 == form.lots ? RejectReason.AMOUNT_TOO_SMALL :
+                form.lots > Limits.ORDER_LOTS_MAX ? RejectReason.INVALID_QUANTITY : NONE;
         }
         if (0 == form.trail() || 0 != form.stopTicks)
         {
@@ -414,7 +463,8 @@ public final class OrderEntry
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        if (form.areFundsRequired && form.amountMinor > balanceMinor)
+        final boolean isCutShort = paid < form.lots && TimeInForce.FOK == form.timeInForce && isStrict();
+        if (isCutShort || form.areFundsRequired && form.amountMinor > balanceMinor)
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
@@ -446,18 +496,44 @@ public final class OrderEntry
             PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize()) <= ledger.available(rows.base) :
             OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor) <=
                 ledger.available(rows.quote);
-        return isPaidFor ? NONE : RejectReason.INSUFFICIENT_BALANCE;
+        return !isPaidFor ? RejectReason.INSUFFICIENT_BALANCE :
+            form.isPlain ? NONE : checkMeansOfExit(isNew, addedLots, addedMinor);
+    }
+
+    // The same for the exit of a bracket's entry, beside what the entry adds.
+    private RejectReason checkMeansOfExit(final boolean isNew, final int addedLots, final long addedMinor)
+    {
+        if (isNew ? !reservesExit() : isReduction || !order.is(OrderFlags.RESERVES_EXIT))
+        {
+            return NONE;
+        }
+        final ExitReserve exit = !isNew ? exitReserve.of(order.slot) : exitReserve.prices(
+            instrument, form.side, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
+        if (OpenOrders.notionalMinor(instrument, exit.countedTicks, form.lots) < 0)
+        {
+            return RejectReason.NOTIONAL_OVERFLOW;
+        }
+        final long heldBefore = exit.heldMinor();
+        final long countedBefore = exit.countedMinor;
+        exit.size(priceTicks, (int)form.lots, isNew ? 0 : order.cumQty, feeRate);
+        final long bothMinor = Exposures.sum(addedMinor, exit.countedMinor - countedBefore);
+        final RejectReason reason = Long.MAX_VALUE == bothMinor || !rows.hasRoomFor(bothMinor) ?
+            RejectReason.NOTIONAL_OVERFLOW :
+            risk.checkLimitsWithExit(rows, instrument.notionalMinor(exit.limitTicks, form.lots), addedLots, bothMinor);
+        // Only a sell can need more than it holds.
+        return NONE != reason || exit.heldMinor() - heldBefore <= accounts.balances().available(rows.quote) ?
+            reason : RejectReason.INSUFFICIENT_BALANCE;
     }
 
     private RejectReason checkRoom(final Participant participant)
     {
         final boolean isWatched = !form.isPlain && form.isWatched();
         return pool.isFull() ? RejectReason.ORDERS_FULL :
-            isWatched && !instrument.trading().watched().hasRoomFor(participant.participantId()) ?
-            RejectReason.WATCHED_ORDERS_FULL :
-            !pool.hasRoomForNewLevel() && mayStay() &&
-            !hasLevel(place(), isWatched, form.side, form.awaitsRise()) ? RejectReason.PRICE_LEVELS_FULL :
-            participant.openOrders() >= Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX && mayStay() ?
+            isWatched && !venue.behaviour().has(Feature.RESERVED_EXITS) &&
+            !instrument.trading().watched().hasRoomFor(participant.participantId()) ? RejectReason.WATCHED_ORDERS_FULL :
+            !pool.hasRoomForNewLevel() && (needsLevelForExit() || mayStay() &&
+            !hasLevel(place(), isWatched, form.side, form.awaitsRise())) ? RejectReason.PRICE_LEVELS_FULL :
+            participant.openOrders() >= Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX && (mayStay() || reservesExit()) ?
             RejectReason.TOO_MANY_OPEN_ORDERS : rows.canObtain() ? NONE : RejectReason.TOO_MANY;
     }
 
@@ -531,8 +607,7 @@ public final class OrderEntry
             orders.rename(order.slot, clOrdId);
             order.clOrdIdWord = clOrdId.word(0);
         }
-        order.terms(priceTicks, (int)form.lots, feeRate);
-        openOrders.hold(order);
+        openOrders.changeTerms(order, priceTicks, (int)form.lots, feeRate);
         if (!form.isPlain)
         {
             replaceRareTerms(order.slot);
@@ -636,7 +711,8 @@ public final class OrderEntry
         final RejectReason closed = checkOpen();
         return NONE != closed || OrderFlags.isMarket(order.flags) ? closed :
             isOutsideCollar(priceTicks) && priceTicks != order.priceTicks ? RejectReason.PRICE_OUTSIDE_COLLAR :
-            form.isPlain || isReduction ? NONE : checkPostOnly(order.side(), form.postOnly);
+            form.isPlain || isReduction ? NONE :
+            checkPostOnly(order.side(), form.postOnly, orders.stopLossTicks(order.slot));
     }
 
     /** Takes an order out. Emits the report CANCELED and OrderDeleted, or CANCEL_REJECTED. */

@@ -17,6 +17,7 @@ final class OrderFlags
     static final int WATCHED = 1 << 19;
     static final int PEAK_GONE = 1 << 20;
     static final int OF_BRACKET = 1 << 21;
+    static final int RESERVES_EXIT = 1 << 23;
     /** No snapshot has this one. Without it all rare terms are 0, whatever their memory has. */
     static final int HAS_RARE_TERMS = 1 << 30;
 

@@ -2,6 +2,7 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
@@ -62,6 +63,7 @@ final class OrderForm
     private final OrderCancelReplaceRequestDecoder replace = new OrderCancelReplaceRequestDecoder();
     private final BracketDecoder bracket = new BracketDecoder();
     private boolean knowsConditions;
+    private boolean isReservedExit;
     private RejectReason reason;
 
     /** Takes the terms of a new order. */
@@ -160,22 +162,26 @@ final class OrderForm
         return !isIfTouched ? type : OrdType.STOP == type ? OrdType.MARKET_IF_TOUCHED : OrdType.LIMIT_IF_TOUCHED;
     }
 
-    /** Takes the exit for what an entry has traded. The form must be one that is used for exits only. */
-    void exitOf(final Orders orders, final int entry, final long entryOrderId)
+    /**
+     * Takes the exit for what an entry has traded. The form must be one that is used for exits only. If the book has no
+     * room for its take profit, a reserved exit waits outside: for its stop loss, or else for the take profit's price.
+     */
+    void exitOf(final DueExits.Exit exit, final OrderBook book)
     {
-        final long profitTicks = orders.takeProfitTicks(entry);
-        final long lossLimitTicks = orders.stopLossLimitTicks(entry);
-        parentOrderId = entryOrderId;
-        side = OpenOrders.opposite(orders.side(entry));
-        lots = orders.cumQty(entry);
-        stopTicks = orders.stopLossTicks(entry);
-        ordType = 0 == stopTicks ? OrdType.LIMIT : 0 != profitTicks ? OrdType.ONE_CANCELS_OTHER :
-            0 == lossLimitTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
-        priceTicks = isStop() ? lossLimitTicks : profitTicks;
-        stopLimitTicks = isStop() ? 0 : lossLimitTicks;
+        parentOrderId = exit.entryOrderId;
+        isReservedExit = exit.isReserved;
+        side = OpenOrders.opposite(OrderFlags.side(exit.entryFlags));
+        lots = exit.lots;
+        final boolean rests = 0 != exit.profitTicks && (!isReservedExit || book.canRest(side, exit.profitTicks));
+        isIfTouched = !rests && 0 == exit.lossTicks;
+        stopTicks = isIfTouched ? exit.profitTicks : exit.lossTicks;
+        priceTicks = rests || isIfTouched ? exit.profitTicks : exit.lossLimitTicks;
+        stopLimitTicks = rests ? exit.lossLimitTicks : 0;
+        ordType = 0 == stopTicks ? OrdType.LIMIT : rests ? OrdType.ONE_CANCELS_OTHER :
+            0 == priceTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
         timeInForce = TimeInForce.GTC;
-        prevention = orders.prevention(entry);
-        scope = orders.scope(entry);
+        prevention = OrderFlags.prevention(exit.entryFlags);
+        scope = OrderFlags.scope(exit.entryFlags);
         postOnly = PostOnly.NONE;
     }
 
@@ -202,11 +208,12 @@ final class OrderForm
     }
 
     /** What is wrong with it whatever the venue's state, the first check that fails; NONE where nothing is. */
-    RejectReason check(final long nowNs)
+    RejectReason check(final long nowNs, final boolean isStrict)
     {
         reason = RejectReason.NONE;
         require(Side.NULL_VAL != side, RejectReason.INVALID_SIDE);
         require(OrdType.NULL_VAL != ordType, RejectReason.INVALID_ORD_TYPE);
+        require(!(isStrict && areFundsRequired && becomesMarketBuy()), RejectReason.INVALID_ORD_TYPE);
         require(TimeInForce.NULL_VAL != timeInForce && !(isStop() && isForAuction()) &&
             (!isOneCancelsOther() || mayRest()), RejectReason.INVALID_TIME_IN_FORCE);
         require((isMarket() ? 0 == priceTicks : isPrice(priceTicks)) &&
@@ -232,6 +239,12 @@ final class OrderForm
         return reason;
     }
 
+    // Nobody knows on entry what such an order will cost.
+    private boolean becomesMarketBuy()
+    {
+        return Side.BUY == side && (OrdType.STOP == ordType || isOneCancelsOther() && 0 == stopLimitTicks);
+    }
+
     private boolean mayPostOnly(final OrdType type)
     {
         return OrdType.LIMIT == type ? PostOnly.NULL_VAL != postOnly :
@@ -249,7 +262,7 @@ final class OrderForm
     }
 
     // Whether a move of the price favours who has traded on this side; true where either price is not given.
-    private static boolean isGain(final Side side, final long fromTicks, final long toTicks)
+    static boolean isGain(final Side side, final long fromTicks, final long toTicks)
     {
         return 0 == fromTicks || 0 == toTicks || (Side.BUY == side ? toTicks > fromTicks : toTicks < fromTicks);
     }
@@ -433,7 +446,7 @@ final class OrderForm
 
     boolean isWatched()
     {
-        return 0 != trail() || isOneCancelsOther();
+        return 0 != trail() || isOneCancelsOther() || isReservedExit && isStop();
     }
 
     boolean isForAuction()

@@ -6,6 +6,7 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.*;
 
@@ -26,7 +27,7 @@ import static io.gavel.engine.order.OrderFlags.WATCHED;
  * <p>Open orders are found by participant and client order id: a chained hash, whose chains run through the records.
  * Each participant's ids have hashes under its own salt, so that chosen ids meet in no bucket.
  */
-public final class Orders implements ExpiryQueue.Terms
+public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
 {
     /** No order. */
     public static final int NIL = OrderPool.NIL;
@@ -81,7 +82,8 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int DISPLAY_QTY = 4;
     private static final int MIN_QTY = 5;
     private static final int HEAP_POSITION = 6;
-    private static final int RARE_FIELDS = 7;
+    private static final int WATCH_POSITION = 7;
+    private static final int RARE_FIELDS = 8;
 
     // Fields of a bracket, in longs.
     private static final int PARENT = 0;
@@ -549,6 +551,7 @@ public final class Orders implements ExpiryQueue.Terms
     }
 
     /** Whose it is, whoever entered it. */
+    @Override
     public int participantId(final int slot)
     {
         return participantIds.id(ownerIndexOf(get(slot, INSTRUMENT_AND_OWNER)));
@@ -600,17 +603,20 @@ public final class Orders implements ExpiryQueue.Terms
         return getLong(slot, ENTRY_TIME);
     }
 
+    @Override
     public long stopTicks(final int slot)
     {
         return getRare(slot, STOP_PRICE);
     }
 
-    void stopTicks(final int slot, final long ticks)
+    @Override
+    public void stopTicks(final int slot, final long ticks)
     {
         putRare(slot, STOP_PRICE, ticks);
     }
 
     /** The distance at which its stop price follows the last trade: above 0 ticks, below 0 basis points. */
+    @Override
     public long trail(final int slot)
     {
         return getRare(slot, TRAIL);
@@ -662,6 +668,18 @@ public final class Orders implements ExpiryQueue.Terms
         putRare(slot, HEAP_POSITION, position);
     }
 
+    @Override
+    public int watchPosition(final int slot)
+    {
+        return (int)getRare(slot, WATCH_POSITION);
+    }
+
+    @Override
+    public void watchPosition(final int slot, final int position)
+    {
+        putRare(slot, WATCH_POSITION, position);
+    }
+
     /** Type, side and the like, as a snapshot has them; the methods below say what is in them. */
     public int flags(final int slot)
     {
@@ -701,7 +719,8 @@ public final class Orders implements ExpiryQueue.Terms
     }
 
     /** Whether its stop price is reached from below: that of a buy stop, and of a sell if touched. */
-    boolean awaitsRise(final int slot)
+    @Override
+    public boolean awaitsRise(final int slot)
     {
         return OrderFlags.awaitsRise(flags(slot));
     }
@@ -792,7 +811,7 @@ public final class Orders implements ExpiryQueue.Terms
         put(slot, FLAGS, get(slot, FLAGS) & ~WATCHED | TRIGGERED);
     }
 
-    /** Whether its stop price is compared with each trade: of a trailing stop, and of an order that rests meanwhile. */
+    /** Whether it waits for its stop price among the {@link WatchedOrders}. */
     public boolean isWatched(final int slot)
     {
         return 0 != (flags(slot) & WATCHED);
@@ -818,6 +837,12 @@ public final class Orders implements ExpiryQueue.Terms
     public boolean isOfBracket(final int slot)
     {
         return 0 != (flags(slot) & OF_BRACKET);
+    }
+
+    /** Whether it is an entry that has an {@link ExitReserve}. */
+    public boolean reservesExit(final int slot)
+    {
+        return 0 != (flags(slot) & OrderFlags.RESERVES_EXIT);
     }
 
     /** The entry whose exit it is. */

@@ -108,6 +108,8 @@ final class Trades
         ledger.debit(sell.baseRow, baseMinor, 0);
         ledger.credit(sell.quoteRow, notionalMinor - sellFeeMinor);
         ledger.credit(buy.baseRow, baseMinor);
+        openOrders.reserveExit(buy);
+        openOrders.reserveExit(sell);
         if (0 != buyFeeMinor + sellFeeMinor)
         {
             ledger.credit(ledger.find(venue.fees().accountId(), instrument.quoteAssetId()), buyFeeMinor + sellFeeMinor);

@@ -740,6 +740,8 @@ public final class Queries
     private void encode(final int slot, final OrderReplyEncoder reply, final OrderReplyEncoder.OrdersEncoder rows)
     {
         final Orders orders = venue.orders();
+        final Instrument instrument = venue.instruments().get(orders.instrumentId(slot));
+        instrument.trading().watched().refresh(slot);
         rows.next().orderId(venue.pool().orderId(slot)).accountId(venue.accountId(slot))
             .priceTicks(orders.isMarket(slot) ? 0 : orders.priceTicks(slot)).orderQtyLots(orders.orderQty(slot))
             .cumQtyLots(orders.cumQty(slot)).leavesQtyLots(orders.leavesQty(slot))
@@ -747,7 +749,7 @@ public final class Queries
             .timeInForce(orders.timeInForce(slot)).stopPriceTicks(orders.stopTicks(slot))
             .displayQtyLots(orders.displayQty(slot)).expireTimeNs(orders.expireTimeNs(slot))
             .ordType(orders.ordType(slot)).waiting(flag(Orders.PLACE_BOOK != orders.place(slot)))
-            .heldMinor(OpenOrders.heldMinor(orders, slot, venue.instruments().get(orders.instrumentId(slot))));
+            .heldMinor(OpenOrders.heldMinor(orders, slot, instrument));
         reply.limit(orders.clOrdId(slot, clOrdId).write(buffer, reply.limit()));
     }
 

@@ -330,7 +330,7 @@ public final class Exposures extends RowTable
     }
 
     /** A sum that stops at the most that a long holds. */
-    static long sum(final long a, final long b)
+    public static long sum(final long a, final long b)
     {
         final long sum = a + b;
         return sum < 0 && a > 0 && b > 0 ? Long.MAX_VALUE : sum;

@@ -34,8 +34,20 @@ public final class PreTradeRisk
     /** Whether one may enter orders at all: NONE, or the switch, of the sender too, or the status that forbids it. */
     public RejectReason checkStanding(final int accountId, final Participant participant, final int senderId)
     {
-        final RejectReason reason = !venue.killSwitches().isAnyEngaged() && !participant.isDisabled() ?
-            RejectReason.NONE : checkSwitches(accountId, participant, senderId);
+        return orStatus(accountId,
+            !venue.killSwitches().isAnyEngaged() && !participant.isDisabled() ? RejectReason.NONE :
+            venue.killSwitches().isShardClosed() ? RejectReason.SHARD_NOT_READY :
+            checkSwitches(accountId, participant, senderId));
+    }
+
+    /** The same, but only for what cancels open orders too. */
+    public RejectReason checkMayHaveOrders(final int accountId, final Participant participant, final int senderId)
+    {
+        return orStatus(accountId, checkSwitches(accountId, participant, senderId));
+    }
+
+    private RejectReason orStatus(final int accountId, final RejectReason reason)
+    {
         return RejectReason.NONE != reason || venue.accounts().isVerified(accountId) ? reason :
             RejectReason.ACCOUNT_NOT_VERIFIED;
     }
@@ -43,8 +55,7 @@ public final class PreTradeRisk
     private RejectReason checkSwitches(final int accountId, final Participant participant, final int senderId)
     {
         final KillSwitches switches = venue.killSwitches();
-        return switches.isShardClosed() ? RejectReason.SHARD_NOT_READY :
-            switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
+        return switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
             switches.isKilled(Scope.PARTICIPANT, participant.participantId()) || participant.isDisabled() ||
             switches.isKilled(Scope.PARTICIPANT, senderId) ? RejectReason.PARTICIPANT_KILLED :
             switches.isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED : RejectReason.NONE;
@@ -70,6 +81,20 @@ public final class PreTradeRisk
         final long[] ofParticipant = venue.participantLimits().binding(rows.participantId, instrumentId);
         return RejectReason.NONE != reason || null == ofParticipant ? reason :
             check(ofParticipant, false, rows, isBuy, wholeLots, wholeMinor, addedLots, addedMinor);
+    }
+
+    /**
+     * Whether a bracket's entry that keeps within the limits does so together with its exit.
+     *
+     * @param exitMinor  worth of the exit at its limit, 0 without one.
+     * @param addedLots  by the entry; the exit adds as many.
+     * @param addedMinor by both.
+     */
+    public RejectReason checkLimitsWithExit(
+        final OrderRows rows, final long exitMinor, final long addedLots, final long addedMinor)
+    {
+        // The exit adds no position and no open order, and its quantity is checked. So it asks as a replaced sell.
+        return checkLimits(rows, Side.SELL, 1, exitMinor, 2 * addedLots, addedMinor);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.market.Phases;
+import io.gavel.engine.order.ExitReserve;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
@@ -196,9 +197,7 @@ public final class SnapshotLoader
             case SnapshotTradesDecoder.TEMPLATE_ID -> loadTrades();
             case SnapshotApiKeyDecoder.TEMPLATE_ID -> loadApiKey();
             case SnapshotTraderTimerDecoder.TEMPLATE_ID -> timers.restore(read(new SnapshotTraderTimerDecoder()));
-            case SnapshotBracketsDecoder.TEMPLATE_ID -> read(new SnapshotBracketsDecoder()).orders().forEach(
-                (row) -> venue.orders().bracket(venue.pool().find(row.orderId()), row.parentOrderId(),
-                row.takeProfitTicks(), row.stopLossTicks(), row.stopLossLimitTicks()));
+            case SnapshotBracketsDecoder.TEMPLATE_ID -> loadBrackets();
             case SnapshotCorporateActionDecoder.TEMPLATE_ID -> venue.corporateAction().restore(
                 read(new SnapshotCorporateActionDecoder()), venue.accounts().balances());
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
@@ -447,6 +446,20 @@ public final class SnapshotLoader
         trading.openOrders.restore(slot, row.hiddenQtyLots());
     }
 
+    private void loadBrackets()
+    {
+        for (final SnapshotBracketsDecoder.OrdersDecoder row : read(new SnapshotBracketsDecoder()).orders())
+        {
+            final int slot = venue.pool().find(row.orderId());
+            venue.orders().bracket(
+                slot, row.parentOrderId(), row.takeProfitTicks(), row.stopLossTicks(), row.stopLossLimitTicks());
+            if (venue.orders().reservesExit(slot))
+            {
+                new ExitReserve(venue).of(slot).restore();
+            }
+        }
+    }
+
     private void loadMarket()
     {
         final SnapshotMarketDecoder from = read(new SnapshotMarketDecoder());
@@ -667,6 +680,11 @@ public final class SnapshotLoader
                 held[isBuy ? orders.quoteRow(slot) : orders.baseRow(slot)] += isBuy ? OpenOrders.neededMinor(
                     instrument, orders.heldTicks(slot), orders.leavesQty(slot), orders.feeRate(slot)) :
                     orders.leavesQty(slot) * instrument.lotSize();
+                if (orders.reservesExit(slot))
+                {
+                    held[isBuy ? orders.baseRow(slot) : orders.quoteRow(slot)] +=
+                        new ExitReserve(venue).of(slot).heldMinor();
+                }
             }
         }
         for (int row = 0; row < held.length; row++)

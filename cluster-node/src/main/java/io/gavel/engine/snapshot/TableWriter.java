@@ -12,6 +12,7 @@ import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.book.PriorityWalk;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.participant.IdSet;
@@ -38,7 +39,6 @@ import io.gavel.schema.SnapshotTradesEncoder;
 import org.agrona.collections.IntArrayList;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -50,7 +50,7 @@ final class TableWriter extends RecordWriter
     private static final int TRADES_PER_RECORD = 32;
     private static final Side[] SIDES = {Side.BUY, Side.SELL};
 
-    private record Books(int instrumentId, OrderBook book, OrderBook stops, OrderBook atClose, int[] watchedSlots)
+    private record Books(int instrumentId, OrderBook book, OrderBook stops, OrderBook atClose, WatchedOrders watched)
     {
     }
 
@@ -97,8 +97,7 @@ final class TableWriter extends RecordWriter
         {
             final Instrument instrument = venue.instruments().get(id);
             final TradingState trading = instrument.trading();
-            final int[] watched = new int[trading.watched().count()];
-            Arrays.setAll(watched, (i) -> trading.watched().slot(i));
+            final WatchedOrders watched = trading.watched().in(orders);
             books.add(new Books(
                 id, instrument.book().in(pool), trading.stops().in(pool), trading.atClose().in(pool), watched));
         }
@@ -179,7 +178,7 @@ final class TableWriter extends RecordWriter
             writeBook(id, Orders.PLACE_BOOK, each.book);
             writeBook(id, Orders.PLACE_STOPS, each.stops);
             writeBook(id, Orders.PLACE_AT_CLOSE, each.atClose);
-            writeTrailing(id, each.watchedSlots);
+            writeTrailing(id, each.watched);
         }
     }
 
@@ -196,8 +195,9 @@ final class TableWriter extends RecordWriter
         }
     }
 
-    private void writeTrailing(final int instrumentId, final int[] watchedSlots)
+    private void writeTrailing(final int instrumentId, final WatchedOrders watched)
     {
+        final int[] watchedSlots = watched.slotsByEntry();
         for (final Side side : SIDES)
         {
             int count = 0;
@@ -206,6 +206,7 @@ final class TableWriter extends RecordWriter
                 final int slot = watchedSlots[i];
                 if (Orders.PLACE_STOPS == orders.place(slot) && side != orders.side(slot))
                 {
+                    watched.refresh(slot);
                     slots[count++] = slot;
                 }
                 if (ROWS_MAX == count || count > 0 && watchedSlots.length - 1 == i)
