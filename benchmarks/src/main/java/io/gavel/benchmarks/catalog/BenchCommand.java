@@ -8,6 +8,7 @@ import io.gavel.benchmarks.cluster.DayCommand;
 import io.gavel.benchmarks.durability.DurabilityCommand;
 import io.gavel.benchmarks.engine.EngineCommand;
 import io.gavel.benchmarks.engine.GrowthCommand;
+import io.gavel.benchmarks.engine.StopsCommand;
 import io.gavel.benchmarks.failover.FailoverCommand;
 import io.gavel.benchmarks.fanout.FanoutCommand;
 import io.gavel.benchmarks.feeds.FeedsCommand;
@@ -33,8 +34,8 @@ import picocli.CommandLine.Command;
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,
-        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, ShardsCommand.class, WarmUpCommand.class,
-        WholeVenueCommand.class})
+        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, ShardsCommand.class, StopsCommand.class,
+        WarmUpCommand.class, WholeVenueCommand.class})
 public final class BenchCommand extends CommandGroup
 {
 }

@@ -110,7 +110,16 @@ public final class VenueCommands extends SetUpCommands
         final long lots,
         final TimeInForce timeInForce)
     {
-        newOrder.wrapAndApplyHeader(buffer, 0, header)
+        beginOrder(participant, accountId, instrumentId, side, priceTicks, lots).timeInForce(timeInForce);
+        endOrder(participant, clOrdId);
+    }
+
+    /** Begins a limit order that is good till cancelled. The caller may change its terms before it ends it. */
+    NewOrderSingleEncoder beginOrder(
+        final int participant, final long accountId, final int instrumentId, final Side side, final long priceTicks,
+        final long lots)
+    {
+        return newOrder.wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(nextSeq(participant))
             .accountId(accountId)
             .priceTicks(priceTicks)
@@ -118,7 +127,7 @@ public final class VenueCommands extends SetUpCommands
             .instrumentId(instrumentId)
             .side(side)
             .ordType(OrdType.LIMIT)
-            .timeInForce(timeInForce)
+            .timeInForce(TimeInForce.GTC)
             .stopPriceTicks(0)
             .displayQtyLots(0)
             .minQtyLots(0)
@@ -129,8 +138,20 @@ public final class VenueCommands extends SetUpCommands
             .expireTimeNs(0)
             .selfTradePrevention(SelfTradePrevention.NULL_VAL)
             .selfTradeScope(SelfTradeScope.NULL_VAL)
-            .postOnly(PostOnly.NULL_VAL)
-            .clOrdId(clOrdId);
+            .postOnly(PostOnly.NULL_VAL);
+    }
+
+    /** Makes the order that was begun the entry of a bracket. */
+    void bracket(final long takeProfitTicks, final long stopLossTicks)
+    {
+        newOrder.limit(new BracketEncoder().wrap(buffer, newOrder.limit()).takeProfitTicks(takeProfitTicks)
+            .stopLossTicks(stopLossTicks).stopLossLimitTicks(0).limit());
+        header.blockLength(newOrder.encodedLength());
+    }
+
+    void endOrder(final int participant, final String clOrdId)
+    {
+        newOrder.clOrdId(clOrdId);
         send(participant, newOrder.encodedLength());
     }
 

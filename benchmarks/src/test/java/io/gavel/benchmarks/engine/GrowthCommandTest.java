@@ -218,6 +218,13 @@ class GrowthCommandTest
         assertTrue(owners >= Math.min(10, venue.participants()), what + ", " + owners + " owners");
     }
 
+    @Test
+    void shouldCheckTheAnswersBesideBothKindsOfStops() throws IOException
+    {
+        assertEquals(0, run(bench(), "stops", "--stops", "2001", "--trades", "20", "--json"), err::toString);
+        assertEquals(List.of("true", "true"), Output.JSON.readTree(out.toString()).findValuesAsText("right"));
+    }
+
     private static CommandLine bench()
     {
         return new CommandLine(new BenchCommands().commands().get(0));

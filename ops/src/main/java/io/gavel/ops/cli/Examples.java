@@ -268,6 +268,7 @@ public final class Examples
         bench rest --traders 100 --warm-up 20
         bench shards
         bench shards --shards 1,2 --nodes 3
+        bench stops
         bench venue
         bench venue --rate 10000 --seconds 60 --flat-out 10
         bench warmup
