@@ -14,6 +14,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ final class FundingFlow
             case 4, 5 -> send(OPERATOR, begin(new SetFeesEncoder()).participantId(dice(3) > 0 ? -1 : 1 + dice(3))
                 .feeClass(dice(2)).makerRate(0 == dice(10) ? 1 : 0).takerRate(dice(6_000)).auctionRate(dice(4_000))
                 .makerRebateRate(0 == dice(20) ? flow.random.nextInt() : dice(6_000)).why(encoder.why));
-            case 6, 7 -> endDebt(any(ASSETS));
+            case 6, 7 -> Arrays.stream(ASSETS).distinct().forEach(this::endDebt);
             default -> send(OPERATOR, tiers());
         }
     }
