@@ -243,7 +243,7 @@
         <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, is ONE_CANCELS_OTHER with a bracket, or is a buy stop without a limit that has fundsRequired.">27</validValue>
         <validValue name="INVALID_TIME_IN_FORCE" description="It is not a value of the schema; a stop is for an auction only; or ONE_CANCELS_OTHER is not DAY, GTC or GTD.">28</validValue>
         <validValue name="INVALID_PRICE" description="A limit or stopLimitTicks is not 1 to 2^40 - 1; an order without a limit has a price; a limit does not fit its bracket; or a split would take a price or a volume out of its range.">29</validValue>
-        <validValue name="INVALID_QUANTITY" description="The quantity is not 1 to 1,000,000,000; it stands beside an amount; or a correction raises it.">30</validValue>
+        <validValue name="INVALID_QUANTITY" description="The quantity, or what an amount comes to, is not 1 to 1,000,000,000; it stands beside an amount; or a correction raises it.">30</validValue>
         <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total of a replace is not above what is filled.">31</validValue>
         <validValue name="NOTIONAL_OVERFLOW" description="Price times quantity, with the highest fee, does not fit in 63 bits, alone or with what else is open.">32</validValue>
         <validValue name="INSUFFICIENT_BALANCE" description="Less of the asset is available than would be held, moved or given back. Or it would leave a trader who has a debt.">33</validValue>
