@@ -175,14 +175,16 @@ test('cancels an OTO as a whole, or starts its one leg', async () => {
   assert.deepEqual(ids(await orders.deleteAllOrders()), [leg.id]);
 });
 
-test('guards the part that a market entry got, and tells of an exit that is rejected', async () => {
+test('guards the part that a market entry got, and sells nothing that its exit could not buy back', async () => {
   await limit(other, 'sell', 1, 100);
   const partial = await get(await orders.bracket({ symbol, side: 'buy', qty: 3, ...exits }));
   assert.deepEqual([partial, ...partial.legs].map(each => `${each.status} ${each.qty}`), ['canceled 3', 'new 1', 'held 1']);
   await limit(other, 'buy', 1, 100);
-  const { legs: [dear] } = await orders.oto({ symbol, side: 'sell', qty: 1, stopLoss: { stopPrice: 5e6, limitPrice: 5e6 } });
-  has(await get(dear), { status: 'rejected', side: 'buy' });
-  await told([['rejected', dear]]);
+  const entry = await orders.oto({ symbol, side: 'sell', qty: 1, stopLoss: { stopPrice: 5e6, limitPrice: 5e6 } });
+  has(await get(entry), { status: 'canceled', filledQty: '0' });
+  has(await get(entry.legs[0]), { status: 'canceled', side: 'buy' });
+  await told([['new', entry], ['canceled', entry], ['canceled', entry.legs[0]]]);
+  await limit(me, 'sell', 1, 100);
 });
 
 test('closes positions', async () => {
