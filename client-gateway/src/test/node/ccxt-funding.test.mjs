@@ -78,7 +78,7 @@ test('is refused with Binance\'s codes', async () => {
   await refused(withdraw(0.01), -4022);
   await refused(withdraw(19), -4023);
   await refused(withdraw(1, { network: 'BEP20' }), -1130);
-  await refused(withdraw(1, { transactionFeeFlag: true }), -1104);
+  await refused(withdraw(1, { unheardOf: true }), -1104);
 });
 
 test('shows a rebate as a rate and a fee below zero', async () => {

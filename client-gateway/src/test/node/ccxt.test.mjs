@@ -137,6 +137,18 @@ test('trades over the WebSocket API', async () => {
   assert.deepEqual((await gavel.fetchBalanceWs()).info.balances, (await gavel.fetchBalance()).info.balances);
 });
 
+test('places an OCO with the three ids that it makes itself', async () => {
+  const symbol = 'BTCUSD';
+  const list = await gavel.privatePostOrderListOco({
+    symbol, side: 'SELL', quantity: 1,
+    aboveType: 'LIMIT_MAKER', abovePrice: 2000, belowType: 'STOP_LOSS', belowStopPrice: 500,
+  });
+  const sent = new URLSearchParams(gavel.last_request_body);
+  const ids = ['list', 'below', 'above'].map(name => sent.get(`${name}ClientOrderId`));
+  assert.deepEqual([list.listClientOrderId, ...list.orders.map(leg => leg.clientOrderId)], ids);
+  has(await gavel.privateDeleteOrder({ symbol, origClientOrderId: ids[1] }), { status: 'CANCELED' });
+});
+
 test('signs with Ed25519', async t => {
   const signer = await client({ apiKey: ED25519_KEY, secret: ED25519_PEM });
   t.after(() => signer.close());

@@ -314,6 +314,7 @@ final class VenueSession implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(shardConsumers, consumer, keys, client, subscriptions, records, driver);
+        CloseHelper.closeAll(shardConsumers, consumer, keys, client, subscriptions, records, driver,
+            records == null ? null : records.givenIds());
     }
 }

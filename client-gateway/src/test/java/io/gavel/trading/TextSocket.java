@@ -26,11 +26,18 @@ public final class TextSocket implements WebSocket.Listener, AutoCloseable
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final StringBuilder parts = new StringBuilder();
     private final WebSocket socket;
+    private final CompletableFuture<WebSocket> sent;
 
     public TextSocket(final String url, final String first)
     {
         socket = HTTP.newWebSocketBuilder().buildAsync(URI.create(url.replaceFirst("http", "ws")), this).join();
-        socket.sendText(first.replace('`', '"'), true);
+        sent = socket.sendText(first.replace('`', '"'), true);
+    }
+
+    /** Sends a second message. */
+    public void send(final String text)
+    {
+        sent.join().sendText(text.replace('`', '"'), true).join();
     }
 
     /** Logs on to the private stream. The options are further fields, each behind a comma. */

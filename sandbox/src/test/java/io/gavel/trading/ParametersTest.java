@@ -5,8 +5,15 @@ import io.gavel.schema.Side;
 import io.gavel.trading.SigningClient.Answer;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
+import static io.gavel.trading.DialectClient.assertRefused;
 import static io.gavel.trading.DialectClient.ok;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -53,6 +60,10 @@ class ParametersTest extends TwoTradersOnASandbox
         GET /sapi/v1/asset/tradeFee recvWindow=9000 symbol
         GET /sapi/v1/asset/assetDetail recvWindow=9000 asset
         GET /sapi/v1/capital/config/getall recvWindow=9000 recvWindow
+        GET /sapi/v1/asset/assetDividend recvWindow=9000 startTime endTime limit
+        GET /sapi/v1/capital/deposit/hisrec limit=9 includeSource coin status startTime endTime offset limit txId
+        GET /sapi/v1/capital/withdraw/history limit=9 coin withdrawOrderId status offset limit idList startTime endTime
+        GET /sapi/v1/fiat/orders transactionType=0 transactionType beginTime endTime page rows
         GET exchangeInfo recvWindow=9000 symbol symbols permissions showPermissionSets symbolStatus
         GET depth symbol=AAPLUSD symbol limit symbolStatus
         GET trades symbol=AAPLUSD symbol limit
@@ -79,6 +90,80 @@ class ParametersTest extends TwoTradersOnASandbox
         DELETE orders/ID
         DELETE orders
         DELETE positions cancel_orders""";
+    /** Method, path, and values that Binance takes. Those behind the bar are refused by their name. */
+    private static final String VALUES = """
+        POST order icebergQty=0 icebergQty=1 newOrderRespType=ACK selfTradePreventionMode=DECREMENT recvWindow=6000.346
+        POST order | strategyId=1 strategyType=1000000 pegPriceType=PRIMARY_PEG selfTradePreventionMode=TRANSFER
+        POST order/test computeCommissionRates=True | pegOffsetValue=1 pegOffsetType=PRICE_LEVEL
+        POST order/cancelReplace orderRateLimitExceededMode=DO_NOTHING orderRateLimitExceededMode=CANCEL_ONLY
+        POST order/cancelReplace cancelNewClientOrderId=c | cancelRestrictions=ONLY_NEW
+        POST order/oco limitIcebergQty=0 stopLimitTimeInForce=GTC | stopIcebergQty=0.5 stopLimitTimeInForce=FOK
+        POST order/oco newOrderRespType=RESULT | trailingDelta=100 limitStrategyId=1 stopStrategyType=1000000
+        POST orderList/oco aboveTimeInForce=GTC belowIcebergQty=0 | aboveIcebergQty=0.5 belowTrailingDelta=100
+        DELETE order newClientOrderId=c | cancelRestrictions=ONLY_PARTIALLY_FILLED
+        GET allOrders limit=1000 startTime=1700000000000000 orderId=0
+        GET account omitZeroBalances=True
+        GET exchangeInfo permissions=SPOT showPermissionSets=False symbolStatus=HALT
+        GET depth limit=5000 symbolStatus=TRADING | symbolStatus=HALT
+        GET klines timeZone=00:00 timeZone=-1:00 timeZone=05:45 timeZone=8 | timeZone=15
+        GET ticker/24hr type=MINI symbolStatus=TRADING | symbolStatus=BREAK
+        GET ticker/price symbolStatus=TRADING | symbolStatus=HALT
+        GET ticker/bookTicker symbolStatus=TRADING | symbolStatus=HALT
+        GET /sapi/v1/asset/assetDividend asset=USD limit=500
+        GET /sapi/v1/capital/deposit/hisrec includeSource=true status=1
+        GET /sapi/v1/capital/withdraw/history idList=1,2 offset=0""";
+
+    @Test
+    void shouldTakeOrClearlyRefuseWhatBinanceTakes()
+    {
+        lastPrice("100");
+        await().until(() -> client.binance("GET", "ticker/price", "symbol=AAPLUSD").status(), status -> status == 200);
+        for (final String line : VALUES.split("\n"))
+        {
+            final String[] words = line.split(" ", 3);
+            final String query = BINANCE.lines().filter(each -> each.startsWith(words[0] + " " + words[1] + " "))
+                .findFirst().orElseThrow().split(" ")[2];
+            final List<String> taken = List.of(words[2].replaceFirst("\\|.*", "").split(" "));
+            for (final String value : words[2].replace("| ", "").split(" "))
+            {
+                ok(client.binance("POST", "order", ORDER + "&newClientOrderId=x"));
+                final Answer answer = client.binance(words[0], words[1], query + "&" + value);
+                assertEquals(taken.contains(value) ? 200 : 400, answer.status(), () -> value + ": " + answer);
+                assertTrue(taken.contains(value) || answer.text("msg").contains(value.split("=")[0]), answer::toString);
+            }
+        }
+        assertEquals(0, ok(client.binance("GET", "ticker/price", "symbolStatus=HALT")).size());
+        assertEquals(2, ok(client.binance("GET", "ticker/price", "symbolStatus=TRADING")).size());
+        assertRefused(400, -1130, client.binance("GET", "klines", "symbol=AAPLUSD&interval=1d&timeZone=8"));
+    }
+
+    @Test
+    void shouldRefuseToAnswerInMicroseconds() throws IOException, InterruptedException
+    {
+        assertEquals(400, HttpClient.newHttpClient().send(
+            HttpRequest.newBuilder(URI.create(venue.url() + "/api/v3/time")).header("X-MBX-TIME-UNIT", "MICROSECOND")
+            .build(), HttpResponse.BodyHandlers.discarding()).statusCode());
+        try (TextSocket socket = new TextSocket(venue.url() + "/ws?timeUnit=microsecond", "{}"))
+        {
+            assertEquals(1008, socket.closed().orTimeout(30, TimeUnit.SECONDS).join());
+        }
+    }
+
+    @Test
+    void shouldTakeEmptyFieldsOfAlpacaAndGiveAllActivitiesOfADate()
+    {
+        ok(client.alpaca("POST", "orders", "{'symbol':'AAPL','side':'buy','type':'limit','time_in_force':'gtc'," +
+            "'qty':60,'limit_price':100,'stop_price':'','legs':[],'order_class':'','notional':null}"));
+        for (int i = 0; i < 60; i++)
+        {
+            otherSide(Side.SELL, 1, "100");
+        }
+        final String path = "account/activities?activity_types=FILL,FEE";
+        final JsonNode page = ok(client.alpaca("GET", path, ""));
+
+        assertEquals(100, page.size());
+        assertEquals(120, ok(client.alpaca("GET", path + "&date=" + page.findValue("date").asText(), "")).size());
+    }
 
     @Test
     void shouldPassOverNoParameterOfBinance()
@@ -114,13 +199,13 @@ class ParametersTest extends TwoTradersOnASandbox
             "advanced_instructions commission unheard_of").split(" "))
         {
             final String rest = ("," + order).replaceFirst(",'" + name + "':[^,]*", "");
-            assertEquals(422, client.alpaca("POST", "orders", "{'" + name + "':'~ ~'" + rest + "}").status(), name);
+            assertEquals(422, client.alpaca("POST", "orders", "{'" + name + "':'~\\t'" + rest + "}").status(), name);
         }
         for (final String name : ("qty notional time_in_force stop_price trail client_order_id " +
             "advanced_instructions unheard_of").split(" "))
         {
             assertEquals(422,
-                client.alpaca("PATCH", "orders/" + id, "{'limit_price':8,'" + name + "':'~ ~'}").status(), name);
+                client.alpaca("PATCH", "orders/" + id, "{'limit_price':8,'" + name + "':'~\\t'}").status(), name);
         }
         assertEquals(422, client.alpaca("POST", "orders?stop_price=1", "{" + order + "}").status());
         assertEquals(422, client.alpaca("DELETE", "positions/AAPL", "{'qty':1}").status());

@@ -66,7 +66,9 @@ final class Activities
         this.dayEnd = dayEnd;
         isAscending = "asc".equals(url.choice("direction", "desc", "asc"));
         direction = isAscending ? LOG_ORDER : LOG_ORDER.reversed();
-        pageSize = url.count("page_size", PAGE_MAX, PAGE_MAX);
+        // Alpaca gives a date's activities all at once.
+        final int pageMax = url.has("date") ? Integer.MAX_VALUE : PAGE_MAX;
+        pageSize = url.count("page_size", pageMax, pageMax);
         ApiException.check(!url.has("date") || !url.has("after") && !url.has("until"), "give date, or after and until");
         final List<String> named = url.list("activity_types");
         final String category = url.choice("category", "all", "trade_activity", "non_trade_activity");

@@ -153,7 +153,8 @@ public final class AlpacaDialect implements Dialect
     {
         requests.answer(context,
             service.trading().turns().take(key.participantId(), HandlerType.GET != context.method(),
-                () -> Caller.of(service, key).thenCompose(caller -> endpoint.call(caller, parameters))));
+                () -> Caller.of(service, key).thenCompose(caller -> endpoint.call(caller, parameters)
+                .thenCompose(answer -> LongIds.restore(caller, answer)))));
     }
 
     private Key admit(final Context context, final KeyRights needed)

@@ -68,7 +68,7 @@ final class Orders
         body.flag("extended_hours");
         body.choice("position_intent", Side.BUY == request.side ? "buy_to_open" : "sell_to_close");
         body.refuseOthers();
-        return submit(caller, request);
+        return LongIds.keep(caller, body.text(LongIds.FIELD)).thenCompose(kept -> submit(caller, request));
     }
 
     /** Answers a new order as it was accepted, and one that is sent again as it stands. */
@@ -105,12 +105,16 @@ final class Orders
     static CompletableFuture<ObjectNode> getByClientId(final Caller caller, final Parameters url)
     {
         final String clientOrderId = clientOrderId(url.require("client_order_id"));
-        return caller.read(history -> history.json(history.orderOfClient(clientOrderId), true));
+        return caller.read(history -> history.json(history.orderOfClient(clientOrderId), true))
+            // A gateway that has not placed the order may know only the alias.
+            .thenApply(order -> clientOrderId.equals(order.get(LongIds.FIELD).asText()) ?
+                order.put(LongIds.FIELD, url.text(LongIds.FIELD)) : order);
     }
 
     static CompletableFuture<ObjectNode> replace(final Caller caller, final String id, final Parameters body)
     {
-        return replace(caller, id, body, REPLACE_TRIES);
+        return LongIds.keep(caller, body.text(LongIds.FIELD))
+            .thenCompose(kept -> replace(caller, id, body, REPLACE_TRIES));
     }
 
     /** Each replace renames the venue's order. So one that names it as it was read fails where another came first. */
@@ -248,9 +252,6 @@ final class Orders
 
     private static String clientOrderId(final Parameters parameters)
     {
-        final String id = parameters.text("client_order_id");
-        check(id.matches("[!-~]{1,36}"),
-            "client_order_id: expected at most 36 printable ASCII characters without spaces");
-        return id;
+        return LongIds.clOrdId(parameters.text(LongIds.FIELD));
     }
 }

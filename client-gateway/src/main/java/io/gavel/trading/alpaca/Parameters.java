@@ -72,8 +72,13 @@ final class Parameters
     /** Refuses the fields that nobody has read: an instruction that is passed over silently could cost money. */
     void refuseOthers()
     {
-        fields.fieldNames().forEachRemaining(name -> check(asked.contains(name) || !fields.hasNonNull(name),
+        fields.fieldNames().forEachRemaining(name -> check(asked.contains(name) || asksNothing(fields.get(name)),
             name + " is not supported in this request: leave it out"));
+    }
+
+    private static boolean asksNothing(final JsonNode value)
+    {
+        return value.isArray() ? value.isEmpty() : value.isNull() || "".equals(value.textValue());
     }
 
     boolean has(final String name)

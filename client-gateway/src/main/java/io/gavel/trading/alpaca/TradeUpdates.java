@@ -15,6 +15,7 @@ import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.TradingService;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -88,11 +89,13 @@ final class TradeUpdates implements AccountListener
     {
         final List<Execution> executions = updates.stream()
             .filter(Execution.class::isInstance).map(Execution.class::cast).filter(caller::sees).toList();
-        sent = orFail(sent.thenCompose(before -> load(executions)).thenRun(() ->
+        sent = orFail(sent.thenCompose(before -> load(executions)).thenCompose(loaded ->
         {
-            executions.forEach(this::tell);
+            final List<ObjectNode> messages = new ArrayList<>();
+            executions.forEach(each -> translate(each, messages));
             groups.values().removeIf(group -> groups.size() > CACHED_GROUPS_MAX || group.open().isEmpty());
-        }));
+            return LongIds.restore(caller, messages);
+        }).thenAccept(messages -> messages.forEach(data -> send("stream", STREAM, data))));
     }
 
     @Override
@@ -173,7 +176,7 @@ final class TradeUpdates implements AccountListener
             .thenAccept(groups::putAll);
     }
 
-    private void tell(final Execution execution)
+    private void translate(final Execution execution, final List<ObjectNode> messages)
     {
         final ExecutionReport report = execution.report();
         final OrderGroup group = groups.get(OrderGroup.rootOf(execution.order()));
@@ -187,7 +190,7 @@ final class TradeUpdates implements AccountListener
                 data.put("price", decimal(report.lastPx())).put("qty", decimal(report.lastQty()))
                     .put("position_qty", decimal(execution.baseBalance()));
             }
-            send("stream", STREAM, data.set("order", group.json(events.get(i).order(), true)));
+            messages.add(data.set("order", group.json(events.get(i).order(), true)));
         }
     }
 

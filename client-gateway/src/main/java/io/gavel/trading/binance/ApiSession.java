@@ -33,6 +33,7 @@ final class ApiSession implements Consumer<String>
     private final Endpoints endpoints;
     private final TradingService service;
     private final Requests requests;
+    private final boolean returnsLimits;
     private final AtomicReference<UserData> userData = new AtomicReference<>();
 
     ApiSession(final Peer peer, final Endpoints endpoints, final TradingService service, final Requests requests)
@@ -41,6 +42,7 @@ final class ApiSession implements Consumer<String>
         this.endpoints = endpoints;
         this.service = service;
         this.requests = requests;
+        returnsLimits = !"false".equalsIgnoreCase(peer.context().queryParam("returnRateLimits"));
         peer.onClose(this::unsubscribe);
     }
 
@@ -53,7 +55,7 @@ final class ApiSession implements Consumer<String>
             final JsonNode message = Wire.parseSigned(text);
             answer.id = Wire.id(message);
             final Parameters request = Parameters.ofJson(message.path("params"));
-            answer.hasLimits = "true".equals(request.option("returnRateLimits", "true", "false"));
+            answer.hasLimits = request.flag("returnRateLimits", returnsLimits);
             final String keyId = request.has("apiKey") ? request.text("apiKey") : null;
             final Endpoint endpoint = endpoint(message.path("method").asText().replaceFirst("^v3/", ""), answer);
             answer.isCommand = KeyRights.TRADE == endpoint.rights();
@@ -152,6 +154,7 @@ final class ApiSession implements Consumer<String>
 
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final Answer answer;
+        private volatile CompletableFuture<?> sent = completedFuture(null);
         private long accountId;
 
         UserData(final Answer answer)
@@ -174,14 +177,10 @@ final class ApiSession implements Consumer<String>
         @Override
         public void onUpdates(final List<Update> updates)
         {
-            for (final Update update : updates)
-            {
-                if (update instanceof Execution execution && accountId == execution.report().accountId())
-                {
-                    endpoints.answers.executionReport(execution, service.listings().clock().millis())
-                        .ifPresent(this::send);
-                }
-            }
+            final List<Execution> own = updates.stream().filter(Execution.class::isInstance).map(Execution.class::cast)
+                .filter(each -> accountId == each.report().accountId()).toList();
+            inTurn(endpoints.queries.answersFor(own.stream().map(Execution::report)),
+                answers -> own.forEach(each -> tell(answers, each)));
         }
 
         @Override
@@ -195,20 +194,41 @@ final class ApiSession implements Consumer<String>
         {
             if (accountId == account.accountId())
             {
-                send(TradingAnswers.accountPosition(account, service.listings().clock().millis()));
+                inTurn(completedFuture(TradingAnswers.accountPosition(account, nowMs())), this::send);
             }
         }
 
         @Override
         public boolean isReady()
         {
-            return peer.isReady();
+            return sent.isDone() && peer.isReady();
         }
 
         @Override
         public void onFailure(final Throwable failure)
         {
             peer.close(1013, "the user data stream has ended: " + Errors.of(failure).code());
+        }
+
+        private void tell(final TradingAnswers answers, final Execution execution)
+        {
+            answers.executionReport(execution, nowMs()).ifPresent(event ->
+            {
+                send(event);
+                answers.listStatus(execution.report(), nowMs()).ifPresent(this::send);
+            });
+        }
+
+        /** Keeps the events in order, although some wait for the ids of an OCO's legs. */
+        private synchronized <T> void inTurn(final CompletableFuture<T> needed, final Consumer<T> sender)
+        {
+            sent = sent.thenCompose(before -> needed).thenAccept(sender)
+                .whenComplete((done, failure) -> Optional.ofNullable(failure).ifPresent(this::onFailure));
+        }
+
+        private long nowMs()
+        {
+            return service.listings().clock().millis();
         }
 
         private void send(final Object event)

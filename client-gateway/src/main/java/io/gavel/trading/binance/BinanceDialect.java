@@ -107,13 +107,13 @@ public final class BinanceDialect implements Dialect
                 "Listen keys are not served: send userDataStream.subscribe.signature to /ws-api/v3.").exception();
         });
 
-        requests.webSocket(routes, "/ws-api/v3", peer -> new ApiSession(peer, endpoints, service, requests));
-        requests.webSocket(routes, "/stream", this::onCombinedStream);
+        webSocket(routes, "/ws-api/v3", peer -> new ApiSession(peer, endpoints, service, requests));
+        webSocket(routes, "/stream", this::onCombinedStream);
         // ccxt takes a stream for one of futures unless its address has "/stream" in it.
         for (final String path : List.of("/ws", "/stream/ws"))
         {
-            requests.webSocket(routes, path, peer -> streams.onConnect(peer, "", false));
-            requests.webSocket(routes, path + "/<names>",
+            webSocket(routes, path, peer -> streams.onConnect(peer, "", false));
+            webSocket(routes, path + "/<names>",
                 peer -> streams.onConnect(peer, peer.context().pathParam("names"), false));
         }
     }
@@ -131,8 +131,31 @@ public final class BinanceDialect implements Dialect
         streams.close();
     }
 
+    private void webSocket(
+        final RoutesConfig routes, final String path, final Function<Peer, Consumer<String>> onConnect)
+    {
+        requests.webSocket(routes, path, peer ->
+        {
+            if (isServedUnit(peer.context().queryParam("timeUnit")))
+            {
+                return onConnect.apply(peer);
+            }
+            peer.close(1008, "Invalid timeUnit: expected MILLISECOND.");
+            return unheard -> {};
+        });
+    }
+
+    private static boolean isServedUnit(final String timeUnit)
+    {
+        return null == timeUnit || "MILLISECOND".equalsIgnoreCase(timeUnit);
+    }
+
     private void call(final Endpoint endpoint, final Context context)
     {
+        if (!isServedUnit(context.header("X-MBX-TIME-UNIT")))
+        {
+            throw Refusal.error(-1130, "Invalid X-MBX-TIME-UNIT: expected MILLISECOND.");
+        }
         final Parameters request =
             Parameters.ofForm(context.queryString(), new String(requests.body(context), StandardCharsets.UTF_8));
         requests.answer(context, endpoints.call(endpoint, request, context.header(keyHeader()),

@@ -38,16 +38,15 @@ final class Endpoints
     private static final long WINDOW_MS_DEFAULT = 5_000;
     private static final long WINDOW_MS_MAX = 60_000;
     private static final long AHEAD_MS_MAX = 1_000;
-    // A timestamp from here on counts microseconds.
-    private static final long MICROSECONDS_MIN = 100_000_000_000_000L;
 
     final Weights weights;
     /** By their names in the WebSocket API. */
     final Map<String, Endpoint> byMethod = new LinkedHashMap<>();
     /** By their whole paths. The WebSocket API does not have them. */
     final List<Endpoint> ofWallet;
-    final TradingAnswers answers;
+    final OrderQueries queries;
 
+    private final TradingAnswers answers;
     private final Trading trading;
     private final Listings listings;
     private final Requests requests;
@@ -67,7 +66,7 @@ final class Endpoints
         this.symbols = symbols;
         answers = new TradingAnswers(symbols);
         weights = new Weights(requests.requestsPerSecond());
-        final OrderQueries queries = new OrderQueries(service.lookups(), listings, symbols);
+        queries = new OrderQueries(service.lookups(), listings, symbols);
         final Wallet wallet = new Wallet(service, symbols);
         final Payments payments = new Payments(service.funding(), service.lookups());
         final Orders orders = new Orders(trading, service.lookups(), symbols, queries, wallet);
@@ -110,6 +109,7 @@ final class Endpoints
             new Endpoint(GET, "/sapi/v1/system/status", any -> 1, null, (key, request) -> wallet.status()),
             new Endpoint(GET, "/sapi/v1/asset/tradeFee", any -> 1, KeyRights.READ, wallet::tradeFees),
             new Endpoint(GET, "/sapi/v1/asset/assetDetail", any -> 1, KeyRights.READ, wallet::assetDetails),
+            new Endpoint(GET, "/sapi/v1/asset/assetDividend", any -> 10, KeyRights.READ, queries::dividends),
             new Endpoint(GET, "/sapi/v1/capital/config/getall", any -> 10, KeyRights.READ, wallet::coins),
             new Endpoint(GET, "/sapi/v1/capital/deposit/hisrec", any -> 10, KeyRights.READ, payments::deposits),
             new Endpoint(GET, "/sapi/v1/capital/withdraw/history", any -> 10, KeyRights.READ, payments::withdrawals),
@@ -175,8 +175,7 @@ final class Endpoints
             throw new Refusal(401, -2014, "API-key format invalid.").exception();
         }
         final String signature = request.text("signature");
-        final long timestamp = request.number("timestamp", 0, Long.MAX_VALUE);
-        final long timeMs = timestamp < MICROSECONDS_MIN ? timestamp : timestamp / 1_000;
+        final long timeMs = request.timeMs("timestamp");
         final long windowMs = request.has("recvWindow") ? windowMs(request.decimal("recvWindow")) : WINDOW_MS_DEFAULT;
         final long ageMs = trading.clock().millis() - timeMs;
         if (ageMs > windowMs || ageMs < -AHEAD_MS_MAX)
@@ -214,9 +213,8 @@ final class Endpoints
     private CompletableFuture<?> exchangeInfo(final Parameters request)
     {
         final boolean isSpot = !request.has("permissions") || request.text("permissions").contains("SPOT");
-        final boolean showsSets = "true".equals(request.option("showPermissionSets", "true", "false"));
-        final String status =
-            request.has("symbolStatus") ? request.choice("symbolStatus", -1122, "TRADING", "HALT", "BREAK") : null;
+        final boolean showsSets = request.flag("showPermissionSets", true);
+        final String status = Symbols.wantedStatus(request);
         return listings.tradingStates().thenApply(states ->
         {
             final boolean isAll = !request.has("symbol") && !request.has("symbols");

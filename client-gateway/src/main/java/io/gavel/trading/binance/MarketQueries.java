@@ -44,7 +44,8 @@ final class MarketQueries
 
     CompletableFuture<?> depth(final Parameters request)
     {
-        return get("orderBook/L2", symbols.of(request), "depth=" + request.limit(100))
+        return symbols.withStatus(request, List.of(symbols.of(request)))
+            .thenCompose(one -> get("orderBook/L2", one.get(0), "depth=" + request.limit(100)))
             .thenApply(book -> MarketAnswers.depth(fresh(book), rows(book.get("bids")), rows(book.get("asks"))));
     }
 
@@ -72,7 +73,10 @@ final class MarketQueries
         final Listing instrument = symbols.of(request);
         final Kline.Interval interval = Kline.Interval.of(request.text("interval"));
         final int limit = request.limit(500);
-        request.option("timeZone", "0");
+        if (0 != request.secondsFromUtc("timeZone") % interval.seconds())
+        {
+            throw Refusal.error(-1130, "Invalid timeZone: expected 0, or a whole number of intervals from UTC.");
+        }
         final long to = interval.endOf(request.endTimeMs() / 1_000);
         if (!request.has("startTime"))
         {
@@ -128,14 +132,20 @@ final class MarketQueries
     /** One ticker where the request names a {@code symbol}, else a list. */
     CompletableFuture<?> tickers(final Parameters request, final BiFunction<String, JsonNode, Object> translation)
     {
-        final Map<String, String> names =
-            symbols.selected(request).stream().collect(Collectors.toMap(Listing::symbol, symbols::name));
+        return symbols.withStatus(request, symbols.selected(request))
+            .thenCompose(wanted -> wanted.isEmpty() ? completedFuture(List.of()) : tickers(wanted, translation))
+            .thenApply(tickers -> request.has("symbol") ? tickers.get(0) : tickers);
+    }
+
+    private CompletableFuture<List<Object>> tickers(
+        final List<Listing> wanted, final BiFunction<String, JsonNode, Object> translation)
+    {
+        final Map<String, String> names = wanted.stream().collect(Collectors.toMap(Listing::symbol, symbols::name));
         final String only = names.size() > 100 ? "" : "&symbols=" + encoded(String.join(",", names.keySet()));
         final Function<JsonNode, String> name = quote -> names.get(quote.get("symbol").asText());
         return pages("/v1/quotes?statistics=1" + only + "&cursor=", "", "quotes",
             quote -> null != name.apply(quote), names.size())
-            .thenApply(quotes -> quotes.map(quote -> translation.apply(name.apply(quote), fresh(quote))).toList())
-            .thenApply(tickers -> request.has("symbol") ? tickers.get(0) : tickers);
+            .thenApply(quotes -> quotes.map(quote -> translation.apply(name.apply(quote), fresh(quote))).toList());
     }
 
     /** Binance's answers cannot say that they are out of date. */

@@ -28,6 +28,8 @@ final class OrderForm
     /** ACK, RESULT or FULL. */
     final String responseType;
     final Listing instrument;
+    /** Known once an OCO is read. */
+    LegIds legIds;
 
     private final OrderRequest order = new OrderRequest().following(Convention.values());
     private final Parameters request;
@@ -89,7 +91,7 @@ final class OrderForm
         if (type.contains("LIMIT"))
         {
             order.price = price("price");
-            order.displayQty = request.has("icebergQty") ? quantity("icebergQty") : null;
+            order.displayQty = isIceberg("icebergQty") ? quantity("icebergQty") : null;
         }
         if (type.endsWith("LIMIT"))
         {
@@ -116,7 +118,8 @@ final class OrderForm
     OrderRequest pair()
     {
         pair("price", "stopPrice", request.has("stopLimitPrice") ? "stopLimitPrice" : null, "stopLimitTimeInForce");
-        return named("listClientOrderId", "limitClientOrderId", "stopClientOrderId");
+        refuseIcebergs("limitIcebergQty", "stopIcebergQty");
+        return withLegs("limitClientOrderId", "stopClientOrderId");
     }
 
     /** One cancels the other, by the names of {@code orderList/oco}. */
@@ -125,9 +128,11 @@ final class OrderForm
         final String limit = Side.SELL == order.side ? "above" : "below";
         final String stop = Side.SELL == order.side ? "below" : "above";
         request.choice(limit + "Type", -1116, "LIMIT_MAKER");
+        request.option(limit + "TimeInForce", "GTC");
         final boolean hasLimit = request.choice(stop + "Type", -1116, "STOP_LOSS", "STOP_LOSS_LIMIT").endsWith("LIMIT");
         pair(limit + "Price", stop + "StopPrice", hasLimit ? stop + "Price" : null, stop + "TimeInForce");
-        return named("listClientOrderId", limit + "ClientOrderId", stop + "ClientOrderId");
+        refuseIcebergs("aboveIcebergQty", "belowIcebergQty");
+        return withLegs(limit + "ClientOrderId", stop + "ClientOrderId");
     }
 
     private void pair(final String price, final String stopPrice, final String stopLimitPrice, final String timeInForce)
@@ -140,14 +145,40 @@ final class OrderForm
         order.stopLimitPrice = null == stopLimitPrice ? null : price(stopLimitPrice);
     }
 
+    private void refuseIcebergs(final String... names)
+    {
+        for (final String name : names)
+        {
+            if (isIceberg(name))
+            {
+                throw Refusal.error(-1104, "A leg of an OCO can't be an iceberg: leave out " + name + ".");
+            }
+        }
+    }
+
+    private OrderRequest withLegs(final String limitName, final String stopName)
+    {
+        named("listClientOrderId", limitName, stopName);
+        legIds = new LegIds(legId(limitName), legId(stopName));
+        return order;
+    }
+
+    private String legId(final String name)
+    {
+        return request.has(name) ? request.clientId(name) : order.clOrdId;
+    }
+
+    /** Both 0 and the whole quantity hide nothing. */
+    private boolean isIceberg(final String name)
+    {
+        return request.has(name) && 0 != request.decimal(name).signum() &&
+            0 != request.decimal(name).compareTo(order.orderQty);
+    }
+
     /** An order without an id is named after its signed text, so that a replay at another gateway places nothing. */
     private OrderRequest named(final String... names)
     {
-        final List<String> ids = Stream.of(names).filter(request::has).map(request::clientId).distinct().toList();
-        if (ids.size() > 1)
-        {
-            throw Refusal.error(-1106, "A list has one client id for all: send one of " + List.of(names) + ".");
-        }
+        final List<String> ids = Stream.of(names).filter(request::has).map(request::clientId).toList();
         order.clOrdId = !ids.isEmpty() ? ids.get(0) : request.derivedId(key.keyId());
         request.requireAllRead();
         return order;

@@ -21,9 +21,10 @@ record OrderIds(long orderId, String clOrdId)
         return Wire.foldOrderId(request.number(name, 1, Long.MAX_VALUE));
     }
 
-    OrderRecord check(final OrderRecord order)
+    /** For a request with both ids. */
+    OrderRecord check(final OrderRecord order, final LegIds legIds)
     {
-        if (0 != orderId && null != clOrdId && !clOrdId.equals(order.last().clOrdId()))
+        if (!clOrdId.equals(order.last().clOrdId()) && !legIds.has(clOrdId))
         {
             throw Refusal.error(-2039, "Client order ID is not correct for this order ID.");
         }

@@ -2,10 +2,13 @@ package io.gavel.trading.binance;
 
 import io.gavel.client.ExecutionReport;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.GivenIds;
+import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsQuery.Cursor;
@@ -15,8 +18,10 @@ import io.gavel.trading.service.Listings;
 import io.gavel.trading.service.Lookups;
 import io.gavel.venue.Listing;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +33,16 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Binance's questions about orders and trades. All are about the key's main account. */
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Binance's questions about orders, trades and dividends. All are about the key's main account. */
 final class OrderQueries
 {
     private static final int PAGE_ENDS_MAX = 10_000;
+    private static final int DIVIDENDS_DEFAULT = 20;
+    private static final int MOVEMENTS_MAX = 100_000;
+    private static final Comparator<OrderRecord> OPEN_OR_NEWER =
+        Comparator.comparing(OrderRecord::isOpen).thenComparingLong(order -> order.last().eventSeq());
 
     private final Lookups lookups;
     private final Listings listings;
@@ -63,27 +74,63 @@ final class OrderQueries
 
     CompletableFuture<?> order(final Key key, final Parameters request)
     {
-        return find(key, symbols.of(request), OrderIds.of(request, "orderId", "origClientOrderId"))
-            .thenApply(order -> answers.order(order.orElseThrow(OrderQueries::doesNotExist)));
+        final OrderIds ids = OrderIds.of(request, "orderId", "origClientOrderId");
+        return find(key, symbols.of(request), ids)
+            .thenCompose(order -> asNamed(key, order.orElseThrow(OrderQueries::doesNotExist), ids));
+    }
+
+    /** An OCO is shown as the leg that the request names, or else as the leg that is in force. */
+    CompletableFuture<Map<String, Object>> asNamed(final Key key, final OrderRecord order, final OrderIds ids)
+    {
+        return answersFor(order).thenCompose(named ->
+        {
+            final LegIds legIds = named.legIds(order.last());
+            if (!legIds.has(ids.clOrdId()) || legIds.inForce(order.last()).equals(ids.clOrdId()))
+            {
+                return completedFuture(named.order(order));
+            }
+            return firstOfList(key, order)
+                .thenApply(first -> named.legs(first, order).get(legIds.stop().equals(ids.clOrdId()) ? 0 : 1));
+        });
     }
 
     CompletableFuture<?> list(final Key key, final Parameters request)
     {
         return find(key, null, OrderIds.of(request, "orderListId", "origClientOrderId"))
             .thenApply(order -> order.orElseThrow(OrderQueries::doesNotExist))
-            .thenCompose(order -> firstOfList(key, order).thenApply(first -> answers.orderList(first, order)));
+            .thenCompose(order -> firstOfList(key, order)
+                .thenCombine(answersFor(order), (first, named) -> named.orderList(first, order)));
     }
 
     CompletableFuture<?> openOrders(final Key key, final Parameters request)
     {
-        return open(key, request).thenApply(orders -> orders.stream().map(answers::order).toList());
+        return open(key, request).thenCompose(orders -> each(orders, TradingAnswers::order));
     }
 
     CompletableFuture<?> openLists(final Key key, final Parameters request)
     {
-        return open(key, request).thenApply(orders -> orders.stream()
-            .filter(order -> OrdType.ONE_CANCELS_OTHER == order.last().ordType())
-            .map(order -> answers.orderList(order.last(), order)).toList());
+        return open(key, request).thenCompose(orders -> each(
+            orders.stream().filter(order -> OrdType.ONE_CANCELS_OTHER == order.last().ordType()).toList(),
+            (named, order) -> named.orderList(order.last(), order)));
+    }
+
+    /** Answers that know the ids of these orders' legs. */
+    CompletableFuture<TradingAnswers> answersFor(final Stream<ExecutionReport> reports)
+    {
+        return lookups.givenIds().of(reports.filter(LegIds::mayBelongTo).map(LegIds::key).toList())
+            .thenApply(entries -> new TradingAnswers(symbols, entries));
+    }
+
+    CompletableFuture<TradingAnswers> answersFor(final OrderRecord order)
+    {
+        return answersFor(Stream.of(order.last()));
+    }
+
+    CompletableFuture<List<Object>> each(
+        final List<OrderRecord> orders, final BiFunction<TradingAnswers, OrderRecord, Object> form)
+    {
+        return answersFor(orders.stream().map(OrderRecord::last))
+            .thenApply(named -> orders.stream().map(order -> form.apply(named, order)).toList());
     }
 
     private CompletableFuture<List<OrderRecord>> open(final Key key, final Parameters request)
@@ -115,8 +162,8 @@ final class OrderQueries
                 pageEnds.put(new NextId(key.participantId(), instrumentId, highest + 1), lastId);
                 pageEnds.put(new NextId(key.participantId(), instrumentId, Wire.foldOrderId(lastId) + 1), lastId);
             }
-            return page.stream().map(answers::order).toList();
-        });
+            return page;
+        }).thenCompose(page -> each(page, TradingAnswers::order));
     }
 
     /**
@@ -147,6 +194,32 @@ final class OrderQueries
                 .map(Execution::report).filter(made -> ExecType.TRADE == made.execType())
                 .flatMap(made -> records.standing(made).map(now -> Map.entry(made, now)).stream()))
             .stream().map(trade -> answers.trade(trade.getKey(), trade.getValue())).toList());
+    }
+
+    /** Newest first. The asset is the one that was paid. */
+    CompletableFuture<?> dividends(final Key key, final Parameters request)
+    {
+        final String asset = request.has("asset") ? request.text("asset") : null;
+        final int limit = request.limit(DIVIDENDS_DEFAULT);
+        return read(key, null, (records, query) ->
+        {
+            final List<Object> found = new ArrayList<>();
+            final Iterator<Movement> all = rows(during(request, query, false), limit, records::movements).iterator();
+            for (int count = 0; found.size() < limit && all.hasNext(); count++)
+            {
+                if (count == MOVEMENTS_MAX)
+                {
+                    throw Refusal.error(-1127, "The history is too long: give a later startTime.");
+                }
+                final Movement each = all.next();
+                if (CorporateActionType.CASH_DIVIDEND == each.corporateAction() && each.amount().signum() > 0 &&
+                    (null == asset || asset.equals(each.asset().symbol())))
+                {
+                    found.add(TradingAnswers.dividend(each));
+                }
+            }
+            return Wire.object("rows", found, "total", found.size());
+        });
     }
 
     private static RecordsQuery during(final Parameters request, final RecordsQuery query, final boolean isForward)
@@ -189,13 +262,39 @@ final class OrderQueries
     /** An order that was accepted: Binance keeps no others. A null instrument is any. */
     CompletableFuture<Optional<OrderRecord>> find(final Key key, final Listing instrument, final OrderIds ids)
     {
+        final GivenIds.Key own = new GivenIds.Key(key.participantId(), ids.clOrdId(), ids.orderId());
+        return newest(key, instrument, List.of(own)).thenCompose(found ->
+        {
+            if (0 == ids.orderId())
+            {
+                return found.filter(OrderRecord::isOpen).isPresent() ? completedFuture(found) :
+                    withLeg(key, instrument, ids.clOrdId())
+                    .thenApply(list -> Stream.concat(found.stream(), list.stream()).max(OPEN_OR_NEWER));
+            }
+            return found.isEmpty() || null == ids.clOrdId() ? completedFuture(found) : answersFor(found.get())
+                .thenApply(named -> found.map(each -> ids.check(each, named.legIds(each.last()))));
+        });
+    }
+
+    private CompletableFuture<Optional<OrderRecord>> withLeg(final Key key, final Listing instrument, final String id)
+    {
+        return lookups.givenIds().withLeg(key.participantId(), id)
+            .thenCompose(entries -> entries.isEmpty() ? completedFuture(Optional.<OrderRecord>empty()) :
+                newest(key, instrument, entries.stream().map(GivenIds.Entry::key).toList()))
+            // An entry may be of a try that placed nothing.
+            .thenCompose(found -> answersFor(found.stream().map(OrderRecord::last))
+                .thenApply(named -> found.filter(order -> named.legIds(order.last()).has(id))));
+    }
+
+    private CompletableFuture<Optional<OrderRecord>> newest(
+        final Key key, final Listing instrument, final List<GivenIds.Key> candidates)
+    {
         final int participantId = key.participantId();
         return lookups.mainAccountId(participantId).thenCompose(accountId -> lookups.read(participantId, records ->
-            (0 == ids.orderId() ?
-            records.order(participantId, ids.clOrdId()) : records.order(participantId, ids.orderId()))
+            candidates.stream().flatMap(each -> each.orderIn(records).stream())
             .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&
             (null == instrument || instrument.symbol().equals(order.last().symbol())))
-            .map(ids::check)));
+            .max(OPEN_OR_NEWER)));
     }
 
     CompletableFuture<ExecutionReport> firstOfList(final Key key, final OrderRecord order)

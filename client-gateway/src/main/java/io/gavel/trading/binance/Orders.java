@@ -2,8 +2,10 @@ package io.gavel.trading.binance;
 
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.OrdStatus;
+import io.gavel.trading.http.Errors;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.OrderId;
@@ -11,12 +13,14 @@ import io.gavel.trading.service.OrderRequest;
 import io.gavel.trading.service.Trading;
 import io.gavel.venue.Listing;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.with;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Binance's commands about orders, put to the trading service. All are about the key's main account. */
 final class Orders
@@ -63,7 +67,7 @@ final class Orders
 
     CompletableFuture<?> test(final Key key, final Parameters request)
     {
-        final boolean wantsRates = "true".equals(request.option("computeCommissionRates", "false", "true"));
+        final boolean wantsRates = request.flag("computeCommissionRates", false);
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         trading.check(form.single());
         return wantsRates ? wallet.commissionOfOrder(key, form.instrument) : completedFuture(object());
@@ -73,16 +77,58 @@ final class Orders
     {
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         final OrderRequest order = request.has("aboveType") ? form.aboveAndBelow() : form.pair();
-        return trading.placeAndFollow(key.participantId(), order).thenApply(outcome ->
-            answers.orderList(outcome.get(0).report(), outcome.get(outcome.size() - 1).order()));
+        final boolean hasOneId = form.legIds.equals(new LegIds(order.clOrdId, order.clOrdId));
+        return (hasOneId ? trading.placeAndFollow(key.participantId(), order) : placeWithLegs(key, order, form.legIds))
+            .thenCompose(outcome ->
+            {
+                final OrderRecord last = outcome.get(outcome.size() - 1).order();
+                return queries.answersFor(last).thenApply(named -> named.orderList(outcome.get(0).report(), last));
+            });
+    }
+
+    /**
+     * Keeps the legs' ids twice. Before the order is sent, so that its first report has them, also after a crash. And
+     * then under its orderId, as a later list may have the same client id.
+     */
+    private CompletableFuture<List<Execution>> placeWithLegs(final Key key, final OrderRequest order, final LegIds legs)
+    {
+        final GivenIds.Key unplaced = new GivenIds.Key(key.participantId(), order.clOrdId, 0);
+        return CompletableFuture.allOf(isOpenWith(key, order, legs.limit()), isOpenWith(key, order, legs.stop()))
+            .thenCombine(isOpenWith(key, order, order.clOrdId), (areFree, isOpen) -> isOpen)
+            .thenCompose(isOpen -> isOpen ? trading.placeAndFollow(key.participantId(), order) :
+                lookups.keep(legs.entry(unplaced)).thenCompose(kept -> placeOrForget(order, unplaced)))
+            .thenCompose(outcome ->
+                lookups.keep(legs.entry(LegIds.key(outcome.get(0).report()))).thenApply(kept -> outcome));
+    }
+
+    private CompletableFuture<List<Execution>> placeOrForget(final OrderRequest order, final GivenIds.Key unplaced)
+    {
+        return trading.placeAndFollow(unplaced.participantId(), order).exceptionallyCompose(failure ->
+            Errors.leavesOpen(Errors.of(failure)) ? failedFuture(failure) :
+            lookups.givenIds().remove(unplaced).thenCompose(removed -> failedFuture(failure)));
+    }
+
+    /** Whether an earlier try of this list is open with an id. It fails where another open order has the id. */
+    private CompletableFuture<Boolean> isOpenWith(final Key key, final OrderRequest list, final String id)
+    {
+        return queries.find(key, null, new OrderIds(0, id)).thenApply(found ->
+        {
+            final boolean isOpen = found.isPresent() && found.get().isOpen();
+            if (isOpen && !list.clOrdId.equals(found.get().last().clOrdId()))
+            {
+                throw Refusal.error(-2010, "Duplicate order sent.");
+            }
+            return isOpen;
+        });
     }
 
     CompletableFuture<?> cancel(final Key key, final Parameters request)
     {
         final String cancelId = cancelId(request, "newClientOrderId");
-        return toCancel(key, request, OrderIds.of(request, "orderId", "origClientOrderId"))
-            .thenCompose(order -> cancel(key, request, order))
-            .thenApply(order -> answers.cancelled(order, cancelId));
+        final OrderIds ids = OrderIds.of(request, "orderId", "origClientOrderId");
+        return toCancel(key, request, ids).thenCompose(order -> cancel(key, request, order))
+            .thenCompose(order -> queries.asNamed(key, order, ids))
+            .thenApply(order -> TradingAnswers.cancelled(order, cancelId));
     }
 
     CompletableFuture<?> cancelList(final Key key, final Parameters request)
@@ -90,7 +136,8 @@ final class Orders
         final String cancelId = cancelId(request, "newClientOrderId");
         return toCancel(key, request, OrderIds.of(request, "orderListId", "listClientOrderId"))
             .thenCompose(order -> queries.firstOfList(key, order).thenCompose(first ->
-            cancel(key, request, order).thenApply(last -> answers.orderList(first, last, cancelId))));
+            cancel(key, request, order)
+            .thenCombine(queries.answersFor(order), (last, named) -> named.orderList(first, last, cancelId))));
     }
 
     CompletableFuture<?> cancelAll(final Key key, final Parameters request)
@@ -99,7 +146,7 @@ final class Orders
         request.requireAllRead();
         return lookups.mainAccountId(key.participantId())
             .thenCompose(accountId -> trading.cancelAll(key.participantId(), accountId, symbol, request.deadline))
-            .thenApply(orders -> orders.stream().map(order -> answers.cancelled(order, null)).toList());
+            .thenCompose(orders -> queries.each(orders, (named, order) -> named.cancelled(order, null)));
     }
 
     /** Two commands, as at Binance. Sent again after both were executed, it places no further order. */
@@ -107,6 +154,8 @@ final class Orders
     {
         final boolean stopsOnFailure =
             "STOP_ON_FAILURE".equals(request.choice("cancelReplaceMode", -1130, "STOP_ON_FAILURE", "ALLOW_FAILURE"));
+        // It is about Binance's limit on the count of unfilled orders, which the venue does not have.
+        request.option("orderRateLimitExceededMode", "DO_NOTHING", "CANCEL_ONLY");
         final OrderIds oldIds = OrderIds.of(request, "cancelOrderId", "cancelOrigClientOrderId");
         final String cancelId = cancelId(request, "cancelNewClientOrderId");
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
@@ -117,7 +166,8 @@ final class Orders
             .thenApply(old -> old.orElseThrow(Orders::unknown))
             .thenCompose(old -> isReplacedBy(old, holder.orElse(null)) ?
             completedFuture(old) : cancel(key, request, old)))
-            .thenApply(old -> answers.cancelled(old, cancelId)).handle(Step::of)
+            .thenCompose(old -> queries.asNamed(key, old, oldIds))
+            .thenApply(old -> TradingAnswers.cancelled(old, cancelId)).handle(Step::of)
             .thenCompose(cancel -> !cancel.isSuccess() && stopsOnFailure ?
             completedFuture(Step.both(cancel, Step.NOT_ATTEMPTED)) :
             place(key, order, form.responseType).handle(Step::of).thenApply(placed -> Step.both(cancel, placed)));

@@ -8,6 +8,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -25,6 +26,9 @@ final class Parameters
     private static final String SIGNATURE = "signature";
     // Nanoseconds of a later time overflow.
     private static final long TIME_MS_MAX = Long.MAX_VALUE / 1_000_000 - 1;
+    // A time from here on counts microseconds.
+    private static final long MICROSECONDS_MIN = 1_000_000_000_000_000L;
+    private static final Pattern ZONE = Pattern.compile("[+-]?(0?[0-9]|1[0-4])(:[0-5][0-9])?");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,19}");
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,20}(\\.[0-9]{1,20})?");
     private static final Pattern CLIENT_ID = Pattern.compile("[.A-Z:/a-z0-9_-]{1,36}");
@@ -131,6 +135,27 @@ final class Parameters
         return has(name) ? choice(name, -1130, words) : words[0];
     }
 
+    /** In any case of letters, as Python's clients write True. */
+    boolean flag(final String name, final boolean absent)
+    {
+        values.computeIfPresent(name, (same, value) -> value.toLowerCase(Locale.ROOT));
+        return has(name) ? "true".equals(option(name, "true", "false")) : absent;
+    }
+
+    /** How far a time zone is from UTC, east or west. */
+    int secondsFromUtc(final String name)
+    {
+        final String[] parts = ((has(name) ? matching(name, ZONE) : "0") + ":0").split(":");
+        return 3_600 * Math.abs(Integer.parseInt(parts[0])) + 60 * Integer.parseInt(parts[1]);
+    }
+
+    /** A time that is given in milliseconds or in microseconds. */
+    long timeMs(final String name)
+    {
+        final long time = number(name, 0, Long.MAX_VALUE);
+        return time < MICROSECONDS_MIN ? time : time / 1_000;
+    }
+
     BigDecimal decimal(final String name)
     {
         return new BigDecimal(matching(name, DECIMAL));
@@ -171,13 +196,18 @@ final class Parameters
 
     long startTimeMs()
     {
-        return has("startTime") ? number("startTime", 0, endTimeMs()) : 0;
+        final long startMs = has("startTime") ? timeMs("startTime") : 0;
+        if (startMs > endTimeMs())
+        {
+            throw illegal("startTime", "0 to " + endTimeMs());
+        }
+        return startMs;
     }
 
     /** Inclusive. */
     long endTimeMs()
     {
-        return Math.min(TIME_MS_MAX, has("endTime") ? number("endTime", 0, Long.MAX_VALUE) : Long.MAX_VALUE);
+        return Math.min(TIME_MS_MAX, has("endTime") ? timeMs("endTime") : Long.MAX_VALUE);
     }
 
     /** Takes parameters that change nothing. */

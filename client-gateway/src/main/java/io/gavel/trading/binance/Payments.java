@@ -68,6 +68,9 @@ final class Payments
             request.has("withdrawOrderId") ? request.clientId("withdrawOrderId") : request.derivedId(key.keyId());
         request.option("network", coin);
         request.option("walletType", "0");
+        // These are for Binance's address book, and for transfers between its users. The venue has neither.
+        request.passOver("name");
+        request.flag("transactionFeeFlag", false);
         request.requireAllRead();
         final Withdrawal gross = new Withdrawal(clientId, 0, coin, amount, address, tag);
 
@@ -132,6 +135,8 @@ final class Payments
 
     CompletableFuture<?> deposits(final Key key, final Parameters request)
     {
+        // The venue knows no deposit's source, so there is none to include.
+        request.flag("includeSource", false);
         return history(key, request, PaymentKind.DEPOSIT, matching(request, "txId", Payment::reference))
             .thenApply(all -> all.stream().map(each -> with(common(each), "insertTime", millis(each.createdNs()),
             "completeTime", PaymentStatus.CREDITED == each.status() ? millis(each.changedNs()) : null)).toList());
@@ -139,7 +144,9 @@ final class Payments
 
     CompletableFuture<?> withdrawals(final Key key, final Parameters request)
     {
-        return history(key, request, PaymentKind.WITHDRAWAL, matching(request, "withdrawOrderId", Payment::clientId))
+        final List<String> ids = request.has("idList") ? List.of(request.text("idList").split(",")) : null;
+        return history(key, request, PaymentKind.WITHDRAWAL, matching(request, "withdrawOrderId", Payment::clientId)
+            .and(each -> null == ids || ids.contains(Long.toString(each.paymentId()))))
             .thenApply(all -> all.stream().map(each -> with(common(each), "transactionFee", each.fee(),
             "withdrawOrderId", each.clientId(), "applyTime", time(each.createdNs()),
             "completeTime", PaymentStatus.COMPLETED == each.status() ? time(each.changedNs()) : null)).toList());
@@ -155,7 +162,7 @@ final class Payments
         final long rows = request.has("rows") ? request.number("rows", 1, FIAT_ROWS_MAX) : FIAT_ROWS_DEFAULT;
         final long skipped = rows * (request.has("page") ? request.number("page", 1, Integer.MAX_VALUE) - 1 : 0);
         // ccxt sends its own option along.
-        request.option("fiat", "true");
+        request.flag("fiat", true);
         // Binance's total is that of all pages.
         return new Search(key.participantId(), kind, null, beginMs, Long.MAX_VALUE,
             each -> millis(each.createdNs()) <= endMs && FIAT.contains(each.asset().symbol())).run()

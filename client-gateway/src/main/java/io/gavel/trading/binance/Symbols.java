@@ -1,5 +1,6 @@
 package io.gavel.trading.binance;
 
+import io.gavel.client.TradingState;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.trading.service.Listings;
 import io.gavel.venue.Listing;
@@ -11,8 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.binance.Wire.rows;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Binance's names of the instruments: BTC/USD is BTCUSD, and AAPL, quoted in USD, is AAPLUSD. */
 final class Symbols
@@ -84,6 +90,40 @@ final class Symbols
         }
         refresh();
         return listings.instruments().stream().sorted(Comparator.comparing(this::name)).toList();
+    }
+
+    /** Those that have the request's {@code symbolStatus}. One that is named by {@code symbol} must have it. */
+    CompletableFuture<List<Listing>> withStatus(final Parameters request, final List<Listing> selected)
+    {
+        final String wanted = wantedStatus(request);
+        return null == wanted ? completedFuture(selected) : listings.tradingStates().thenApply(states ->
+        {
+            final Set<String> fitting = Stream.concat(states.instruments().stream(), listings.delisted(states).stream())
+                .filter(state -> wanted.equals(status(state))).map(state -> state.instrument().symbol())
+                .collect(Collectors.toSet());
+            final List<Listing> found = selected.stream().filter(each -> fitting.contains(each.symbol())).toList();
+            if (found.isEmpty() && request.has("symbol"))
+            {
+                throw Refusal.error(-1220, "The symbol's status does not match the requested symbolStatus.");
+            }
+            return found;
+        });
+    }
+
+    /** Null for any. */
+    static String wantedStatus(final Parameters request)
+    {
+        return request.has("symbolStatus") ? request.choice("symbolStatus", -1122, "TRADING", "HALT", "BREAK") : null;
+    }
+
+    static String status(final TradingState state)
+    {
+        return switch (state.phase())
+        {
+            case HALTED -> "HALT";
+            case CLOSED, POST_CLOSE -> "BREAK";
+            default -> "TRADING";
+        };
     }
 
     /** Of two symbols with the same name, the one whose assets spell it keeps it, and else the older one. */

@@ -12,6 +12,8 @@ import io.gavel.schema.PostOnly;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.GivenIds;
+import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.venue.Listing;
 
@@ -20,15 +22,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.binance.Wire.millis;
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.padded;
 import static io.gavel.trading.binance.Wire.with;
 
-/** Writes instruments, orders, trades and accounts as Binance does. */
-record TradingAnswers(Symbols symbols)
+/** Writes instruments, orders, trades and accounts as Binance does. The entries are the ids of some OCOs' legs. */
+record TradingAnswers(Symbols symbols, Map<GivenIds.Key, GivenIds.Entry> entries)
 {
+    TradingAnswers(final Symbols symbols)
+    {
+        this(symbols, Map.of());
+    }
+
+    LegIds legIds(final ExecutionReport report)
+    {
+        final GivenIds.Entry entry = entries.get(LegIds.key(report));
+        return null == entry || null == entry.second() ?
+            new LegIds(report.clOrdId(), report.clOrdId()) : new LegIds(entry.first(), entry.second());
+    }
+
     Map<String, Object> symbol(final TradingState state)
     {
         final Listing listing = state.instrument();
@@ -38,12 +53,6 @@ record TradingAnswers(Symbols symbols)
         final BigDecimal lot = padded(listing.lot());
         final Object[] lots =
             {"minQty", lot, "maxQty", padded(listing.quantity(OrderForm.ORDER_LOTS_MAX)), "stepSize", lot};
-        final String status = switch (state.phase())
-        {
-            case HALTED -> "HALT";
-            case CLOSED, POST_CLOSE -> "BREAK";
-            default -> "TRADING";
-        };
         final List<Object> filters = List.of(
             object("filterType", "PRICE_FILTER", "minPrice", tick,
                 "maxPrice", padded(listing.price(OrderForm.PRICE_TICKS_MAX)), "tickSize", tick),
@@ -51,7 +60,7 @@ record TradingAnswers(Symbols symbols)
             with(object("filterType", "MARKET_LOT_SIZE"), lots),
             object("filterType", "MIN_NOTIONAL", "minNotional", padded(listing.tick().multiply(listing.lot())),
                 "applyToMarket", false, "avgPriceMins", 0));
-        return object("symbol", symbols.name(listing), "status", status,
+        return object("symbol", symbols.name(listing), "status", Symbols.status(state),
             "baseAsset", listing.base().symbol(), "baseAssetPrecision", baseDecimals,
             "quoteAsset", listing.quote().symbol(), "quotePrecision", quoteDecimals,
             "quoteAssetPrecision", quoteDecimals, "baseCommissionPrecision", baseDecimals,
@@ -84,8 +93,13 @@ record TradingAnswers(Symbols symbols)
     /** The id of the cancel is null where it has none. */
     Map<String, Object> cancelled(final OrderRecord order, final String cancelId)
     {
-        final String clOrdId = order.last().clOrdId();
-        return with(order(order), "origClientOrderId", clOrdId, "clientOrderId", null == cancelId ? clOrdId : cancelId);
+        return cancelled(order(order), cancelId);
+    }
+
+    static Map<String, Object> cancelled(final Map<String, Object> order, final String cancelId)
+    {
+        final Object id = order.get("clientOrderId");
+        return with(order, "origClientOrderId", id, "clientOrderId", null == cancelId ? id : cancelId);
     }
 
     Object orderList(final ExecutionReport first, final OrderRecord order)
@@ -96,12 +110,25 @@ record TradingAnswers(Symbols symbols)
     /** The venue's one order as a list of two with the same id. The first report has both legs' prices. */
     Object orderList(final ExecutionReport first, final OrderRecord order, final String cancelId)
     {
+        final List<Map<String, Object>> legs = legs(first, order);
+        return object("orderListId", listId(first), "contingencyType", "OCO",
+            "listStatusType", order.isOpen() ? "EXEC_STARTED" : "ALL_DONE",
+            "listOrderStatus", order.isOpen() ? "EXECUTING" : "ALL_DONE", "listClientOrderId", first.clOrdId(),
+            "transactionTime", millis(order.last().timeNs()), "symbol", symbols.name(first.instrument()),
+            "orders", legs.stream().map(leg -> with(ids(first), "clientOrderId", leg.get("clientOrderId"))).toList(),
+            "orderReports", legs.stream()
+                .map(leg -> null != cancelId || order.isWithdrawn() ? cancelled(leg, cancelId) : leg).toList());
+    }
+
+    /** The stop and the limit of an OCO. */
+    List<Map<String, Object>> legs(final ExecutionReport first, final OrderRecord order)
+    {
+        final LegIds legIds = legIds(order.last());
         final BigDecimal stopLimit = order.terms().stopLimitPrice();
-        final Map<String, Object> leg = null == cancelId ? order(order) : cancelled(order, cancelId);
-        final Map<String, Object> stop = with(new LinkedHashMap<>(leg),
+        final Map<String, Object> stop = with(order(order), "clientOrderId", legIds.stop(),
             "type", null == stopLimit ? "STOP_LOSS" : "STOP_LOSS_LIMIT",
             "price", orZero(stopLimit), "stopPrice", first.stopPrice(), "orderListId", listId(first));
-        final Map<String, Object> limit = with(leg,
+        final Map<String, Object> limit = with(order(order), "clientOrderId", legIds.limit(),
             "type", "LIMIT_MAKER", "price", first.price(), "stopPrice", "0", "orderListId", listId(first));
         // Fills are shown once, at the leg that is in force.
         final boolean isTriggered = OrdType.ONE_CANCELS_OTHER != order.last().ordType();
@@ -109,11 +136,7 @@ record TradingAnswers(Symbols symbols)
             order.isOpen() ? "NEW" : status(order.last());
         with(isTriggered ? limit : stop,
             "executedQty", "0", "cummulativeQuoteQty", "0", "status", idleStatus, "isWorking", false);
-        return object("orderListId", listId(first), "contingencyType", "OCO",
-            "listStatusType", order.isOpen() ? "EXEC_STARTED" : "ALL_DONE",
-            "listOrderStatus", order.isOpen() ? "EXECUTING" : "ALL_DONE", "listClientOrderId", first.clOrdId(),
-            "transactionTime", millis(order.last().timeNs()), "symbol", symbols.name(first.instrument()),
-            "orders", List.of(ids(first), ids(first)), "orderReports", List.of(stop, limit));
+        return List.of(stop, limit);
     }
 
     /** The trades among an order's reports, as they stand. */
@@ -162,18 +185,43 @@ record TradingAnswers(Symbols symbols)
         }
         final OrderRecord order = execution.order().standing();
         final ExecutionReport report = order.last();
+        final String clientId = legIds(report).inForce(report);
         final boolean isTrade = ExecType.TRADE == report.execType();
         final BigDecimal traded = isTrade ? report.lastQty() : BigDecimal.ZERO;
         return Optional.of(object("e", "executionReport", "E", nowMs,
-            "s", symbols.name(report.instrument()), "c", report.clOrdId(), "S", report.side(), "o", type(order),
+            "s", symbols.name(report.instrument()), "c", clientId, "S", report.side(), "o", type(order),
             "f", timeInForce(report), "q", report.orderQty(), "p", report.price(), "P", report.stopPrice(),
             "F", orZero(order.terms().displayQty()), "g", listId(report),
-            "C", "CANCELED".equals(type) ? report.clOrdId() : "", "x", type, "X", status(report), "r", "NONE",
+            "C", "CANCELED".equals(type) ? clientId : "", "x", type, "X", status(report), "r", "NONE",
             "i", Wire.foldOrderId(report.orderId()), "l", traded, "z", report.cumQty(), "L", report.lastPx(),
             "n", report.fee(), "N", isTrade ? report.instrument().quote().symbol() : null, "T", millis(report.timeNs()),
             "t", isTrade ? report.matchId() : -1, "I", report.execId(), "w", order.isOpen() && isWorking(report),
             "m", Liquidity.MAKER == report.liquidity(), "M", isTrade, "O", millis(order.placedNs()), "Z", cost(order),
             "Y", traded.multiply(report.lastPx()), "Q", orZero(order.terms().amount())));
+    }
+
+    /** The event that tells all three ids of an OCO, at its beginning and its end. None where it has only one. */
+    Optional<Object> listStatus(final ExecutionReport report, final long nowMs)
+    {
+        final boolean begins = ExecType.NEW == report.execType();
+        final LegIds legIds = legIds(report);
+        if (legIds.equals(new LegIds(report.clOrdId(), report.clOrdId())) || !begins && report.leavesQtyLots() > 0)
+        {
+            return Optional.empty();
+        }
+        final String symbol = symbols.name(report.instrument());
+        final long id = Wire.foldOrderId(report.orderId());
+        return Optional.of(object("e", "listStatus", "E", nowMs, "s", symbol, "g", id, "c", "OCO",
+            "l", begins ? "EXEC_STARTED" : "ALL_DONE", "L", begins ? "EXECUTING" : "ALL_DONE", "r", "NONE",
+            "C", report.clOrdId(), "T", millis(report.timeNs()),
+            "O", Stream.of(legIds.stop(), legIds.limit()).map(leg -> object("s", symbol, "i", id, "c", leg)).toList()));
+    }
+
+    static Object dividend(final Movement paid)
+    {
+        return object("id", paid.eventId(), "tranId", paid.eventId(), "asset", paid.asset().symbol(),
+            "amount", paid.amount(), "divTime", millis(paid.timeNs()),
+            "enInfo", null == paid.share() ? "dividend" : paid.share().symbol() + " dividend");
     }
 
     static Object accountPosition(final Account account, final long nowMs)
@@ -185,7 +233,7 @@ record TradingAnswers(Symbols symbols)
     private Map<String, Object> ids(final ExecutionReport report)
     {
         return object("symbol", symbols.name(report.instrument()), "orderId", Wire.foldOrderId(report.orderId()),
-            "clientOrderId", report.clOrdId());
+            "clientOrderId", legIds(report).inForce(report));
     }
 
     private static Map<String, Object> amounts(final ExecutionReport trade)

@@ -57,7 +57,7 @@ final class Wallet
     /** Binance has one rate for an account. This is the highest that any instrument costs. */
     CompletableFuture<?> account(final Key key, final Parameters request)
     {
-        final boolean omitsZeros = "true".equals(request.option("omitZeroBalances", "false", "true"));
+        final boolean omitsZeros = request.flag("omitZeroBalances", false);
         final CompletableFuture<Map<String, Object>> fees = !lookups.knowsConditions() ? completedFuture(object()) :
             rates(key).thenApply(all ->
             {

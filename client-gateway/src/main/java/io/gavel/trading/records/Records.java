@@ -50,6 +50,7 @@ public final class Records extends Projection<RecordsReader>
     private final Coverage coverage;
     private final Catalog catalog;
     private final boolean keepsReportsOnly;
+    private final GivenIds givenIds;
     private final LiveRows live = new LiveRows();
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
@@ -61,6 +62,7 @@ public final class Records extends Projection<RecordsReader>
             database.isShared() ? SHARED_COMMIT_INTERVAL_NS : FILE_COMMIT_INTERVAL_NS, streams);
         this.database = database;
         schema = Tables.schema(database);
+        givenIds = new GivenIds(database instanceof SqliteDatabase file ? file.beside(GivenIds.FILE_NAME) : database);
         this.retention = retention;
         this.coverage = coverage;
         this.catalog = catalog;
@@ -195,6 +197,12 @@ public final class Records extends Projection<RecordsReader>
     {
         Tables.schema(database).tryMigrate();
         return new Records(database, retention, coverage, catalog, false, streams);
+    }
+
+    /** The store beside them. Whoever uses it closes it. */
+    public GivenIds givenIds()
+    {
+        return givenIds;
     }
 
     /** Whose orders they have. */

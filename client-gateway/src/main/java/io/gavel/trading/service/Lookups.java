@@ -3,8 +3,8 @@ package io.gavel.trading.service;
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.CommandRejectedException;
-import io.gavel.client.ExecutionReport;
 import io.gavel.client.CorporateActionNotice;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
@@ -12,6 +12,7 @@ import io.gavel.client.Identity;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
@@ -186,6 +187,20 @@ public final class Lookups
     public <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
     {
         return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));
+    }
+
+    public GivenIds givenIds()
+    {
+        return records.givenIds();
+    }
+
+    /** Keeps a client's ids for as long as the records have their order, and for a day at least. */
+    public CompletableFuture<Void> keep(final GivenIds.Entry entry)
+    {
+        final long nowMs = link.clock().millis();
+        givenIds().trim(nowMs, keys -> keys.isEmpty() ? completedFuture(keys) :
+            read(reader -> keys.stream().filter(key -> key.orderIn(reader).isEmpty()).toList()));
+        return givenIds().add(entry, nowMs);
     }
 
     /** Whether this gateway records a participant. It can answer nothing about the orders of others. */

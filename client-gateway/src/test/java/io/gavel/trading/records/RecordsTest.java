@@ -61,6 +61,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -126,6 +127,28 @@ class RecordsTest
     final void happen()
     {
         batches.add(orders.batch());
+    }
+
+    @Test
+    void shouldShareGivenIdsAndDeleteOnlyOldOnesWhoseOrdersAreGone()
+    {
+        final long nowMs = TimeUnit.DAYS.toMillis(2);
+        final GivenIds.Entry open = new GivenIds.Entry(new GivenIds.Key(1, "open", 7), "limit", "stop");
+        final GivenIds.Entry gone = new GivenIds.Entry(new GivenIds.Key(1, "gone", 0), "long", null);
+        final GivenIds.Entry young = new GivenIds.Entry(new GivenIds.Key(1, "young", 0), "stop", null);
+        try (GivenIds one = new GivenIds(database); GivenIds other = new GivenIds(database))
+        {
+            one.add(open, 0).join();
+            one.add(gone, 0).join();
+            other.add(young, nowMs).join();
+
+            other.trim(nowMs, due -> completedFuture(due.stream().filter(key -> !open.key().equals(key)).toList()))
+                .join();
+
+            assertEquals(Map.of(open.key(), open, young.key(), young),
+                one.of(List.of(open.key(), gone.key(), young.key())).join());
+            assertEquals(List.of(open), other.withLeg(1, "stop").join());
+        }
     }
 
     @Test

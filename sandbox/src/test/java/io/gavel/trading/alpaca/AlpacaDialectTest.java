@@ -83,6 +83,12 @@ class AlpacaDialectTest
     }
 
     @Test
+    void shouldServeCcxt()
+    {
+        NodeClients.run("ccxt-alpaca.test.mjs", NodeClients.environment(venue.url(), trader.keyId(), trader.secret()));
+    }
+
+    @Test
     void shouldTellOfABustAndOfTheCashThatItMovedBack()
     {
         final TradedVenue.Trader seller = venue.trader();
@@ -151,17 +157,24 @@ class AlpacaDialectTest
     void shouldRefusePoisonInEveryFieldAndBrokenBodies()
     {
         for (final String field : List.of("symbol", "qty", "side", "type", "time_in_force", "limit_price", "notional",
-            "client_order_id", "order_class", "take_profit", "stop_price", "extended_hours", "position_intent", "legs"))
+            "order_class", "take_profit", "stop_price", "extended_hours", "position_intent", "legs"))
         {
             POISONS.forEach(poison -> client.send(422, "POST", "orders", order().put(field, poison)));
             client.send(422, "POST", "orders", order().set(field, object()));
+        }
+        client.send(422, "POST", "orders", order().set("client_order_id", object()));
+        for (final String id : List.of("a\0b\r\nX: y", "9".repeat(129)))
+        {
+            client.send(422, "POST", "orders", order().put("client_order_id", id));
+            client.get(422,
+                "orders:by_client_order_id?client_order_id=" + URLEncoder.encode(id, StandardCharsets.UTF_8));
         }
         for (final String qty : List.of("0", "-1", "0.5", "1e30", "1e999999999", "1e-999999999"))
         {
             client.send(422, "POST", "orders", order().put("qty", new BigDecimal(qty)));
         }
         for (final String query : List.of("orders?status", "orders?limit", "orders?after", "orders?direction",
-            "orders:by_client_order_id?client_order_id", "account/activities?page_token", "calendar?start"))
+            "account/activities?page_token", "calendar?start"))
         {
             POISONS.forEach(poison -> client.get(422, query + "=" + URLEncoder.encode(poison, StandardCharsets.UTF_8)));
         }

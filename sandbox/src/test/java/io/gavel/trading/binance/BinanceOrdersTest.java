@@ -125,8 +125,6 @@ class BinanceOrdersTest extends TwoTradersOnASandbox
 
         assertEquals("Order would immediately match and take.", post("orderList/oco", PAIR + "&abovePrice=99")
             .text("msg"));
-        assertRefused(400, -1106,
-            post("orderList/oco", PAIR + "&abovePrice=110&aboveClientOrderId=a&belowClientOrderId=b"));
         ok(post("orderList/oco", PAIR + "&abovePrice=110&belowClientOrderId=b"));
         ok(client.binance("DELETE", "order", "symbol=AAPLUSD&origClientOrderId=b"));
     }

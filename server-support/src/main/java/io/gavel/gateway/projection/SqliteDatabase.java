@@ -30,6 +30,12 @@ public class SqliteDatabase implements Database
         this.file = file;
     }
 
+    /** Another file of the same directory. */
+    public final SqliteDatabase beside(final String name)
+    {
+        return new SqliteDatabase(file.resolveSibling(name));
+    }
+
     @Override
     public final Connection connect() throws SQLException
     {

@@ -1,0 +1,8 @@
+package io.gavel.trading;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(OnTwoShards.class)
+class ClientIdsOnShardsTest extends ClientIdsTest
+{
+}
