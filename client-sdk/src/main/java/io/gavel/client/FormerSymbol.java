@@ -12,8 +12,8 @@ import java.util.List;
  */
 record FormerSymbol(Asset asset, int assetVersion)
 {
-    // Lower than every version, so the venue accepts the payment only if it knows it.
-    private static final int OUTDATED = -1;
+    // Versions from here down count the asset's own actions. Behaviour 12 accepts them only for a known payment.
+    private static final int BEFORE_FIRST_ACTION = -2;
 
     /**
      * Looks a symbol up in the log of corporate actions.
@@ -38,7 +38,9 @@ record FormerSymbol(Asset asset, int assetVersion)
             .filter((each) -> each.assetId() == asset.assetId() && each.actionId() >= next.actionId())
             .allMatch((each) -> each.type() == CorporateActionType.SYMBOL_CHANGE);
         final int present = 1 + (int)log.stream().filter((each) -> each.symbol().equals(asset.symbol())).count();
+        final int earlier = (int)log.stream()
+            .filter((each) -> each.assetId() == asset.assetId() && each.actionId() < next.actionId()).count();
 
-        return new FormerSymbol(asset, version == 0 ? 0 : isOnlyRenamed ? present : OUTDATED);
+        return new FormerSymbol(asset, version == 0 ? 0 : isOnlyRenamed ? present : BEFORE_FIRST_ACTION - earlier);
     }
 }

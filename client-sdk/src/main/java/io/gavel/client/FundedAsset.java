@@ -17,11 +17,21 @@ import java.math.BigDecimal;
  * @param awaitsCustodian   whether they wait for a custodian.
  * @param isAskerDue        whether the asker is or was its custodian, and has not reconciled since the restore. The
  *                          asker then gets the epoch, also where withdrawals no longer wait.
+ * @param unheardCustodianId for staff: a custodian of whose list the venue may lack a part; else 0.
  */
 public record FundedAsset(
     Asset asset, FundingTerms terms, int unreconciledEpoch, BigDecimal withdrawnToday, BigDecimal creditedToday,
-    int assetVersion, boolean awaitsStaff, boolean awaitsCustodian, boolean isAskerDue)
+    int assetVersion, boolean awaitsStaff, boolean awaitsCustodian, boolean isAskerDue, int unheardCustodianId)
 {
+    /** As a venue of behaviour 12 has it. */
+    public FundedAsset(final Asset asset, final FundingTerms terms, final int unreconciledEpoch,
+        final BigDecimal withdrawnToday, final BigDecimal creditedToday, final int assetVersion,
+        final boolean awaitsStaff, final boolean awaitsCustodian, final boolean isAskerDue)
+    {
+        this(asset, terms, unreconciledEpoch, withdrawnToday, creditedToday, assetVersion, awaitsStaff, awaitsCustodian,
+            isAskerDue, 0);
+    }
+
     /** As a venue before behaviour 12 has it. */
     public FundedAsset(final Asset asset, final FundingTerms terms, final int unreconciledEpoch,
         final BigDecimal withdrawnToday, final BigDecimal creditedToday)

@@ -9,6 +9,7 @@ import io.gavel.schema.EndReconciliationEncoder;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.PaymentView;
+import io.gavel.schema.PlacePaymentEncoder;
 import io.gavel.schema.RemoveDestinationEncoder;
 import io.gavel.schema.ReportDepositEncoder;
 import io.gavel.schema.ReportWithdrawalEncoder;
@@ -100,10 +101,10 @@ public final class FundingDesk
     }
 
     /**
-     * The same calls, where {@link #reportDeposit} and {@link #restate} book a payment only at its place among the
-     * corporate actions. One that the venue does not know is rejected as {@code NOT_RECONCILED} while an action before
-     * it is missing, and as {@code CORPORATE_ACTION_MISSED} after a later one. After a restore, an open
-     * payment waits for a missing action too, also with {@link #complete}.
+     * The same calls, where {@link #reportDeposit}, {@link #complete} and {@link #restate} book a payment at its place
+     * among the corporate actions. It is rejected as {@code NOT_RECONCILED} while an action before it is missing.
+     * Later splits convert it, and later dividends are paid or charged. Behaviour 12 rejects such a late one as
+     * {@code CORPORATE_ACTION_MISSED}.
      *
      * @param version {@link FundedAsset#assetVersion()} when the payment was made; 0 for not given.
      */
@@ -124,6 +125,12 @@ public final class FundingDesk
             .filter((each) -> each.symbol().equals(symbol)).findAny()
             .map((asset) -> CompletableFuture.completedFuture(new Resolved(asset, this)))
             .orElseGet(() -> resolveFormer(symbol, assets)));
+    }
+
+    /** The same, but it passes over an asset that has taken the symbol since. */
+    public CompletableFuture<Resolved> resolveFormer(final String symbol)
+    {
+        return core.ask(Queries.assets()).thenCompose((assets) -> resolveFormer(symbol, assets));
     }
 
     private CompletableFuture<Resolved> resolveFormer(final String symbol, final List<Asset> assets)
@@ -331,6 +338,25 @@ public final class FundingDesk
     {
         return client.submit(message(new EndReconciliationEncoder()).assetId(core.asset(asset).assetId()).epoch(epoch)
             .custodianId(custodianId).why(why), null);
+    }
+
+    /**
+     * An operator says where a payment belongs among the corporate actions, and the venue corrects shares and
+     * dividends. It is safe to repeat, and needs behaviour 13.
+     *
+     * @param asset          today's symbol of its asset, or of another that has had the same symbol.
+     * @param beforeActionId the asset's first action after the payment; 0 for none so far.
+     */
+    public CommandFuture<AdminReport> place(final long paymentId, final String asset, final long beforeActionId)
+    {
+        return client.submit(message(new PlacePaymentEncoder()).paymentId(paymentId).beforeActionId(beforeActionId)
+            .assetId(core.asset(asset).assetId()).why(why), null);
+    }
+
+    /** A page of the payments that staff has to {@link #place} before an asset's wait can end. Needs behaviour 13. */
+    public CompletableFuture<PaymentPage> unplaced(final String asset, final long cursor)
+    {
+        return page(PaymentView.UNPLACED, 0, null, AdminChecks.symbol(asset), cursor);
     }
 
     /** One payment. It fails with {@code UNKNOWN_PAYMENT} where the asker has none of this id. */

@@ -4,6 +4,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations.Destination;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
+import io.gavel.engine.funding.Doubts;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
@@ -93,7 +94,11 @@ final class FundingFlow
         {
             setting();
         }
-        else if (dice < 94)
+        else if (dice < 88)
+        {
+            place(payment((each) -> 4 == each.instruction().assetId()));
+        }
+        else if (dice < 96)
         {
             reconcile(asset());
         }
@@ -280,7 +285,7 @@ final class FundingFlow
         send(senderId, begin(new ReportDepositEncoder()).accountId(deposit.accountId())
             .assetId(deposit.assetId()).amountMinor(deposit.amountMinor() + moreMinor).status(status)
             .reference(reference).custodianId(named(senderId)).assetVersion(assetVersion()).why(encoder.why));
-        note(custody().payments().deposit(deposit.assetId(), reference));
+        note(firstDeposit(deposit.assetId(), reference));
         if (venue().accounts().funds().debtMinor(deposit.accountId(), deposit.assetId()) > 0 && 0 == dice(2))
         {
             endDebt(deposit.assetId());
@@ -332,6 +337,11 @@ final class FundingFlow
         }
     }
 
+    private Payment firstDeposit(final int assetId, final String reference)
+    {
+        return custody().payments().deposits(assetId, reference).stream().findFirst().orElse(null);
+    }
+
     private void note(final Payment payment)
     {
         if (null != payment && payment.custodianId() >= 0)
@@ -357,7 +367,7 @@ final class FundingFlow
         {
             final Payment row = rows.get(i);
             final Payment there = row.isDeposit() ?
-                custody().payments().deposit(assetId, row.reference()) : custody().payments().get(row.paymentId());
+                firstDeposit(assetId, row.reference()) : custody().payments().get(row.paymentId());
             if (i >= rows.size() - 4 || null == there || there.status() != row.status())
             {
                 reconciliation.add(
@@ -373,8 +383,22 @@ final class FundingFlow
         }
         reconciliation.add(() -> send(custodian(assetId), begin(new EndReconciliationEncoder()).assetId(assetId)
             .epoch(0 == dice(10) ? dice(2) : epoch).why(encoder.why)));
+        custody().payments().forEachProvisional(assetId, 0,
+            (row, each) -> !new Doubts(venue()).isUnplaced(each) || reconciliation.add(() -> place(each)));
         reconciliation.add(() -> send(OPERATOR, begin(new EndReconciliationEncoder()).assetId(assetId).epoch(epoch)
             .custodianId(0 == dice(3) ? named(OPERATOR) : ifOwned(-1)).why(encoder.why)));
+    }
+
+    private void place(final Payment payment)
+    {
+        if (null != payment && venue().behaviour().has(Feature.PLACED_PAYMENTS))
+        {
+            final int assetId = payment.instruction().assetId();
+            final var actions = venue().assets().actionLog().after(assetId, 0);
+            send(OPERATOR, begin(new PlacePaymentEncoder()).paymentId(payment.paymentId()).assetId(assetId)
+                .beforeActionId(actions.isEmpty() || 0 == dice(3) ? dice(5) / 4 : any(actions).actionId())
+                .why(encoder.why));
+        }
     }
 
     private void restate(final Payment row, final PaymentStatus status, final String reference)

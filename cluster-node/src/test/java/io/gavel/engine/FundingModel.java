@@ -1,8 +1,11 @@
 package io.gavel.engine;
 
+import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payers.ListState;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Place.Basis;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
@@ -27,6 +30,7 @@ import static io.gavel.schema.PaymentStatus.*;
 import static io.gavel.schema.RejectReason.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -51,6 +55,7 @@ final class FundingModel
     // The last epoch in which staff, or a present or former custodian, has reconciled.
     private final Map<Payer, Integer> payersEpochs = new HashMap<>();
     private final Set<Payer> replacedWhileAwaited = new HashSet<>();
+    private final Map<Payer, ListState> lists = new HashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private final Map<Place, Long> destinations = new HashMap<>();
     private final List<Row> payments = new ArrayList<>();
@@ -62,6 +67,11 @@ final class FundingModel
     private final Set<RejectReason> broken = EnumSet.noneOf(RejectReason.class);
     private final Map<Holding, Long> moves = new HashMap<>();
     private final Set<Integer> debtors = new HashSet<>();
+    private final Map<Holding, BigInteger> carried = new HashMap<>();
+    private Runnable retiming;
+    private Payer reporter;
+    private boolean isAhead;
+    private boolean isStranger;
     private Map<Holding, Long> ownedBefore;
     // Takes the resultId; null where the command is not the model's.
     private LongConsumer effect;
@@ -82,8 +92,20 @@ final class FundingModel
     {
     }
 
-    private record Action(CorporateActionType type, int assetId, String symbol, int epoch)
+    private record Action(long id, long eventId, CorporateAction.Terms terms, int assetId, String symbol, int epoch)
     {
+        boolean splits(final Row row)
+        {
+            return terms.isSplit() && assetId == row.holding.assetId;
+        }
+    }
+
+    private record Timing(int actionsBefore, Basis basis)
+    {
+        boolean isProvisional()
+        {
+            return Basis.GUESSED == basis || Basis.LAST_SO_FAR == basis;
+        }
     }
 
     private record Holding(long accountId, int assetId)
@@ -107,8 +129,9 @@ final class FundingModel
         private PaymentStatus status = PaymentStatus.NULL_VAL;
         private int takerId = -1;
         private String reference = "";
-        private boolean isBeforeSplit;
-        private long amountToday;
+        private Timing timing = new Timing(0, Basis.STATED);
+        // How many actions there were when its credit was taken back.
+        private int reversedAfter;
         private int epoch;
         private int takenEpoch;
         private long takenDay;
@@ -119,7 +142,6 @@ final class FundingModel
         {
             this.holding = holding;
             this.amount = amount;
-            amountToday = amount;
             this.fee = fee;
             this.name = name;
             this.place = place;
@@ -141,6 +163,11 @@ final class FundingModel
     {
         broken.clear();
         moves.clear();
+        carried.clear();
+        retiming = () -> {};
+        reporter = new Payer(0, 0);
+        isAhead = false;
+        isStranger = false;
         debtors.clear();
         debts().forEach((each) -> debtors.add(owner(each)));
         nowNs = timeNs;
@@ -195,6 +222,7 @@ final class FundingModel
             case ReportWithdrawalDecoder.TEMPLATE_ID -> report(command.decode(new ReportWithdrawalDecoder()));
             case RestateWithdrawalDecoder.TEMPLATE_ID -> restate(command.decode(new RestateWithdrawalDecoder()));
             case ReportDepositDecoder.TEMPLATE_ID -> deposit(command.decode(new ReportDepositDecoder()));
+            case PlacePaymentDecoder.TEMPLATE_ID -> place(command.decode(new PlacePaymentDecoder()));
             case EndReconciliationDecoder.TEMPLATE_ID -> end(command.decode(new EndReconciliationDecoder()));
             case SettleDebtDecoder.TEMPLATE_ID -> settle(command.decode(new SettleDebtDecoder()));
             case OnboardTraderDecoder.TEMPLATE_ID -> onboard(command.decode(new OnboardTraderDecoder()));
@@ -214,10 +242,17 @@ final class FundingModel
         {
             assertEquals(Set.of(), broken, "the rules that an accepted command breaks");
             effect.accept(resultId);
+            retiming.run();
+            carried.forEach((holding, delta) -> moves.merge(holding, delta.longValueExact(), Long::sum));
+            payments.stream().filter(this::isUnplaced).forEach((each) -> resumeWait(each.holding.assetId, true));
         }
         else
         {
+            // The engine leaves room for the worst order of the moves.
+            carried.forEach((holding, delta) -> rule(delta.abs().bitLength() < 56 &&
+                venue.accounts().balances().total(holding.assetId) < AMOUNT_MAX / 2, BALANCE_OVERFLOW));
             assertTrue(broken.contains(reason), () -> "refused as " + reason + ", but it breaks " + broken);
+            noteRefusal(reason);
         }
         moves.forEach((holding, delta) -> ownedBefore.merge(pooled(holding), delta, Long::sum));
         ownedBefore.values().removeIf((amount) -> 0 == amount);
@@ -230,16 +265,19 @@ final class FundingModel
     void onAction(final CorporateActionBeganDecoder action)
     {
         assertFalse(awaitsCustodian(action.assetId()), "no action misses lost payments");
-        actions.add(new Action(action.actionType(), action.assetId(), action.symbol(), epoch()));
-        for (final Row row : payments)
+        final int assetId = action.assetId();
+        final Action begun = new Action(action.actionId(), venue.lineage().events().id(action.eventSeq()),
+            venue.corporateAction().terms, assetId, action.symbol(), epoch());
+        actions.add(begun);
+        assertNull(find((row) -> begun.splits(row) && row.isOpen() && !row.timing.isProvisional()),
+            "no split meets an open payment");
+        if (terms.containsKey(assetId) && !isReconciled(assetId))
         {
-            if (CorporateActionType.SPLIT == action.actionType() && row.holding.assetId == action.assetId())
-            {
-                assertFalse(row.isOpen(), "no split meets an open payment");
-                row.isBeforeSplit = true;
-                row.amountToday = BigInteger.valueOf(row.amountToday).multiply(BigInteger.valueOf(action.newShares()))
-                    .divide(BigInteger.valueOf(action.oldShares())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
-            }
+            payersEpochs.keySet().stream().filter((each) -> each.assetId == assetId && STAFF != each.id)
+                .filter((each) -> ListState.AHEAD == lists.get(each) ||
+                CorporateActionType.SYMBOL_CHANGE == action.actionType() && !isDue(assetId, each.id))
+                .forEach((each) -> lists.put(each, ListState.RECALLED));
+            resumeWait(assetId, true);
         }
     }
 
@@ -249,6 +287,7 @@ final class FundingModel
         assertEquals(row.status, there.status());
         assertEquals(row.takerId, there.custodianId());
         assertEquals(row.reference, there.reference());
+        assertEquals(row.timing.basis, there.place().basis());
         assertEquals(row.fee, there.instruction().feeMinor());
         assertTrue(there.instruction().moves(row.holding.accountId, row.holding.assetId, row.amount));
     }
@@ -287,8 +326,13 @@ final class FundingModel
             }
             payersEpochs.putIfAbsent(new Payer(assetId, STAFF), 0);
             payersEpochs.putIfAbsent(new Payer(assetId, next.custodianId), 0);
+            reconciledEpochs.putIfAbsent(assetId, 0);
+            if (next.custodianId >= 0 && next.custodianId != custodianOf(assetId) && isDue(assetId, next.custodianId))
+            {
+                lists.replace(new Payer(assetId, next.custodianId), ListState.REFUSED, ListState.RECALLED);
+                resumeWait(assetId, false);
+            }
             terms.put(assetId, next);
-            reconciledEpochs.putIfAbsent(assetId, venue.lineage().epoch());
         };
     }
 
@@ -421,9 +465,10 @@ final class FundingModel
         needsOutcome(status, command.reference());
         rule(TAKEN != status || !hasDebtor(row.holding), ACCOUNT_NOT_VERIFIED);
         rule(TAKEN != row.status || isOperator() || row.takerId == sender.participantId(), WRONG_PAYMENT_STATUS);
-        if (COMPLETED == status && COMPLETED != row.status && mayRepeatActions(row.holding.assetId))
+        reporter = new Payer(row.holding.assetId, isOperator() ? 0 : sender.participantId());
+        if (COMPLETED == status)
         {
-            needsActionsUpTo(row.holding.assetId, command.assetVersion());
+            reportOn(row, status, timingOfCompletion(row, command.assetVersion()), command.assetVersion());
         }
         if (TAKEN == status && TAKEN == row.status && row.takerId == sender.participantId())
         {
@@ -434,7 +479,7 @@ final class FundingModel
             rule(REQUESTED == row.status, WRONG_PAYMENT_STATUS);
             rule(custodianOf(row.holding.assetId) >= 0, FUNDING_NOT_OFFERED);
             mayLeave(row);
-            needsRoomInCustodiansDay(row, false);
+            needsRoomInCustodiansDay(row, false, row.amount);
         }
         else if (status == row.status)
         {
@@ -448,6 +493,23 @@ final class FundingModel
         final String reference = command.reference();
 
         return (result) -> advance(row, status, sender.participantId(), reference);
+    }
+
+    private void reportOn(final Row known, final PaymentStatus status, final Timing given, final int version)
+    {
+        final boolean isPaid = COMPLETED == status || CREDITED == status && PENDING == known.status;
+        if (status == known.status)
+        {
+            repeat(known, given, version);
+        }
+        else if (isPaid || TAKEN == status && (CANCELED == known.status || DECLINED == known.status))
+        {
+            expect(known, status, timingOfMove(known, given));
+            if (isPaid && Basis.STATED != given.basis && mayRepeatActions(known.holding.assetId))
+            {
+                needsActionsUpTo(known.holding.assetId, version);
+            }
+        }
     }
 
     private void advance(final Row row, final PaymentStatus status, final int payerId, final String reference)
@@ -497,10 +559,7 @@ final class FundingModel
         }
         if (null != known)
         {
-            if (COMPLETED == status && COMPLETED != known.status && mayRepeatActions(holding.assetId))
-            {
-                needsActionsUpTo(holding.assetId, command.assetVersion());
-            }
+            reportOn(known, status, timing(holding.assetId, command.assetVersion(), false), command.assetVersion());
 
             return TAKEN == known.status ? restateTaken(known, status, namedId, reference) :
                 restate(known, status, payer(holding.assetId, namedId), reference);
@@ -509,13 +568,11 @@ final class FundingModel
             new Place(owner(holding), holding.assetId, command.address(), command.tag()));
         final Row repeat = FAILED == status ? null : repeatOf(lost);
         rule(venue.lineage().events().isLost(id), UNKNOWN_PAYMENT);
+        expect(lost, status, timing(holding.assetId, command.assetVersion(), true));
         lost.isCounted = !RELEASED.contains(status);
         needsActionsUpTo(holding.assetId, command.assetVersion());
         if (lost.isCounted)
         {
-            needsVersion(holding.assetId, given(command.assetVersion()));
-            rule(0 != given(command.assetVersion()) || actions.stream().noneMatch((each) -> each.epoch == epoch() &&
-                CorporateActionType.SPLIT == each.type && each.assetId == holding.assetId), CORPORATE_ACTION_MISSED);
             needsRoomOnceReconciled(lost);
         }
         final Runnable expectSuspension = takeFrom(holding, lost.isCounted ? lost.amount + lost.fee : 0, repeat);
@@ -561,7 +618,6 @@ final class FundingModel
         {
             return (result) -> advance(known, status, payerId, reference);
         }
-        rule(!known.isBeforeSplit, CORPORATE_ACTION_MISSED);
         final Runnable expectSuspension = takeFrom(known.holding, known.amount + known.fee, repeatOf(known));
 
         return (result) ->
@@ -577,7 +633,7 @@ final class FundingModel
     {
         if (isReconciled(row.holding.assetId) && !isDue(row.holding.assetId, sender.participantId()))
         {
-            needsRoomInCustodiansDay(row, false);
+            needsRoomInCustodiansDay(row, false, row.amount);
         }
     }
 
@@ -595,12 +651,171 @@ final class FundingModel
 
     private void needsActionsUpTo(final int assetId, final int version)
     {
-        rule(version <= version(assetId), NOT_RECONCILED);
+        isAhead = !rule(version <= version(assetId), NOT_RECONCILED);
     }
 
-    private void needsVersion(final int assetId, final int version)
+    // How many of all actions came before a version.
+    private int actionsBefore(final int assetId, final int version)
     {
-        rule(0 == version || version >= version(assetId), CORPORATE_ACTION_MISSED);
+        final String symbol = venue.assets().symbols().symbol(assetId);
+
+        return version <= 0 ? actions.size() : IntStream.range(0, actions.size())
+            .filter((i) -> actions.get(i).symbol.equals(symbol)).skip(version - 1).findFirst().orElse(actions.size());
+    }
+
+    private Timing timing(final int assetId, final int version, final boolean isLost)
+    {
+        final boolean isGuess = !isReconciled(assetId) ||
+            (isLost || isDue(assetId, sender.participantId())) && hasActionSinceRestore(assetId);
+        final boolean isNew = isGuess && !isLost && !isOperator() && !isDue(assetId, sender.participantId());
+
+        return new Timing(actionsBefore(assetId, version), isNew && version == version(assetId) ? Basis.LAST_SO_FAR :
+            version > 0 && version <= version(assetId) ? Basis.STATED : isGuess ? Basis.GUESSED : Basis.ASSUMED);
+    }
+
+    // A known payment stays between the same two splits.
+    private Timing timingOfMove(final Row row, final Timing wanted)
+    {
+        int at = row.timing.isProvisional() ? wanted.actionsBefore : row.timing.actionsBefore;
+        while (at < wanted.actionsBefore && !actions.get(at).splits(row))
+        {
+            at++;
+        }
+        while (at > wanted.actionsBefore && !actions.get(at - 1).splits(row))
+        {
+            at--;
+        }
+        return new Timing(at, wanted.basis);
+    }
+
+    private Timing timingOfCompletion(final Row row, final int version)
+    {
+        final int assetId = row.holding.assetId;
+        for (int i = actions.size() - 1; i >= 0 && version != version(assetId); i--)
+        {
+            final Action action = actions.get(i);
+            if (action.assetId == assetId && action.eventId > row.id && version ==
+                actions.subList(0, i + 1).stream().filter((each) -> each.symbol.equals(action.symbol)).count())
+            {
+                return new Timing(i, Basis.STATED);
+            }
+        }
+        return timing(assetId, version == version(assetId) ? version : 0, false);
+    }
+
+    private boolean hasActionSinceRestore(final int assetId)
+    {
+        return epoch() > 0 && actions.stream().anyMatch(
+            (each) -> each.assetId == assetId && (each.epoch == epoch() || each.epoch > reconciledEpochs.get(assetId)));
+    }
+
+    private boolean isUnplaced(final Row row)
+    {
+        final int assetId = row.holding.assetId;
+
+        return Basis.GUESSED == row.timing.basis ? hasActionSinceRestore(assetId) : row.timing.isProvisional() &&
+            actions.stream().skip(row.timing.actionsBefore).anyMatch((each) -> each.assetId == assetId);
+    }
+
+    private void resumeWait(final int assetId, final boolean isForStaff)
+    {
+        if (isForStaff || isReconciled(assetId))
+        {
+            payersEpochs.put(new Payer(assetId, STAFF), isForStaff ? 0 : epoch());
+        }
+        reconciledEpochs.merge(assetId, epoch() - 1, Math::min);
+    }
+
+    // Lets an amount live through some actions, and adds the cash that it gets, or with the sign -1 gives.
+    private long live(final Holding holding, final long amount, final List<Action> some, final int sign)
+    {
+        long left = amount;
+        for (final Action action : some.stream().filter((each) -> each.assetId == holding.assetId).toList())
+        {
+            final BigInteger cash = !action.terms.paysCash() ? BigInteger.ZERO :
+                action.terms.cashMinor(left, venue.assets()).toBigInteger().multiply(BigInteger.valueOf(sign));
+            carried.merge(new Holding(holding.accountId, action.terms.cashAssetId()), cash, BigInteger::add);
+            carried.merge(
+                new Holding(action.terms.payerAccountId(), action.terms.cashAssetId()), cash.negate(), BigInteger::add);
+            left = BigInteger.valueOf(left).multiply(BigInteger.valueOf(action.terms.newShares()))
+                .divide(BigInteger.valueOf(action.terms.oldShares())).min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
+        }
+        return left;
+    }
+
+    private long amountToday(final Row row, final Timing timing)
+    {
+        return live(row.holding, row.amount, actions.subList(timing.actionsBefore, actions.size()), 0);
+    }
+
+    // If the command is accepted, the row has this status and this timing.
+    private void expect(final Row row, final PaymentStatus status, final Timing timing)
+    {
+        carry(row, row.status, row.timing, -1);
+        carry(row, status, timing, 1);
+        carried.values().removeIf((each) -> 0 == each.signum());
+        carried.keySet().forEach((each) -> debtors.add(owner(each)));
+        carried.keySet().forEach((each) -> rule(!venue.corporateAction().freezes(each.assetId), ACTION_UNDER_WAY));
+        retiming = () -> row.timing = timing;
+    }
+
+    private void carry(final Row row, final PaymentStatus status, final Timing timing, final int sign)
+    {
+        final boolean stands = CREDITED == status || COMPLETED == status;
+        final List<Action> met =
+            actions.stream().limit(stands ? actions.size() : row.reversedAfter).skip(timing.actionsBefore).toList();
+        final Holding fees = new Holding(venue.fees().accountId(), row.holding.assetId);
+        final int direction = null == row.place ? sign : -sign;
+        final long more = live(row.holding, row.amount + row.fee, met, direction) - row.amount - row.fee;
+        final long moreFee = live(fees, row.fee, met, sign) - row.fee;
+        carried.merge(row.holding, BigInteger.valueOf(stands ? direction * more : 0), BigInteger::add);
+        carried.merge(fees, BigInteger.valueOf(stands ? sign * moreFee : 0), BigInteger::add);
+    }
+
+    private void repeat(final Row row, final Timing given, final int version)
+    {
+        if (isOperator() && Basis.STATED != row.timing.basis)
+        {
+            if (Basis.STATED == given.basis)
+            {
+                expect(row, row.status, given);
+            }
+            else if (mayRepeatActions(row.holding.assetId))
+            {
+                needsActionsUpTo(row.holding.assetId, version);
+            }
+        }
+    }
+
+    private LongConsumer place(final PlacePaymentDecoder command)
+    {
+        final Row row = find((each) -> each.id == command.paymentId());
+        final int at = actions.stream().map((each) -> each.assetId == command.assetId() ? each.id : -1).toList()
+            .indexOf(command.beforeActionId());
+        onlyFor(Role.OPERATOR);
+        rule(at >= 0 || 0 == command.beforeActionId(), INVALID_REFERENCE);
+        if (rule(null != row, UNKNOWN_PAYMENT) && rule(!UNTAKEN.contains(row.status), WRONG_PAYMENT_STATUS) &&
+            isOffered(command.assetId()))
+        {
+            expect(row, row.status, new Timing(at < 0 ? actions.size() : at,
+                at < 0 && !isReconciled(command.assetId()) ? Basis.LAST_SO_FAR : Basis.STATED));
+        }
+        return (result) -> assertEquals(row.id, result);
+    }
+
+    // Only refusals that the rules of funding give count, and not those of the sender's rights.
+    private void noteRefusal(final RejectReason reason)
+    {
+        final ListState state = lists.get(reporter);
+        final boolean isDismissed = ListState.VOUCHED == state && !isDue(reporter.assetId, reporter.id);
+        if (reporter.id > 0 && terms.containsKey(reporter.assetId) && !isReconciled(reporter.assetId) &&
+            ListState.AHEAD != state && ListState.REFUSED != state &&
+            (NOT_RECONCILED == reason && isAhead || NOT_PERMITTED == reason && isStranger && !isDismissed))
+        {
+            payersEpochs.putIfAbsent(reporter, 0);
+            lists.put(reporter, NOT_RECONCILED == reason ? ListState.AHEAD : ListState.REFUSED);
+        }
     }
 
     // Only with a payer or as a write-off: else it moves nothing but between a debtor's own accounts.
@@ -664,7 +879,8 @@ final class FundingModel
         return () ->
         {
             final boolean isSuspended = lent > 0 && AccountStatus.CLOSED != before;
-            assertEquals(isSuspended ? AccountStatus.SUSPENDED : before, status(holding));
+            final boolean isCarried = carried.values().stream().anyMatch((each) -> 0 != each.signum());
+            assertTrue(isCarried || (isSuspended ? AccountStatus.SUSPENDED : before) == status(holding), "its status");
             assertTrue(0 == lent || 0 == debt(holding) || 0 == available(holding), "only what is spent is owed");
         };
     }
@@ -694,28 +910,37 @@ final class FundingModel
         {
             return refused();
         }
+        final Timing given = timing(holding.assetId, command.assetVersion(), false);
+        if (null == known)
+        {
+            needsActionsUpTo(holding.assetId, command.assetVersion());
+            expect(row, status, given);
+        }
+        else
+        {
+            reportOn(row, status, given, command.assetVersion());
+        }
         if (life.indexOf(status) <= life.indexOf(row.status))
         {
             return (result) -> assertEquals(row.id, result);
         }
-        final long delta = CREDITED == status ? row.amount : CREDITED == row.status ? -row.amountToday : 0;
-        rule(REVERSED == status || AccountStatus.CLOSED != status(holding) || row.amount <= debt(holding) ||
+        final long today =
+            amountToday(row, null == known ? given : CREDITED == status ? timingOfMove(row, given) : row.timing);
+        final long delta = CREDITED == status ? row.amount : CREDITED == row.status ? -today : 0;
+        final long counted = delta > 0 ? Math.max(delta, today) : -delta;
+        rule(REVERSED == status || AccountStatus.CLOSED != status(holding) || today <= debt(holding) ||
             !isReconciled(holding.assetId), ACCOUNT_CLOSED);
         rule(delta <= AMOUNT_MAX - venue.accounts().balances().total(holding.assetId), BALANCE_OVERFLOW);
-        if (null == known || CREDITED == status && mayRepeatActions(holding.assetId))
-        {
-            needsActionsUpTo(holding.assetId, command.assetVersion());
-        }
-        needsVersion(holding.assetId, null == known && REVERSED != status ? given(command.assetVersion()) : 0);
         if (CREDITED == status || CREDITED == row.status)
         {
-            needsRoomInCustodiansDay(row, delta > 0);
+            needsRoomInCustodiansDay(row, delta > 0, counted);
         }
         final Runnable expectSuspension = takeFrom(holding, Math.max(0, -delta));
 
         return (result) ->
         {
             assertEquals(result, (null == known ? make(row, result) : row).id);
+            row.reversedAfter = CREDITED == row.status ? actions.size() : 0;
             row.status = status;
             row.reference = reference;
             if (null == known && namedId > 0)
@@ -724,7 +949,7 @@ final class FundingModel
             }
             row.takerId = null == known ? payerId : row.takerId;
             moves.put(holding, delta);
-            movedByCustodians.add(moved(row, delta > 0, Math.abs(delta)));
+            movedByCustodians.add(moved(row, delta > 0, counted));
             expectSuspension.run();
             assertTrue(delta <= 0 || 0 == debt(holding) || 0 == available(holding), "a deposit pays a debt first");
         };
@@ -739,13 +964,28 @@ final class FundingModel
         rule(0 == payer.id || payersEpochs.containsKey(payer), isOperator() ? UNKNOWN_PARTICIPANT : NOT_PERMITTED);
         isOffered(assetId);
         rule(command.epoch() == epoch(), NOT_RECONCILED);
+        rule(payer.id > 0 || null == find((row) -> row.holding.assetId == assetId && isUnplaced(row)), NOT_RECONCILED);
 
         return (result) ->
         {
+            lists.remove(payer, ListState.RECALLED);
+            if (isOperator())
+            {
+                lists.put(payer, ListState.VOUCHED);
+            }
+            else if (isDue(assetId, payer.id))
+            {
+                lists.remove(payer, ListState.VOUCHED);
+            }
             payersEpochs.replace(payer, epoch());
             replacedWhileAwaited.removeIf((each) -> 0 == payer.id ? each.assetId == assetId : each.equals(payer));
-            if (0 == payer.id || !isDue(assetId, STAFF) && !awaitsCustodian(assetId))
+            if (0 == payer.id || !isDue(assetId, STAFF) && !awaitsCustodian(assetId) &&
+                lists.keySet().stream().noneMatch((each) -> each.assetId == assetId && isUnheard(each)))
             {
+                lists.keySet().removeIf((each) -> each.assetId == assetId);
+                payments.stream().filter((row) -> row.holding.assetId == assetId && row.timing.isProvisional())
+                    .forEach((row) -> row.timing = new Timing(
+                    row.timing.actionsBefore, Basis.GUESSED == row.timing.basis ? Basis.ASSUMED : Basis.STATED));
                 reconciledEpochs.put(assetId, epoch());
             }
         };
@@ -753,12 +993,19 @@ final class FundingModel
 
     private boolean isDue(final int assetId, final int payerId)
     {
-        return payersEpochs.getOrDefault(new Payer(assetId, payerId), epoch()) != epoch();
+        return payersEpochs.getOrDefault(new Payer(assetId, payerId), epoch()) != epoch() ||
+            isUnheard(new Payer(assetId, payerId));
+    }
+
+    private boolean isUnheard(final Payer payer)
+    {
+        return ListState.VOUCHED != lists.getOrDefault(payer, ListState.VOUCHED);
     }
 
     private boolean awaitsPresentCustodian(final int assetId)
     {
-        return custodianOf(assetId) >= 0 && !isReconciled(assetId) && isDue(assetId, custodianOf(assetId));
+        return custodianOf(assetId) >= 0 && !isReconciled(assetId) &&
+            payersEpochs.get(new Payer(assetId, custodianOf(assetId))) != epoch();
     }
 
     private boolean awaitsCustodian(final int assetId)
@@ -887,14 +1134,15 @@ final class FundingModel
     private void needsRightTo(final Row row, final int namedId)
     {
         onlyFor(Role.OPERATOR, Role.CUSTODIAN);
+        reporter = new Payer(row.holding.assetId, isOperator() ? namedId : sender.participantId());
+        isStranger = broken.isEmpty() && 0 == namedId;
         rule(mayBook(row) && (isOperator() || 0 == namedId), NOT_PERMITTED);
         rule(0 == namedId || STAFF == namedId || isCustodian(namedId), INVALID_ROLE);
     }
 
-    private void needsRoomInCustodiansDay(final Row row, final boolean isIn)
+    private void needsRoomInCustodiansDay(final Row row, final boolean isIn, final long amount)
     {
-        rule(isOperator() ||
-            isWithin(terms.get(row.holding.assetId).custodianLimit, null == row.place ? row.amountToday : row.amount,
+        rule(isOperator() || isWithin(terms.get(row.holding.assetId).custodianLimit, amount,
             sameDay(moved(row, isIn, 0))), CUSTODIAN_DAY_LIMIT);
     }
 
@@ -968,6 +1216,7 @@ final class FundingModel
     {
         assertEquals(null, find((each) -> each.id == id), "a payment's id is new");
         row.id = id;
+        row.timing = new Timing(actions.size(), Basis.STATED);
         row.day = today();
         row.epoch = epoch();
         payments.add(row);

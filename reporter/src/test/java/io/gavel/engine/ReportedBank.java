@@ -5,6 +5,7 @@ import io.gavel.schema.AddDestinationEncoder;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.PlacePaymentEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReportDepositEncoder;
 import io.gavel.schema.ReportWithdrawalEncoder;
@@ -70,7 +71,13 @@ public final class ReportedBank
     {
         must(custodianId, message(new ReportDepositEncoder()).reference(reference).accountId(accountId).assetId(assetId)
             .amountMinor(minor).status(status).why(WHY));
-        return venue.venue().custody().payments().deposit(assetId, reference).paymentId();
+        return venue.venue().custody().payments().deposits(assetId, reference).get(0).paymentId();
+    }
+
+    public void place(final long paymentId, final int assetId, final long beforeActionId)
+    {
+        must(0, message(new PlacePaymentEncoder()).paymentId(paymentId).assetId(assetId).beforeActionId(beforeActionId)
+            .why(WHY));
     }
 
     /** The account's owner asks, and the custodian takes it. Gives the payment's id. */

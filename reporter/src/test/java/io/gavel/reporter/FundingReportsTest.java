@@ -4,7 +4,6 @@ import io.gavel.engine.ReportedVenue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
-import io.gavel.reporter.report.Reconciliation;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetAccountStatusEncoder;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,20 +35,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Payments, debts and rebates in the ledger's reports. */
 class FundingReportsTest extends FundedMarket
 {
-    private String statement(final int accountId, final String asset) throws IOException
-    {
-        return lines(ledger.rows(Kind.STATEMENT, "account", "" + accountId, "asset", asset),
-            "kind", "amount", "balance", "detail", "reference");
-    }
-
-    private void assertReconciled() throws IOException
-    {
-        final Reconciliation reconciliation = Reconciliation.withEngine(venue.snapshot());
-        final StringWriter text = new StringWriter();
-        ledger.reports().reconcile(reconciliation, Query.of(), heading -> Format.TABLE.sheet(heading, text)).end();
-        assertEquals(0, reconciliation.breaks(), text::toString);
-    }
-
     @Test
     void shouldShowEachPaymentWithItsReferenceAndItsFee() throws IOException
     {

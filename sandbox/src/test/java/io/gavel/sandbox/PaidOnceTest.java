@@ -166,10 +166,31 @@ class PaidOnceTest
 
         assertEquals(id, done(depositAt(1, "known")));
         done(bank.funding().atAssetVersion(1).restate(paid, paid.status(), paid.reference()));
-        refused(RejectReason.CORPORATE_ACTION_MISSED, depositAt(1, "before-the-split"));
+        done(depositAt(1, "before-the-split"));
         done(depositAt(2, "before-the-rename"));
         assertThrows(UnknownSymbolException.class, () -> depositAt(3, "of-another-company"));
-        assertEquals("has 200, owes 0", standing("APEX"));
+        assertEquals("has 400, owes 0", standing("APEX"));
+    }
+
+    @Test
+    void shouldGiveEachPaymentToTheAssetThatHadItsSymbol()
+    {
+        split("ACME");
+        rename("APEX");
+        done(operator.addAsset("ACME", 0));
+        sandbox.custodian("bank", "ACME");
+        done(depositAt(1, "with-a-version"));
+        final long in = done(deposit("without", 30, "ACME", CREDITED));
+        final long paid = bank.pay(alice.withdraw("ACME", "5", "depot").resultId()).paymentId();
+        final long taken = done(bank.funding().take(alice.withdraw("ACME", "1", "depot").resultId()));
+
+        done(staff.place(paid, "APEX", 1));
+        done(staff.place(taken, "APEX", 0));
+        done(staff.place(in, "APEX", 1));
+        bank.pay(taken);
+
+        assertEquals(in, done(deposit("without", 30, "ACME", CREDITED)));
+        assertEquals(List.of("has 249, owes 0", "has 0, owes 0"), List.of(standing("APEX"), standing("ACME")));
     }
 
     private void split(final String asset)

@@ -82,6 +82,7 @@ public enum AdminCommand
     CANCEL_WITHDRAWAL(new CancelWithdrawalDecoder(), FIRST_ONLY, TRADER),
     DECIDE_WITHDRAWAL(new DecideWithdrawalDecoder(), FIRST_ONLY, OPERATOR, RISK_OFFICER),
     REPORT_WITHDRAWAL(new ReportWithdrawalDecoder(), FIRST_ONLY, OPERATOR, CUSTODIAN),
+    PLACE_PAYMENT(new PlacePaymentDecoder(), FIRST_ONLY, OPERATOR),
     RESTATE_WITHDRAWAL(new RestateWithdrawalDecoder(), FIRST_ONLY, OPERATOR, CUSTODIAN),
 
     ACTIVATE_BEHAVIOUR(new ActivateBehaviourDecoder(), LOCAL, OPERATOR),

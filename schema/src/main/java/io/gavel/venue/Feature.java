@@ -22,6 +22,8 @@ public enum Feature
     FUNDING(10),
     /** A payment belongs to its custodian and its asset, and withdrawals wait for staff too after a restore. */
     OWNED_PAYMENTS(12),
+    /** A payment is carried across corporate actions, and withdrawals wait for each list that may lack a part. */
+    PLACED_PAYMENTS(13),
     /** A debt binds all accounts of its trader, is paid by freed money, and follows corporate actions. */
     TRADER_DEBTS(12),
     /** A debt binds its trader on all shards, his money on any of them pays it, and the capacity counts it. */

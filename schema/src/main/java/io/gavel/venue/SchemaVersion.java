@@ -50,6 +50,9 @@ public final class SchemaVersion
     /** The version by which a payment names its custodian and its asset's version, and staff can end a debt. */
     public static final int OWNED_PAYMENTS = 13;
 
+    /** The version by which staff places a payment among the corporate actions. */
+    public static final int PLACED_PAYMENTS = 14;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

@@ -510,10 +510,10 @@
         <field name="clientId" id="9" type="ClientId"/>
         <field name="status" id="10" type="PaymentStatus" description="TAKEN, COMPLETED or FAILED; from behaviour 12 also DECLINED, by an operator"/>
         <field name="reference" id="11" type="Reference"/>
-        <field name="trader" id="12" type="Name" description="whose account it must be, as a restore gives the ids of lost accounts out again; empty for anybody&apos;s"/>
+        <field name="trader" id="12" type="Name" description="whose account it must be; empty for anybody&apos;s"/>
         <field name="why" id="13" type="Why"/>
         <field name="custodianId" id="14" type="int32" sinceVersion="13" description="for whom an operator stands in; -1 for staff itself; 0 for the asset&apos;s custodian"/>
-        <field name="assetVersion" id="15" type="int32" sinceVersion="13" description="as the funding terms gave it when the payment was made; 0 for not given"/>
+        <field name="assetVersion" id="15" type="int32" sinceVersion="13" description="as the funding terms gave it when the payment was made; 0 for not given; under a former symbol, -2 less the number of the asset&apos;s actions before it"/>
     </sbe:message>
 
     <sbe:message name="ReportDeposit" id="64" sinceVersion="11" description="Safe to repeat for good, and in any order, as a deposit never goes back to an earlier status; resultId the paymentId">
@@ -523,10 +523,10 @@
         <field name="assetId" id="4" type="int32"/>
         <field name="status" id="5" type="PaymentStatus" description="PENDING, CREDITED or REVERSED"/>
         <field name="reference" id="6" type="Reference" description="names the deposit among those of its asset and, from behaviour 12, of its custodian"/>
-        <field name="trader" id="7" type="Name" description="whose account it must be, as a restore gives the ids of lost accounts out again; empty for anybody&apos;s"/>
+        <field name="trader" id="7" type="Name" description="whose account it must be; empty for anybody&apos;s"/>
         <field name="why" id="8" type="Why"/>
         <field name="custodianId" id="9" type="int32" sinceVersion="13" description="for whom an operator stands in; -1 for staff itself; 0 for the asset&apos;s custodian"/>
-        <field name="assetVersion" id="10" type="int32" sinceVersion="13" description="as the funding terms gave it when the payment was made; 0 for not given"/>
+        <field name="assetVersion" id="10" type="int32" sinceVersion="13" description="as the funding terms gave it when the payment was made; 0 for not given; under a former symbol, -2 less the number of the asset&apos;s actions before it"/>
     </sbe:message>
 
     <sbe:message name="EndReconciliation" id="65" sinceVersion="11" description="The custodian has restated all withdrawals of an asset, so they may go on">
@@ -535,6 +535,14 @@
         <field name="epoch" id="3" type="int32" description="as the funding terms gave it before the first was restated"/>
         <field name="why" id="4" type="Why"/>
         <field name="custodianId" id="5" type="int32" sinceVersion="13" description="whose part an operator ends; -1 for that of staff; 0 for everybody&apos;s"/>
+    </sbe:message>
+
+    <sbe:message name="PlacePayment" id="79" sinceVersion="14" description="Says where a payment belongs among the corporate actions, and corrects the balances; safe to repeat; resultId the paymentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="paymentId" id="2" type="int64"/>
+        <field name="beforeActionId" id="3" type="int64" description="the first action of the asset after the payment; 0 for none so far"/>
+        <field name="assetId" id="4" type="int32" description="its own, or one that has had the same symbol"/>
+        <field name="why" id="5" type="Why"/>
     </sbe:message>
 
     <sbe:message name="OnboardTrader" id="66" sinceVersion="11" description="Adds a trader without a password, an account and an API key; safe to repeat; resultId the participantId in the upper 32 bits, and the accountId in the lower">

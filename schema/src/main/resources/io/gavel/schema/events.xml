@@ -317,6 +317,7 @@
         <field name="deltaMinor" id="4" type="int64"/>
         <field name="balanceMinor" id="5" type="int64" description="after"/>
         <field name="assetId" id="6" type="int32"/>
+        <field name="placedPaymentId" id="7" type="int64" sinceVersion="14" description="the payment that this carries across splits, or takes out of a wrong asset; else 0"/>
     </sbe:message>
 
     <sbe:message name="StateHashed" id="56" description="Private: the hash of the whole state before this command, equal on every node">
@@ -392,6 +393,8 @@
         <field name="fromBalanceMinor" id="6" type="int64" description="after"/>
         <field name="toBalanceMinor" id="7" type="int64" description="after"/>
         <field name="assetId" id="8" type="int32"/>
+        <field name="dividendId" id="9" type="int64" sinceVersion="14" description="the dividend that this pays for a payment from before it; negated where it takes that back; else 0"/>
+        <field name="dividendAssetId" id="10" type="int32" sinceVersion="14" description="whose dividend it is; else 0"/>
     </sbe:message>
 
     <sbe:message name="TradeReversed" id="65" description="Private: what a bust or correction moved; above 0 from the seller to the buyer">

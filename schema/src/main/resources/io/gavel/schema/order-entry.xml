@@ -839,6 +839,7 @@
             <field name="awaitsStaff" id="16" type="uint8" sinceVersion="13" description="1 while withdrawals wait for staff after a restore"/>
             <field name="awaitsCustodian" id="17" type="uint8" sinceVersion="13" description="1 while they wait for a custodian"/>
             <field name="askerIsDue" id="18" type="uint8" sinceVersion="13" description="1 where the asker is or was the custodian, and has not reconciled since the restore"/>
+            <field name="unheardCustodianId" id="19" type="int32" sinceVersion="14" description="for staff: a custodian of whose list the venue may lack a part, so that withdrawals wait; else 0"/>
         </group>
     </sbe:message>
 

@@ -425,6 +425,8 @@
         <field name="actionType" id="11" type="CorporateActionType"/>
         <field name="symbol" id="12" type="Symbol" description="of the asset until then"/>
         <field name="newSymbol" id="13" type="Symbol" description="of a SYMBOL_CHANGE; else empty"/>
+        <field name="payerAccountId" id="14" type="int32" sinceVersion="14" description="0 for none, and before behaviour 13"/>
+        <field name="cameBack" id="15" type="uint8" sinceVersion="14" description="1 for a rename that a restored shard 0 got from another shard"/>
     </sbe:message>
 
     <sbe:message name="SnapshotShards" id="43" sinceVersion="10" description="Only on a venue with shards; it follows the assets">
@@ -535,6 +537,8 @@
         <field name="custodianId" id="2" type="int32" description="a present or former custodian; -1 for staff"/>
         <field name="reconciledEpoch" id="3" type="int32" description="the last in which it has reconciled"/>
         <field name="awaited" id="4" type="uint8" description="1 for a custodian that was replaced while withdrawals waited for it"/>
+        <field name="ownsFromId" id="5" type="int64" sinceVersion="14" description="its deposits with lower ids may be in the lists of its successors too"/>
+        <field name="listState" id="6" type="uint8" sinceVersion="14" description="0 nothing special, 1 refused, 2 renamed, 3 ahead, 4 recalled, 5 vouched for"/>
     </sbe:message>
 
     <sbe:message name="SnapshotPayment" id="51" sinceVersion="11" description="Behind SnapshotFundingDays, in the order in which they were made">
@@ -554,6 +558,9 @@
         <field name="clientId" id="14" type="ClientId" description="of a withdrawal"/>
         <field name="address" id="15" type="Address" description="of a withdrawal"/>
         <field name="tag" id="16" type="AddressTag"/>
+        <field name="afterSeq" id="17" type="int64" sinceVersion="14" description="the corporate actions after this event apply to it; 0 for those after its newest change"/>
+        <field name="reversedSeq" id="18" type="int64" sinceVersion="14" description="where its credit was taken back; else 0"/>
+        <field name="basis" id="19" type="uint8" sinceVersion="14" description="of afterSeq: 0 stated, 1 assumed, 2 guessed, 3 last so far"/>
     </sbe:message>
 
     <sbe:message name="SnapshotFundingDays" id="52" sinceVersion="11" description="What traders and custodians have moved on their last day, in the order in which the rows were made">

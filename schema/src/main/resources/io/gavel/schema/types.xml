@@ -140,6 +140,7 @@
         <validValue name="OF_TRADER" description="those of a participant, newest first">3</validValue>
         <validValue name="CHANGED" description="those whose changeId is above the cursor, by ascending changeId; not for traders">4</validValue>
         <validValue name="OPEN" description="those that are PENDING, AWAITING_APPROVAL, REQUESTED or TAKEN, oldest first; not for traders">5</validValue>
+        <validValue name="UNPLACED" description="From version 14: those of one asset that staff has to place among its corporate actions, oldest first; not for traders">6</validValue>
     </enum>
     <enum name="ShardStepType" encodingType="uint8" description="From version 10">
         <validValue name="CONFIRM_COPIES" description="on shard 0: the shard has so many changes of reference data">1</validValue>

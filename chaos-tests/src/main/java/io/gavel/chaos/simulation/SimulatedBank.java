@@ -222,7 +222,8 @@ final class SimulatedBank
     // The venue may be ahead, where an answer was lost.
     private static void check(final Deposit deposit, final Venue venue)
     {
-        final var there = venue.custody().payments().deposit(deposit.assetId, deposit.reference);
+        final var there = venue.custody().payments().deposits(deposit.assetId, deposit.reference).stream()
+            .findFirst().orElse(null);
         require(null != there && there.status().value() >= deposit.status.value(),
             () -> "deposit " + deposit.reference + " is " + deposit.status + ", and the venue has " + there);
     }

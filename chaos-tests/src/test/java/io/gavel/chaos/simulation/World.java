@@ -2,8 +2,10 @@ package io.gavel.chaos.simulation;
 
 import io.gavel.client.Payment;
 import io.gavel.client.Report;
+import io.gavel.schema.PaymentStatus;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,7 @@ final class World
         BANKS_PAYMENT_LOST, PAYMENT_BY_HAND_LOST, DECLINE_LOST, LOST_WISH_REPEATED, PAYMENT_AHEAD_OF_ACTION,
         ACTION_AWAITS_CUSTODIAN, OLD_SYMBOL_REPORTED, FORMER_CUSTODIAN_PAID, OTHERS_WITHDRAWAL_KEPT,
         REVERSAL_AFTER_ACTION, DEBTOR_REFUSED, DEBT_IN_ACTION, DEBT_ENDED_BY_STAFF, STOPPED_TAKE_REFUSED,
-        ACCOUNT_CLOSED, DEPOSIT_SENT_BACK, OWN_TRANSFER
+        ACCOUNT_CLOSED, DEPOSIT_SENT_BACK, OWN_TRANSFER, PAYMENT_AFTER_ITS_ACTION, PAYMENT_PLACED, LIST_BOOKED_BY_STAFF
     }
 
     World(final WorldVenue venue, final Set<Sight> sights)
@@ -94,6 +96,14 @@ final class World
         return (WorldWish)named.get("payment " + withdrawal.paymentId());
     }
 
+    /** The row of a list that a payment stands for. What was paid counts before what was declined. */
+    WorldPayment row(final Payment payment)
+    {
+        return named.get("payment " + payment.paymentId()) instanceof WorldPayment deposit ? deposit :
+            payments.stream().filter((each) -> !each.isDeposit() && each.withdrawal.paymentId() == payment.paymentId())
+            .min(Comparator.comparing((each) -> PaymentStatus.DECLINED == each.status)).orElseThrow();
+    }
+
     /** The venue has given something an id. */
     void name(final String kind, final long id, final Object thing)
     {
@@ -110,8 +120,9 @@ final class World
     /** Whether a customer has less than nothing of an asset without an amount, and the venue has been told why. */
     boolean isShort(final WorldCustomer customer, final WorldAsset asset, final long amount)
     {
-        return books.owned(customer, asset) < amount && assets.stream().noneMatch(WorldAsset::lacksActions) &&
-            areBooked((each) -> each.account.owner == customer && each.asset == asset);
+        return books.owned(customer, asset) < amount && assets.stream().noneMatch((each) -> each.isReplayed) &&
+            areBooked((each) -> each.account.owner == customer &&
+            (each.asset == asset || asset.isCash() && each.era.actionsBefore() < each.asset.actions.size()));
     }
 
     boolean isDebtor(final WorldCustomer customer)

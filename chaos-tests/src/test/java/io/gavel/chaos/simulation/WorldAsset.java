@@ -3,7 +3,13 @@ package io.gavel.chaos.simulation;
 import io.gavel.schema.CorporateActionType;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Cash or a share, whatever its symbol and its id. */
 final class WorldAsset
@@ -19,12 +25,18 @@ final class WorldAsset
     final List<Era> eras = new ArrayList<>();
     /** Oldest first. The venue has been told of the first {@link #custodiansBooked}. */
     final List<Integer> custodianIds = new ArrayList<>();
+    /** Those whose versions the venue counts differently, since a rename has come back from another shard. */
+    final Set<Era> voidEras = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** By an action's number: the id that the venue last gave it. */
+    final Map<Integer, Long> actionIds = new HashMap<>();
+    /** Whether another shard brings each rename back. */
+    boolean keepsSymbol;
     /** 0 while the venue lacks it. */
     int id;
     boolean hasTerms;
     int actionsBooked;
     int custodiansBooked;
-    /** From the loss of one of its actions until staff ends its part. */
+    /** From the loss of one of its actions until its wait has ended. */
     boolean isReplayed;
 
     private final int number;
@@ -65,7 +77,21 @@ final class WorldAsset
     /** At the venue. */
     String symbol()
     {
-        return 0 == actionsBooked ? firstSymbol : actions.get(actionsBooked - 1).symbolAfter;
+        final int count = keepsSymbol ? actions.size() : actionsBooked;
+
+        return 0 == count ? firstSymbol : actions.get(count - 1).symbolAfter;
+    }
+
+    boolean isRename(final int action)
+    {
+        return CorporateActionType.SYMBOL_CHANGE == actions.get(action).type;
+    }
+
+    /** The first split or dividend after an era that the venue has; 0 for none. */
+    long actionIdAfter(final Era era)
+    {
+        return IntStream.range(era.actionsBefore, actionsBooked).filter((each) -> !isRename(each))
+            .mapToLong(actionIds::get).findFirst().orElse(0);
     }
 
     Era newestEra()

@@ -42,7 +42,12 @@ final class WorldBooks
     /** Takes back what a deposit or a trade has become. The dividends that it has earned stay, unless they are lost. */
     void takeBack(final Object cause)
     {
-        moves.stream().filter((each) -> each.cause == cause).forEach((each) -> each.countsUntil = time);
+        takeBack(cause, true);
+    }
+
+    void takeBack(final Object cause, final boolean hasEarned)
+    {
+        moves.stream().filter((each) -> each.cause == cause).forEach((each) -> each.countsUntil = hasEarned ? time : 0);
     }
 
     /** An asset's action is carried out, or carried out again. */

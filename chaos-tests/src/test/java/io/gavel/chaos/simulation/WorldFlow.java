@@ -7,10 +7,10 @@ import io.gavel.schema.CorporateActionType;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -41,13 +41,13 @@ final class WorldFlow
     // Each is in here as often as its weight says.
     private final List<Runnable> steps = new ArrayList<>();
 
-    /** What a flow may have besides deposits, withdrawals and trades. */
+    /** What a flow may have besides deposits, withdrawals and trades. One that is given twice is twice as likely. */
     enum Ingredient
     {
         RESTORES, PAYMENTS_BY_HAND, OBJECTIONS, SIGN_UPS, REVERSALS, WRITE_OFFS, RENAMES, ACTIONS, CUSTODIANS, CLOSINGS
     }
 
-    WorldFlow(final World world, final Set<Ingredient> ingredients)
+    WorldFlow(final World world, final Collection<Ingredient> ingredients)
     {
         this.world = world;
         venue = world.venue;
@@ -56,7 +56,7 @@ final class WorldFlow
             new WorldPayer(world, WorldVenue.RELEASED_BANK_ID), new WorldPayer(world, WorldVenue.NEW_BANK_ID));
         payers = List.of(byHand, banks.get(0), banks.get(1));
         staff = new WorldStaff(world, byHand.list);
-        listings = new WorldListings(world, staff);
+        listings = new WorldListings(world, staff, (id) -> payer(id).list);
         addEverydaySteps();
         ingredients.forEach(this::addSteps);
     }
@@ -199,6 +199,7 @@ final class WorldFlow
         if (0 == shardId)
         {
             staff.onRestore();
+            listings.onRestore();
         }
     }
 

@@ -39,6 +39,7 @@ final class WorldList
     // Null for staff.
     private final ShardClient client;
     private final Map<WorldAsset, Integer> notedEpochs = new HashMap<>();
+    private final Map<Integer, String> notedVersions = new HashMap<>();
 
     WorldList(final World world, final int payerId)
     {
@@ -51,12 +52,6 @@ final class WorldList
     boolean isOfStaff()
     {
         return STAFF_ID == payerId;
-    }
-
-    /** Staff stops the released program while it repeats lost actions, and books that list with versions. */
-    boolean isPaused()
-    {
-        return WorldVenue.RELEASED_BANK_ID == payerId && world.assets.stream().anyMatch((each) -> each.isReplayed);
     }
 
     FundingDesk ownDesk()
@@ -138,6 +133,11 @@ final class WorldList
             {
                 rowsIn(funded).forEach(WorldPayment::onRestore);
             }
+            final String version = funded.asset().symbol() + " " + funded.assetVersion();
+            if (!version.equals(notedVersions.put(funded.asset().assetId(), version)))
+            {
+                rowsIn(funded).forEach((each) -> each.lastAnswer = null);
+            }
         }
         tellDue(countMax);
         for (final FundedAsset funded : due)
@@ -145,9 +145,22 @@ final class WorldList
             // What comes after a lost action has to wait until staff has repeated that.
             if (rowsIn(funded).allMatch((each) -> !each.isDue || RejectReason.NOT_RECONCILED == each.lastAnswer))
             {
-                world.call("end of", List.of(payerId, funded.asset()), (isPaused() ? staffsDesk() : ownDesk())
-                    .endReconciliation(funded.asset().symbol(), funded.unreconciledEpoch()));
+                world.call("end of", List.of(payerId, funded.asset()),
+                    ownDesk().endReconciliation(funded.asset().symbol(), funded.unreconciledEpoch()));
             }
+        }
+    }
+
+    /** Staff books the bank's list of an asset, and ends its part. */
+    void bookByStaff(final FundedAsset funded)
+    {
+        rowsIn(funded).forEach(WorldPayment::onRestore);
+        rowsIn(funded).sorted(Comparator.comparing((each) -> !each.isDeposit())).forEach((each) -> tell(each, true));
+        if (rowsIn(funded).noneMatch((each) -> each.isDue))
+        {
+            world.see(World.Sight.LIST_BOOKED_BY_STAFF, true);
+            world.call("staff's end of", List.of(payerId, funded.asset()),
+                staffsDesk().endReconciliation(funded.asset().symbol(), funded.unreconciledEpoch()));
         }
     }
 
@@ -159,8 +172,13 @@ final class WorldList
     /** A row names its asset by the symbol of its day, as long as the venue knows that symbol. */
     void tell(final WorldPayment row)
     {
-        final Asset namesake = venue.asset(row.era.symbol());
-        final boolean isPast = row.era.actionsBefore() < row.asset.actionsBooked;
+        tell(row, isOfStaff());
+    }
+
+    private void tell(final WorldPayment row, final boolean isByStaff)
+    {
+        final Asset namesake = isByStaff && row.isVersionVoid() ? null : venue.asset(row.era.symbol());
+        final boolean isPast = row.era.actionsBefore() < row.asset.actionsBooked || venue.isSharded();
         final Asset asset = null == namesake && isPast ? venue.asset(row.asset.symbol()) : namesake;
         if (null == asset)
         {
@@ -168,11 +186,12 @@ final class WorldList
             return;
         }
         world.see(World.Sight.OLD_SYMBOL_REPORTED, isPast && asset.assetId() != row.asset.id);
-        AdminReport report = send(row, asset, isPaused());
-        if (RejectReason.NOT_PERMITTED == report.rejectReason())
+        final AdminReport report = send(row, asset, isByStaff);
+        if (RejectReason.NOT_PERMITTED == report.rejectReason() && !isByStaff)
         {
             // The asset has another custodian, so the bank asks staff.
-            report = send(row, asset, true);
+            tell(row, true);
+            return;
         }
         row.lastAnswer = report.rejectReason();
         world.see(World.Sight.PAYMENT_AHEAD_OF_ACTION, RejectReason.NOT_RECONCILED == row.lastAnswer);
@@ -193,7 +212,7 @@ final class WorldList
     {
         final FundingDesk plain = isByStaff ? staffsDesk() : ownDesk();
         final FundingDesk desk = WorldVenue.RELEASED_BANK_ID == payerId && !isByStaff ?
-            plain : plain.ofTrader(row.account.owner.toString()).atAssetVersion(row.era.version());
+            plain : withVersion(plain.ofTrader(row.account.owner.toString()), row, asset);
         final BigDecimal amount = BigDecimal.valueOf(row.amount);
         final Payment taken = row.withdrawal;
         if (row.isDeposit())
@@ -213,6 +232,32 @@ final class WorldList
             desk.complete(taken.paymentId(), row.reference) : desk.fail(taken.paymentId(), row.reference));
     }
 
+    private FundingDesk withVersion(final FundingDesk desk, final WorldPayment row, final Asset named)
+    {
+        final int version = row.hasVersion ? row.era.version() : 0;
+        final FundingDesk dated = desk.atAssetVersion(version);
+        if (0 == version || named.symbol().equals(row.era.symbol()) || !row.isDeposit() && !row.isToRestate)
+        {
+            return dated;
+        }
+
+        return row.isVersionVoid() ? desk : venue.await(dated.resolve(row.era.symbol())).desk();
+    }
+
+    // A reversal leaves the dividends that the venue has paid for the deposit by then.
+    private void onDepositBooked(final WorldPayment row, final AdminReport report)
+    {
+        if (REVERSED == row.status)
+        {
+            world.books.takeBack(row, row.isCreditBooked);
+        }
+        else if (PaymentStatus.CREDITED == row.status)
+        {
+            row.isCreditBooked = true;
+            venue.ifLost(0, report, () -> row.isCreditBooked = false);
+        }
+    }
+
     private void onAccepted(final WorldPayment row, final AdminReport report)
     {
         row.isDue = false;
@@ -224,6 +269,8 @@ final class WorldList
         if (!row.isBooked)
         {
             row.isBooked = true;
+            onDepositBooked(row, report);
+            world.see(World.Sight.PAYMENT_AFTER_ITS_ACTION, row.era.actionsBefore() < row.asset.actionsBooked);
             venue.ifLost(0, report, () ->
             {
                 row.isBooked = false;

@@ -2,6 +2,7 @@ package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateActionDesk;
+import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.schema.CorporateActionType;
@@ -10,7 +11,10 @@ import io.gavel.schema.RejectReason;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
@@ -25,10 +29,12 @@ final class WorldListings
     private final World world;
     private final WorldVenue venue;
     private final WorldStaff staff;
+    private final IntFunction<WorldList> lists;
     private int renames;
 
-    WorldListings(final World world, final WorldStaff staff)
+    WorldListings(final World world, final WorldStaff staff, final IntFunction<WorldList> lists)
     {
+        this.lists = lists;
         this.world = world;
         this.staff = staff;
         venue = world.venue;
@@ -38,6 +44,7 @@ final class WorldListings
     {
         final WorldAsset asset = new WorldAsset(world.assets.size(), symbol, shardId, world.dice(2));
         asset.custodianIds.add(world.oneIn(2) ? WorldVenue.RELEASED_BANK_ID : WorldVenue.NEW_BANK_ID);
+        asset.keepsSymbol = venue.isSharded();
         world.assets.add(asset);
         list(asset);
         beginEra(asset);
@@ -47,7 +54,7 @@ final class WorldListings
     // A restore may have kept any part of this.
     private void list(final WorldAsset asset)
     {
-        final String symbol = asset.firstSymbol;
+        final String symbol = asset.symbol();
         if (0 == asset.id)
         {
             asset.id = (int)venue.done(venue.admin().addAsset(symbol, 0)).resultId();
@@ -110,17 +117,12 @@ final class WorldListings
         final boolean isRename = CorporateActionType.SYMBOL_CHANGE == type;
         final WorldAsset.Action action =
             new WorldAsset.Action(type, 2 + world.dice(2), isRename ? "R" + renames++ : symbol);
-        if (share.actions.size() < ACTIONS_MAX && carryOut(share, action))
+        if (mayAnnounce(share, type) && carryOut(share, action))
         {
             world.see(World.Sight.DEBT_IN_ACTION,
                 !isRename && world.customers.stream().anyMatch((each) -> world.books.owned(each, share) < 0));
             share.actions.add(action);
             beginEra(share);
-            if (isRename && venue.isSharded())
-            {
-                // Shard 0 would get a lost rename back from shard 1, ahead of the payments and splits before it.
-                venue.backUp();
-            }
             if (isRename && world.assets.size() < ASSETS_MAX && !world.oneIn(4))
             {
                 add(symbol, 0);
@@ -128,14 +130,18 @@ final class WorldListings
         }
     }
 
-    // Staff asks the banks whether all earlier payments are booked. While the venue waits for them, it need not.
+    // A new action waits for open payments, and for the reports of a bank that can't say when it has paid.
+    private boolean mayAnnounce(final WorldAsset share, final CorporateActionType type)
+    {
+        final boolean isRename = CorporateActionType.SYMBOL_CHANGE == type;
+
+        return share.actions.size() < ACTIONS_MAX && world.payments.stream().filter((each) -> each.asset == share)
+            .noneMatch((each) -> CorporateActionType.SPLIT == type && each.isOpen() ||
+            !each.isBooked && (isRename || !each.hasVersion || WorldVenue.RELEASED_BANK_ID == each.payerId));
+    }
+
     private boolean carryOut(final WorldAsset share, final WorldAsset.Action action)
     {
-        if (!world.areBooked((each) -> each.asset == share && each.era.actionsBefore() <= share.actionsBooked) &&
-            !staff.terms(share).awaitsCustodian())
-        {
-            return false;
-        }
         if (CorporateActionType.SPLIT == action.type())
         {
             staff.declineAll(share);
@@ -147,11 +153,13 @@ final class WorldListings
             return false;
         }
         world.name("action", report.resultId(), action);
-        world.books.onAction(share, share.actionsBooked++);
+        final int number = share.actionsBooked++;
+        share.actionIds.put(number, report.resultId());
+        world.books.onAction(share, number);
         venue.ifLost(0, report, () ->
         {
-            share.actionsBooked--;
-            share.isReplayed = true;
+            share.actionsBooked = number;
+            namesakesOf(share).forEach((each) -> each.isReplayed = true);
             world.see(World.Sight.SPLIT_LOST, CorporateActionType.SPLIT == action.type());
             world.see(World.Sight.DIVIDEND_LOST, CorporateActionType.CASH_DIVIDEND == action.type());
             world.see(World.Sight.RENAME_LOST, CorporateActionType.SYMBOL_CHANGE == action.type());
@@ -159,6 +167,26 @@ final class WorldListings
         venue.refreshSymbols();
 
         return true;
+    }
+
+    private List<WorldAsset> namesakesOf(final WorldAsset share)
+    {
+        final Set<String> symbols = share.eras.stream().map(WorldAsset.Era::symbol).collect(Collectors.toSet());
+
+        return world.assets.stream()
+            .filter((each) -> each.eras.stream().anyMatch((era) -> symbols.contains(era.symbol()))).toList();
+    }
+
+    /** Shard 0 was restored. */
+    void onRestore()
+    {
+        for (final WorldAsset share : world.assets)
+        {
+            if (share.keepsSymbol && venue.hasRenameComeBack(share.id))
+            {
+                namesakesOf(share).forEach((each) -> each.voidEras.addAll(each.eras));
+            }
+        }
     }
 
     private CompletableFuture<AdminReport> send(final WorldAsset share, final WorldAsset.Action action)
@@ -185,36 +213,48 @@ final class WorldListings
         {
             return;
         }
-        // New terms make no withdrawal wait. So the asset gets its first custodian only when all else is done.
-        while (asset.custodiansBooked < asset.custodianIds.size() && (asset.custodiansBooked > 0 || isReady(asset)))
+        while (asset.custodiansBooked < asset.custodianIds.size() && (0 == asset.custodiansBooked || !world.oneIn(3)))
         {
             appointNext(asset);
         }
-        if (asset.lacksActions())
+        if (asset.lacksActions() && asset.keepsSymbol && asset.isRename(asset.actionsBooked))
+        {
+            asset.actionsBooked++;
+        }
+        else if (asset.lacksActions())
         {
             carryOut(asset, asset.actions.get(asset.actionsBooked));
         }
-        else if (isReady(asset))
+        review(asset);
+    }
+
+    // Staff answers for what it did itself, and leaves it to the venue to wait for the banks.
+    private void review(final WorldAsset asset)
+    {
+        final FundedAsset terms = staff.terms(asset);
+        if (0 != terms.unheardCustodianId() && world.oneIn(3))
         {
-            asset.isReplayed = false;
-            staff.endPart(asset);
+            lists.apply(terms.unheardCustodianId()).bookByStaff(terms);
         }
+        staff.place(asset);
+        if (asset.lacksActions() || asset.custodiansBooked < asset.custodianIds.size() || staff.areStopsDue ||
+            !world.areBooked((each) -> each.asset == asset && WorldList.STAFF_ID == each.payerId))
+        {
+            return;
+        }
+        if (asset.voidEras.contains(asset.newestEra()) || asset.newestEra().version() != terms.assetVersion())
+        {
+            asset.eras.remove(asset.eras.size() - 1);
+            beginEra(asset);
+        }
+        staff.endPart(asset);
     }
 
     // Each older share that had the symbol must have given it up again.
     private boolean isSymbolFreeFor(final WorldAsset asset)
     {
-        return world.assets.subList(0, world.assets.indexOf(asset)).stream()
+        return asset.keepsSymbol || world.assets.subList(0, world.assets.indexOf(asset)).stream()
             .flatMap((older) -> older.eras.stream().skip(older.actionsBooked))
             .noneMatch((era) -> era.symbol().equals(asset.firstSymbol));
-    }
-
-    // Mostly staff answers for its own list alone, and leaves it to the venue to wait for the banks.
-    private boolean isReady(final WorldAsset asset)
-    {
-        final boolean endsLast = asset.isReplayed || 0 == asset.custodiansBooked;
-
-        return !staff.areStopsDue && !asset.lacksActions() &&
-            world.areBooked((each) -> each.asset == asset && (endsLast || WorldList.STAFF_ID == each.payerId));
     }
 }

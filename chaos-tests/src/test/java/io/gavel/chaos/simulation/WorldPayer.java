@@ -72,10 +72,6 @@ final class WorldPayer
     /** Takes or fails one of the withdrawals that it has seen, or looks for more. */
     void takeNext()
     {
-        if (list.isPaused())
-        {
-            return;
-        }
         if (seen.isEmpty() || world.oneIn(3))
         {
             seen.clear();
@@ -138,7 +134,7 @@ final class WorldPayer
             credit(row);
             tellSoon(row);
         }
-        else if (TAKEN == row.status && !row.isDue && !list.isPaused())
+        else if (TAKEN == row.status && !row.isDue)
         {
             if (world.oneIn(5))
             {

@@ -21,6 +21,7 @@ final class WorldPayment
     PaymentStatus status;
     /** Of its asset, when the money moved. */
     WorldAsset.Era era;
+    boolean hasVersion;
     /** Whether its payer means to tell the venue of it. */
     boolean isDue;
     /** Whether that is because of a restore. */
@@ -28,6 +29,7 @@ final class WorldPayment
     RejectReason lastAnswer;
     /** Whether the venue has it as it stands. Its payer does not look at this. */
     boolean isBooked;
+    boolean isCreditBooked;
 
     WorldPayment(final int payerId, final String reference, final WorldAccount account, final WorldAsset asset,
         final long amount)
@@ -44,6 +46,11 @@ final class WorldPayment
         return null == withdrawal;
     }
 
+    boolean isVersionVoid()
+    {
+        return asset.voidEras.contains(era);
+    }
+
     boolean isOpen()
     {
         return PENDING == status || TAKEN == status;
@@ -52,6 +59,8 @@ final class WorldPayment
     void change(final PaymentStatus next)
     {
         status = next;
+        // A bank notes no version during a wait. Here it does, as long as that version is right.
+        hasVersion = REVERSED == next ? hasVersion : !asset.voidEras.contains(asset.newestEra());
         era = REVERSED == next ? era : asset.newestEra();
         isDue = true;
         isBooked = false;

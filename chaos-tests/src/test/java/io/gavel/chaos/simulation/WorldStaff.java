@@ -8,6 +8,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
 import io.gavel.client.Payment;
 import io.gavel.schema.AccountStatus;
+import io.gavel.venue.Feature;
 
 import java.util.List;
 
@@ -173,10 +174,7 @@ final class WorldStaff
             customer.accounts.forEach((each) -> each.isLost |= !kept.contains(each.id));
         }
         world.assets.stream().filter((each) -> !venue.hasAsset(each.id)).forEach((each) -> each.id = 0);
-        // The venue can't ask a bank for its list of an asset whose terms it has lost, so staff does.
-        world.payments.stream()
-            .filter((each) -> WorldList.STAFF_ID == each.payerId || 0 == each.asset.custodiansBooked)
-            .forEach(WorldPayment::onRestore);
+        list.rows.forEach(WorldPayment::onRestore);
         areStopsDue = true;
     }
 
@@ -194,6 +192,25 @@ final class WorldStaff
         }
     }
 
+    /** Asks the banks when some of the payments were made that the venue can't place. */
+    void place(final WorldAsset asset)
+    {
+        if (venue.operator().behaviourVersion() < Feature.PLACED_PAYMENTS.behaviour())
+        {
+            return;
+        }
+        for (final Payment payment : venue.await(list.ownDesk().unplaced(asset.symbol(), 0)).payments())
+        {
+            final WorldPayment row = world.row(payment);
+            if (row.asset.isListed() && !world.oneIn(5))
+            {
+                world.see(World.Sight.PAYMENT_PLACED, true);
+                world.call("place", row,
+                    list.ownDesk().place(payment.paymentId(), row.asset.symbol(), row.asset.actionIdAfter(row.era)));
+            }
+        }
+    }
+
     void endPart(final WorldAsset asset)
     {
         final FundedAsset terms = terms(asset);
@@ -202,5 +219,6 @@ final class WorldStaff
             world.call("end of staff in", asset,
                 list.ownDesk().endReconciliation(asset.symbol(), terms.unreconciledEpoch()));
         }
+        asset.isReplayed &= terms.isUnreconciled();
     }
 }

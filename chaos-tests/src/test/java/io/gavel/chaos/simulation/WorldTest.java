@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,12 +18,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import static io.gavel.chaos.simulation.WorldFlow.Ingredient.ACTIONS;
+import static io.gavel.chaos.simulation.WorldFlow.Ingredient.RENAMES;
+import static io.gavel.chaos.simulation.WorldFlow.Ingredient.RESTORES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Seeds of {@link WorldFlow}. {@code -Dworld.seed=N} begins with that seed, and prints all that happens in it. */
 class WorldTest
 {
     private static final Long TRACED_SEED = Long.getLong("world.seed");
+    private static final int LONG_SEEDS = Integer.getInteger("world.seeds", 2_000);
     private static final int FAILURES_MAX = 10;
     private static final int OLD_RULES_SEEDS_MAX = 60;
     private static final Set<WorldFlow.Ingredient> EVERYTHING = EnumSet.allOf(WorldFlow.Ingredient.class);
@@ -43,19 +48,19 @@ class WorldTest
     @Tag("long")
     void shouldHoldForThousandsOfSeedsOnOneShard()
     {
-        assertSeedsHold(1, 2_000);
+        assertSeedsHold(1, LONG_SEEDS);
 
-        assertEquals(List.of(), rarerThan(50), counts::toString);
+        assertEquals(List.of(), rarerThan(LONG_SEEDS / 40), counts::toString);
     }
 
     @Test
     @Tag("long")
     void shouldHoldForThousandsOfSeedsOnTwoShards()
     {
-        assertSeedsHold(2, 2_000);
+        assertSeedsHold(2, LONG_SEEDS);
 
-        // Shard 0 gets its customers back from shard 1, and a backup follows each rename.
-        assertEquals(List.of(World.Sight.CUSTOMER_LOST, World.Sight.RENAME_LOST), rarerThan(50), counts::toString);
+        // Shard 0 gets its customers back from shard 1.
+        assertEquals(List.of(World.Sight.CUSTOMER_LOST), rarerThan(LONG_SEEDS / 40), counts::toString);
     }
 
     @ParameterizedTest
@@ -92,8 +97,17 @@ class WorldTest
         final long first = null == TRACED_SEED ? 1 : TRACED_SEED;
 
         assertEquals(List.of(), LongStream.range(first, first + seeds)
-            .mapToObj((seed) -> failure(seed, shardCount, NodeBuild.newestBehaviour(), EVERYTHING))
+            .mapToObj((seed) -> failure(seed, shardCount, NodeBuild.newestBehaviour(), ingredients(seed)))
             .filter((each) -> !each.isEmpty()).limit(FAILURES_MAX).toList());
+    }
+
+    // Every third seed has more restores and actions, so that they often meet.
+    private static List<WorldFlow.Ingredient> ingredients(final long seed)
+    {
+        final Stream<WorldFlow.Ingredient> more =
+            0 == seed % 3 ? Stream.of(RESTORES, RENAMES, RENAMES, ACTIONS) : Stream.empty();
+
+        return Stream.concat(EVERYTHING.stream(), more).toList();
     }
 
     private List<World.Sight> rarerThan(final int seeds)
@@ -103,7 +117,7 @@ class WorldTest
 
     // Empty where the seed holds.
     private String failure(
-        final long seed, final int shardCount, final int behaviour, final Set<WorldFlow.Ingredient> ingredients)
+        final long seed, final int shardCount, final int behaviour, final Collection<WorldFlow.Ingredient> ingredients)
     {
         final Trace trace = Objects.equals(TRACED_SEED, seed) ? Trace.on(System.out) : Trace.off();
         final ShardScene scene = new ShardScene(seed, trace, UnaryOperator.identity());

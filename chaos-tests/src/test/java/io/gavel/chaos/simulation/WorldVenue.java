@@ -151,6 +151,12 @@ final class WorldVenue
         return assets.stream().filter((each) -> each.symbol().equals(symbol)).findFirst().orElse(null);
     }
 
+    boolean hasRenameComeBack(final int assetId)
+    {
+        return scene.shards.get(0).venue().assets().actionLog().after(assetId, 0).stream()
+            .anyMatch((each) -> 1 == each.cameBack());
+    }
+
     boolean hasAsset(final int assetId)
     {
         return assets.stream().anyMatch((each) -> each.assetId() == assetId);

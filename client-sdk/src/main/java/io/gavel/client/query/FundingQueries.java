@@ -49,7 +49,7 @@ public final class FundingQueries
                         asset.toDecimal(row.withdrawnTodayMinor()), asset.toDecimal(row.creditedTodayMinor()),
                         Math.max(0, row.assetVersion()), row.awaitsStaff() == 1,
                         row.assetVersion() > 0 ? row.awaitsCustodian() == 1 : row.unreconciledEpoch() != 0,
-                        row.askerIsDue() == 1));
+                        row.askerIsDue() == 1, Math.max(0, row.unheardCustodianId())));
                 }
                 return reply.nextAssetId();
             },

@@ -7,7 +7,9 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
+import io.gavel.schema.PlacePaymentDecoder;
 import io.gavel.schema.ReportDepositDecoder;
+import io.gavel.schema.ReportWithdrawalDecoder;
 import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
@@ -136,7 +138,8 @@ final class Routing
     boolean mayLend()
     {
         return header.schemaId() == ReportDepositDecoder.SCHEMA_ID &&
-            (templateId() == ReportDepositDecoder.TEMPLATE_ID || templateId() == RestateWithdrawalDecoder.TEMPLATE_ID);
+            (templateId() == ReportDepositDecoder.TEMPLATE_ID || templateId() == RestateWithdrawalDecoder.TEMPLATE_ID ||
+            templateId() == ReportWithdrawalDecoder.TEMPLATE_ID || templateId() == PlacePaymentDecoder.TEMPLATE_ID);
     }
 
     boolean setsTimer()

@@ -3,13 +3,13 @@ package io.gavel.engine.account;
 import io.gavel.engine.Ints;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.Lists;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
 import io.gavel.schema.SnapshotLoggedActionEncoder;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2LongHashMap;
-import org.agrona.collections.Object2IntHashMap;
 import org.agrona.collections.Object2LongHashMap;
 import org.agrona.collections.Object2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -27,6 +28,7 @@ public final class ActionLog
 {
     private static final int ROW_BYTES = SnapshotLoggedActionEncoder.BLOCK_LENGTH;
     private static final int CHUNK_ROWS = 256;
+    private static final IntArrayList NO_ROWS = new IntArrayList();
 
     private final Assets assets;
     private final List<UnsafeBuffer> chunks = new ArrayList<>();
@@ -34,9 +36,9 @@ public final class ActionLog
     private final Long2LongHashMap newestByAsset = new Long2LongHashMap(0);
     private final Object2LongHashMap<String> newestByOldSymbol = new Object2LongHashMap<>(0);
     // These follow from the rows too. The symbol of an action is the one that its asset had when it began.
-    private final Object2IntHashMap<String> countsBySymbol = new Object2IntHashMap<>(0);
+    private final Object2ObjectHashMap<String, IntArrayList> rowsBySymbol = new Object2ObjectHashMap<>();
     private final Object2ObjectHashMap<String, IntArrayList> assetsByOldSymbol = new Object2ObjectHashMap<>();
-    private final Int2ObjectHashMap<IntArrayList> splitRowsByAsset = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<IntArrayList> rowsByAsset = new Int2ObjectHashMap<>();
     private int count;
 
     /** The rows at one moment, for any thread. */
@@ -65,6 +67,12 @@ public final class ActionLog
             .oldShares(terms.oldShares()).actionType(terms.type()).symbol(assets.symbols().symbol(terms.assetId()))
             .newSymbol(newSymbol);
         index(row(count - 1));
+    }
+
+    /** Adds to the newest action what a late payment needs to know of it. */
+    public void noteForPayments(final int payerAccountId, final boolean cameBack)
+    {
+        edit(count - 1).payerAccountId(payerAccountId).cameBack((short)(cameBack ? 1 : 0));
     }
 
     /** The newest action has ended with this event. */
@@ -99,11 +107,8 @@ public final class ActionLog
     private void index(final SnapshotLoggedActionDecoder row)
     {
         newestByAsset.put(row.assetId(), row.actionId());
-        countsBySymbol.put(row.symbol(), countsBySymbol.getValue(row.symbol()) + 1);
-        if (CorporateActionType.SPLIT == row.actionType())
-        {
-            splitRowsByAsset.computeIfAbsent(row.assetId(), (id) -> new IntArrayList()).addInt(count - 1);
-        }
+        rowsBySymbol.computeIfAbsent(row.symbol(), (symbol) -> new IntArrayList()).addInt(count - 1);
+        rowsByAsset.computeIfAbsent(row.assetId(), (id) -> new IntArrayList()).addInt(count - 1);
         if (CorporateActionType.SYMBOL_CHANGE == row.actionType())
         {
             assetsByOldSymbol.computeIfAbsent(row.symbol(), (symbol) -> new IntArrayList()).addInt(row.assetId());
@@ -136,30 +141,65 @@ public final class ActionLog
     /** 1, plus the actions under an asset's symbol. With the symbol, it says which shares an amount counts. */
     public int versionOf(final int assetId)
     {
-        return 1 + countsBySymbol.getValue(assets.symbols().symbol(assetId));
+        return 1 + rowsBySymbol.getOrDefault(assets.symbols().symbol(assetId), NO_ROWS).size();
     }
 
     /** An asset, followed by those that had its symbol before. Whoever names it by its symbol may mean any of them. */
     public List<Integer> namesakesOf(final int assetId)
     {
         final List<Integer> ids = new ArrayList<>(List.of(assetId));
-        ids.addAll(assetsByOldSymbol.getOrDefault(assets.symbols().symbol(assetId), new IntArrayList()));
+        ids.addAll(assetsByOldSymbol.getOrDefault(assets.symbols().symbol(assetId), NO_ROWS));
+        // After such a rename, a client may have resolved the old symbol to the wrong one of its owners.
+        Lists.all(after(assetId, 0), (each) -> 1 == each.cameBack())
+            .forEach((rename) -> ids.addAll(assetsByOldSymbol.get(rename.symbol())));
 
         return ids;
+    }
+
+    /** An asset's actions that began after an event, oldest first. */
+    public List<SnapshotLoggedActionDecoder> after(final int assetId, final long eventSeq)
+    {
+        final List<SnapshotLoggedActionDecoder> all = new ArrayList<>();
+        rowsByAsset.getOrDefault(assetId, NO_ROWS).forEachInt((index) -> all.add(row(index)));
+
+        return Lists.all(all, (each) -> each.beginSeq() > eventSeq);
+    }
+
+    /** The action that ended a version of a symbol; null for none. */
+    public SnapshotLoggedActionDecoder endOf(final String symbol, final int version)
+    {
+        final IntArrayList rows = rowsBySymbol.getOrDefault(symbol, NO_ROWS);
+
+        return version < 1 || version > rows.size() ? null : row(rows.getInt(version - 1));
+    }
+
+    /** Whether two assets have ever had the same symbol. */
+    public boolean haveSharedSymbol(final int assetId, final int otherId)
+    {
+        return !Collections.disjoint(symbolsOf(assetId), symbolsOf(otherId));
+    }
+
+    private List<String> symbolsOf(final int assetId)
+    {
+        final List<String> symbols = new ArrayList<>(List.of(assets.symbols().symbol(assetId)));
+        after(assetId, 0).forEach((each) -> symbols.add(each.symbol()));
+
+        return symbols;
+    }
+
+    public static CorporateAction.Terms termsOf(final SnapshotLoggedActionDecoder row)
+    {
+        return new CorporateAction.Terms(row.actionType(), row.assetId(), row.newShares(), row.oldShares(),
+            BigDecimal.valueOf(row.cashAmount(), row.cashDecimals()), row.cashAssetId(), row.payerAccountId());
     }
 
     /** What an amount has become by its asset's splits after an event. Each rounds down, as it does for a balance. */
     public long afterSplits(final int assetId, final long amountMinor, final long afterEventSeq)
     {
         long minor = amountMinor;
-        for (final int index : splitRowsByAsset.getOrDefault(assetId, new IntArrayList()))
+        for (final SnapshotLoggedActionDecoder action : after(assetId, afterEventSeq))
         {
-            final SnapshotLoggedActionDecoder split = row(index);
-            if (split.beginSeq() > afterEventSeq)
-            {
-                minor = new CorporateAction.Terms(split.actionType(), assetId, split.newShares(), split.oldShares(),
-                    BigDecimal.ZERO, 0, 0).quantity(minor, RoundingMode.DOWN);
-            }
+            minor = termsOf(action).quantity(minor, RoundingMode.DOWN);
         }
 
         return minor;

@@ -14,6 +14,7 @@ public final class Custody
     private final Payments payments;
     private final Destinations destinations = new Destinations();
     private final FundingDays days = new FundingDays();
+    private int payerCount;
 
     /** An asset that has funding terms. It keeps them for good, though they may name no custodian. */
     public static final class FundedAsset
@@ -23,7 +24,12 @@ public final class Custody
         public int reconciledEpoch;
         /** A deposit whose newest change is before this one counts in the units before a split. */
         public long splitChangeId;
-        public final Payers payers = new Payers(this);
+        public final Payers payers;
+
+        private FundedAsset(final Runnable onNewPayer)
+        {
+            payers = new Payers(this, onNewPayer);
+        }
     }
 
     /** The function gives a participant's salt for hashes. */
@@ -43,12 +49,18 @@ public final class Custody
     {
         if (null == asset(terms.assetId()))
         {
-            assets.put(terms.assetId(), new FundedAsset());
+            assets.put(terms.assetId(), new FundedAsset(() -> payerCount++));
             asset(terms.assetId()).reconciledEpoch = epoch;
         }
         asset(terms.assetId()).terms = terms;
 
         return asset(terms.assetId());
+    }
+
+    /** The rows of all assets' {@link Payers}. */
+    public int payerCount()
+    {
+        return payerCount;
     }
 
     public int assetCount()
@@ -65,7 +77,7 @@ public final class Custody
     /** Whether a deposit is that of its asset's present custodian, or of one that {@link Payers} remembers. */
     public boolean isOfKnownCustodian(final Payment deposit)
     {
-        return asset(deposit.instruction().assetId()).payers.contains(deposit.custodianId());
+        return asset(deposit.instruction().assetId()).payers.owns(deposit);
     }
 
     public Payments payments()

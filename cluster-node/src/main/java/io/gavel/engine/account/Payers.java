@@ -14,21 +14,61 @@ public final class Payers
     /** In the place of a custodian's id. */
     public static final int STAFF = -1;
 
-    // Beyond this, the oldest for whom nothing waits is forgotten. Its payments stay its own.
+    // Beyond this, the oldest for whom nothing waits is forgotten. Its successors then share its references.
     private static final int PAYERS_MAX = 16;
 
     private final Custody.FundedAsset asset;
     // Staff and the present custodian may lack a row. They have then reconciled when the asset's wait last ended.
     private final List<Payer> rows = new ArrayList<>();
+    private final Runnable onNewRow;
 
-    /** @param isAwaited whether it was replaced as the custodian while withdrawals waited for it. */
-    public record Payer(int id, int reconciledEpoch, boolean isAwaited)
+    /** What the venue knows of a custodian's list during a wait. Snapshots have the ordinals. */
+    public enum ListState
     {
+        USUAL,
+        /** It may not book one of its payments. Staff names it as the custodian, or books its list. */
+        REFUSED,
+        /** A rename came back ahead of its payments, so their symbols are ambiguous. Staff books its list. */
+        RENAMED,
+        /** It has a payment from after an action that the venue lacks. */
+        AHEAD,
+        /** That action has come, so it has to reconcile again. */
+        RECALLED,
+        /** An operator has said that the venue has all of it. */
+        VOUCHED;
+
+        private boolean needsStaff()
+        {
+            return REFUSED == this || RENAMED == this || AHEAD == this;
+        }
     }
 
-    Payers(final Custody.FundedAsset asset)
+    /**
+     * @param isAwaited  whether it was replaced as the custodian while withdrawals waited for it.
+     * @param ownsFromId its deposits with lower ids are from a time when its successor took its references over.
+     */
+    public record Payer(int id, int reconciledEpoch, boolean isAwaited, long ownsFromId, ListState list)
+    {
+        private Payer with(final int epoch, final boolean awaited)
+        {
+            return new Payer(id, epoch, awaited, ownsFromId, list);
+        }
+
+        private Payer with(final ListState next)
+        {
+            return new Payer(id, reconciledEpoch, isAwaited, ownsFromId, next);
+        }
+
+        private boolean isUnheard()
+        {
+            return list.needsStaff() || ListState.RECALLED == list;
+        }
+    }
+
+    Payers(final Custody.FundedAsset asset, final Runnable onNewRow)
     {
         this.asset = asset;
+        this.onNewRow = onNewRow;
     }
 
     /** Oldest first. */
@@ -39,13 +79,16 @@ public final class Payers
 
     private Payer find(final int id)
     {
-        return Lists.first(rows, (each) -> id == each.id,
-            STAFF == id || asset.terms.custodianId() == id ? new Payer(id, asset.reconciledEpoch, false) : null);
+        return Lists.first(rows, (each) -> id == each.id, STAFF == id || asset.terms.custodianId() == id ?
+            new Payer(id, asset.reconciledEpoch, false, 0, ListState.USUAL) : null);
     }
 
     public void put(final Payer payer)
     {
-        rows.removeIf((each) -> payer.id == each.id);
+        if (!rows.removeIf((each) -> payer.id == each.id) && rows.size() < PAYERS_MAX)
+        {
+            onNewRow.run();
+        }
         if (PAYERS_MAX == rows.size())
         {
             rows.remove(Lists.all(rows, this::isRetired).get(0));
@@ -55,18 +98,29 @@ public final class Payers
 
     private boolean isRetired(final Payer payer)
     {
-        return STAFF != payer.id && !mayBook(payer.id);
+        return STAFF != payer.id && !mayBook(payer.id) && !payer.isUnheard();
     }
 
     /** Whether the custodian can be replaced once more before the replaced ones have reconciled. */
     public boolean hasRoomForChange()
     {
-        return Lists.all(rows, Payer::isAwaited).size() < PAYERS_MAX / 2;
+        return Lists.all(rows, (each) -> each.isAwaited || each.isUnheard()).size() < PAYERS_MAX / 2;
     }
 
     public boolean contains(final int id)
     {
         return null != find(id);
+    }
+
+    /** Whether a deposit's reference is its custodian's alone. */
+    boolean owns(final Payment deposit)
+    {
+        return contains(deposit.custodianId()) && deposit.paymentId() >= find(deposit.custodianId()).ownsFromId;
+    }
+
+    public ListState listOf(final int id)
+    {
+        return contains(id) ? find(id).list : ListState.USUAL;
     }
 
     /** Whether a custodian may book payments that the venue does not know as its own. */
@@ -78,7 +132,7 @@ public final class Payers
     /** Whether one of them has yet to reconcile in an epoch. Withdrawals need not wait for it. */
     public boolean isDue(final int id, final int epoch)
     {
-        return contains(id) && find(id).reconciledEpoch != epoch;
+        return contains(id) && (find(id).reconciledEpoch != epoch || find(id).isUnheard());
     }
 
     /** Whether withdrawals wait for staff. */
@@ -90,6 +144,20 @@ public final class Payers
     /** Whether withdrawals wait for a custodian. */
     public boolean awaitsCustodian(final int epoch)
     {
+        return holdsActionsBack(epoch) || 0 != unheardId();
+    }
+
+    /** A custodian of whose list the venue may lack a part; 0 for none. */
+    public int unheardId()
+    {
+        final Payer first = Lists.first(rows, Payer::isUnheard, null);
+
+        return null == first ? 0 : first.id;
+    }
+
+    /** Whether a custodian has yet to send its list for the first time. */
+    public boolean holdsActionsBack(final int epoch)
+    {
         return awaitsPresentCustodian(epoch) || !Lists.all(rows, Payer::isAwaited).isEmpty();
     }
 
@@ -97,7 +165,7 @@ public final class Payers
     {
         final int id = asset.terms.custodianId();
 
-        return asset.reconciledEpoch != epoch && FundingTerms.NONE != id && isDue(id, epoch);
+        return asset.reconciledEpoch != epoch && FundingTerms.NONE != id && find(id).reconciledEpoch != epoch;
     }
 
     /** The present custodian is about to be replaced. */
@@ -106,33 +174,67 @@ public final class Payers
         final int id = asset.terms.custodianId();
         if (FundingTerms.NONE != id)
         {
-            put(new Payer(id, find(id).reconciledEpoch, awaitsPresentCustodian(epoch)));
+            put(find(id).with(find(id).reconciledEpoch, awaitsPresentCustodian(epoch)));
         }
     }
 
     /** The asset has got a custodian. It is due after a restore, which may have lost that it was the custodian. */
-    public void appoint()
+    public void appoint(final long ownsFromId)
     {
         final int id = asset.terms.custodianId();
         if (FundingTerms.NONE != id && Lists.all(rows, (each) -> id == each.id).isEmpty())
         {
-            put(new Payer(id, 0, false));
+            put(new Payer(id, 0, false, ownsFromId, ListState.USUAL));
+        }
+        else if (ListState.REFUSED == listOf(id))
+        {
+            put(find(id).with(ListState.RECALLED));
         }
     }
 
     /** Staff has booked a deposit of a custodian whose time in office a restore may have lost. */
-    public void remember(final int id)
+    public void remember(final int id, final long ownsFromId)
     {
         if (!contains(id))
         {
-            put(new Payer(id, 0, false));
+            put(new Payer(id, 0, false, ownsFromId, ListState.USUAL));
+        }
+    }
+
+    /** The venue could not take a payment of a custodian's list during the wait. */
+    public void onRefused(final int id, final ListState why, final long ownsFromId, final int epoch)
+    {
+        final boolean isDismissed = ListState.REFUSED == why && ListState.VOUCHED == listOf(id) && !isDue(id, epoch);
+        if (!isDismissed && !listOf(id).needsStaff() && (mayBook(id) || hasRoomForChange()))
+        {
+            remember(id, ownsFromId);
+            put(find(id).with(why));
+        }
+    }
+
+    /** An action has begun during the wait. Payments under a lost symbol have not even reached the venue so far. */
+    public void onAction(final boolean isRename, final boolean cameBack, final int epoch)
+    {
+        put(find(asset.terms.custodianId()));
+        for (final Payer each : Lists.all(rows, (row) -> STAFF != row.id))
+        {
+            final boolean mayHaveMore = isRename && !isDue(each.id, epoch) && (mayBook(each.id) || hasRoomForChange());
+            if (cameBack && mayBook(each.id))
+            {
+                put(each.with(ListState.RENAMED));
+            }
+            else if (ListState.AHEAD == each.list || mayHaveMore)
+            {
+                put(each.with(ListState.RECALLED));
+            }
         }
     }
 
     /** One of them has told all that its list has. Withdrawals go on if they waited for nobody else. */
-    public void onReconciled(final int id, final int epoch)
+    public void onReconciled(final int id, final int epoch, final boolean isVouched)
     {
-        put(new Payer(id, epoch, false));
+        final boolean stays = listOf(id).needsStaff() || !isDue(id, epoch);
+        put(find(id).with(epoch, false).with(isVouched ? ListState.VOUCHED : stays ? listOf(id) : ListState.USUAL));
         if (!awaitsStaff(epoch) && !awaitsCustodian(epoch))
         {
             endWait(epoch);
@@ -143,7 +245,15 @@ public final class Payers
     public void endWait(final int epoch)
     {
         put(find(asset.terms.custodianId()));
-        rows.replaceAll((each) -> new Payer(each.id, each.reconciledEpoch, false));
+        rows.replaceAll((each) -> each.with(each.reconciledEpoch, false).with(ListState.USUAL));
         asset.reconciledEpoch = epoch;
+    }
+
+    /** Lets withdrawals wait again in an epoch after a restore: for the custodian if it is due, or for staff too. */
+    public void resumeWait(final int epoch, final boolean isForStaff)
+    {
+        put(find(asset.terms.custodianId()));
+        put(find(STAFF).with(isForStaff || awaitsStaff(epoch) ? 0 : epoch, false));
+        asset.reconciledEpoch = Math.min(asset.reconciledEpoch, epoch - 1);
     }
 }

@@ -15,10 +15,10 @@ import org.agrona.MutableDirectBuffer;
  */
 public record Payment(
     long paymentId, long createdNs, Instruction instruction, PaymentStatus status, long changeId, long changedNs,
-    int custodianId, String reference)
+    int custodianId, String reference, Place place)
 {
     /**
-     * What was asked for, which never changes. A deposit has no fee, and empty texts.
+     * What was asked for, which changes only if it has named the wrong asset. A deposit has no fee, and empty texts.
      *
      * @param amountMinor without the fee.
      */
@@ -40,10 +40,19 @@ public record Payment(
 
     public static Payment of(final SnapshotPaymentDecoder from)
     {
+        final Place place = from.afterSeq() <= 0 ? Place.NONE :
+            new Place(from.afterSeq(), from.reversedSeq(), Place.Basis.values()[from.basis()]);
+
         return new Payment(from.paymentId(), from.createdNs(),
             new Instruction(from.kind(), from.participantId(), (int)from.accountId(), from.assetId(),
             from.amountMinor(), from.feeMinor(), from.clientId(), from.address(), from.tag()),
-            from.status(), from.changeId(), from.changedNs(), from.custodianId(), from.reference());
+            from.status(), from.changeId(), from.changedNs(), from.custodianId(), from.reference(), place);
+    }
+
+    public Payment at(final Place next)
+    {
+        return new Payment(
+            paymentId, createdNs, instruction, status, changeId, changedNs, custodianId, reference, next);
     }
 
     /** Writes the fields from {@code paymentId} to {@code tag}, which events, replies and snapshots have alike. */

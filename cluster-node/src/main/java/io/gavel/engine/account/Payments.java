@@ -12,7 +12,9 @@ import org.agrona.collections.LongArrayList;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 
@@ -35,6 +37,8 @@ public final class Payments
     private final Int2ObjectHashMap<IntArrayList> rowsByParticipant = new Int2ObjectHashMap<>();
     // Ascending.
     private final IntArrayList openRows = new IntArrayList();
+    // By asset, then row.
+    private final TreeSet<Long> provisionalRows = new TreeSet<>();
     // Each change with its row, ascending. It is out of date where the row has a newer one.
     private final LongArrayList changeIds = new LongArrayList();
     private final IntArrayList changedRows = new IntArrayList();
@@ -70,12 +74,6 @@ public final class Payments
         return NO_ROW == row ? null : at((int)row);
     }
 
-    /** The oldest of {@link #deposits}; null where there is none. */
-    public Payment deposit(final int assetId, final String reference)
-    {
-        return Lists.first(deposits(assetId, reference), (each) -> true, null);
-    }
-
     /** An asset's deposits with a reference, oldest first. Each of its custodians may have one. */
     public List<Payment> deposits(final int assetId, final String reference)
     {
@@ -108,6 +106,8 @@ public final class Payments
                 found.add(payment);
             }
         }
+        // One that has changed its asset was indexed out of turn.
+        found.sort(Comparator.comparingLong((each) -> rowsById.get(each.paymentId())));
 
         return found;
     }
@@ -142,7 +142,14 @@ public final class Payments
     // A restated withdrawal may be open again.
     private void replace(final int row, final Payment payment)
     {
-        final boolean wasOpen = rows.set(row, payment).isOpen();
+        final Payment before = rows.set(row, payment);
+        final boolean wasOpen = before.isOpen();
+        provisionalRows.remove(Ledger.key(before.instruction().assetId(), row));
+        indexPlace(row, payment);
+        if (before.instruction().assetId() != payment.instruction().assetId())
+        {
+            indexName(row, payment);
+        }
         if (wasOpen && !payment.isOpen())
         {
             openRows.removeAt(countOpenBelow(row));
@@ -170,13 +177,57 @@ public final class Payments
         {
             openRows.addInt(row);
         }
+        indexPlace(row, payment);
+        indexName(row, payment);
+    }
+
+    private void indexName(final int row, final Payment payment)
+    {
+        final Payment.Instruction instruction = payment.instruction();
         long key = payment.isDeposit() ? hash(payment.reference(), instruction.assetId()) :
             hash(instruction.clientId(), salts.applyAsLong(instruction.participantId()));
-        while (rowsByName.containsKey(key))
+        while (rowsByName.containsKey(key) && row != rowsByName.get(key))
         {
             key++;
         }
         rowsByName.put(key, row);
+    }
+
+    private void indexPlace(final int row, final Payment payment)
+    {
+        if (payment.place().isProvisional())
+        {
+            provisionalRows.add(Ledger.key(payment.instruction().assetId(), row));
+        }
+    }
+
+    /** Gives a payment another place, which is no change that a custodian is told of. */
+    public void place(final Payment payment, final Place place)
+    {
+        replace((int)rowsById.get(payment.paymentId()), payment.at(place));
+    }
+
+    /** Visits an asset's payments that have a provisional place, from a row on. False if the visitor said so. */
+    public boolean forEachProvisional(final int assetId, final long fromRow, final IntObjPredicate<Payment> visitor)
+    {
+        final long end = Ledger.key(assetId, count());
+        Long key = provisionalRows.ceiling(Ledger.key(assetId, (int)Math.max(0, Math.min(fromRow, count()))));
+        while (null != key && key < end && visitor.test(key.intValue(), at(key.intValue())))
+        {
+            key = provisionalRows.higher(key);
+        }
+
+        return null == key || key >= end;
+    }
+
+    /** An asset's wait has ended. */
+    public void confirmPlaces(final int assetId)
+    {
+        forEachProvisional(assetId, 0, (row, each) ->
+        {
+            replace(row, each.at(each.place().confirmed()));
+            return true;
+        });
     }
 
     /** Puts the changes of a snapshot's rows in order. */
@@ -213,10 +264,9 @@ public final class Payments
         }
     }
 
-    public boolean hasOpenIn(final int assetId)
+    public boolean hasOpen(final Predicate<Payment> isWanted)
     {
-        return 0 != Ints.first(
-            1, 0, openRows.size(), (i) -> at(openRows.getInt(i)).instruction().assetId() == assetId).length;
+        return 0 != Ints.first(1, 0, openRows.size(), (i) -> isWanted.test(at(openRows.getInt(i)))).length;
     }
 
     private int countOpenBelow(final long row)

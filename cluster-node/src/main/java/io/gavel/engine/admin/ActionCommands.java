@@ -6,7 +6,9 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.CorporateAction.Terms;
+import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payment;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.OwedShares;
@@ -98,19 +100,29 @@ final class ActionCommands
         final Terms terms = 0 != price.signum() || !stated.paysCash() ? stated : new Terms(stated.type(), assetId,
             newShares, oldShares, adjustments.referencePrice(stated), stated.cashAssetId(), stated.payerAccountId());
         decide(terms,
-            hasUnsettledPayments(assetId) ? ACTION_UNDER_WAY :
+            hasUnsettledPayments(terms) ? ACTION_UNDER_WAY :
             terms.quantity(ledger.total(assetId), RoundingMode.DOWN) > Ledger.TOTAL_MAX ? BALANCE_OVERFLOW :
             !adjustments.fit(terms) ? INVALID_PRICE : checkCash(terms, command.payerAccountId()));
     }
 
     // Their amounts count in the old shares, also in the custodian's books.
-    private boolean hasUnsettledPayments(final int assetId)
+    private boolean hasUnsettledPayments(final Terms split)
     {
+        final int assetId = split.assetId();
         final boolean waitsForDebts =
             !venue.behaviour().has(Feature.TRADER_DEBTS) && venue.accounts().funds().debtMinorIn(assetId) > 0;
 
         return null != venue.custody().asset(assetId) &&
-            (venue.custody().payments().hasOpenIn(assetId) || waitsForDebts);
+            (venue.custody().payments().hasOpen((each) -> blocks(each, split)) || waitsForDebts);
+    }
+
+    // One that came without a version after a restore may be from after this split. Its hold must stay covered.
+    private boolean blocks(final Payment open, final Terms split)
+    {
+        final int row = ledger.find(open.instruction().accountId(), split.assetId());
+
+        return open.instruction().assetId() == split.assetId() && (!open.place().isProvisional() ||
+            open.holdsFunds() && split.quantity(ledger.balance(row), RoundingMode.DOWN) < ledger.held(row));
     }
 
     // The action would miss the payments that a restore has lost. Only shard 0 has payments.
@@ -118,7 +130,7 @@ final class ActionCommands
     {
         return venue.behaviour().has(Feature.OWNED_PAYMENTS) && !context.isCopy() && 0 == venue.shards().ownId &&
             null != venue.custody().asset(assetId) &&
-            venue.custody().asset(assetId).payers.awaitsCustodian(venue.lineage().epoch());
+            venue.custody().asset(assetId).payers.holdsActionsBack(venue.lineage().epoch());
     }
 
     private static boolean isRatio(final int newShares, final int oldShares)
@@ -300,6 +312,22 @@ final class ActionCommands
         if (isLogged())
         {
             assets.actionLog().begin(action, newSymbol, venue.eventSeq(), venue.timeNs());
+        }
+        if (venue.behaviour().has(Feature.PLACED_PAYMENTS) && 0 == venue.shards().ownId)
+        {
+            noteForPayments(terms);
+        }
+    }
+
+    private void noteForPayments(final Terms terms)
+    {
+        final int epoch = venue.lineage().epoch();
+        final Custody.FundedAsset funded = venue.custody().asset(terms.assetId());
+        assets.actionLog().noteForPayments(terms.payerAccountId(), context.isCopy());
+        if (null != funded && funded.reconciledEpoch != epoch)
+        {
+            funded.payers.onAction(CorporateActionType.SYMBOL_CHANGE == terms.type(), context.isCopy(), epoch);
+            funded.payers.resumeWait(epoch, true);
         }
     }
 }

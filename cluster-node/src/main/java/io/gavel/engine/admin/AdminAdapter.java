@@ -10,6 +10,7 @@ import io.gavel.engine.funding.Debts;
 import io.gavel.engine.funding.DepositCommands;
 import io.gavel.engine.funding.FundingCommands;
 import io.gavel.engine.funding.OwedShares;
+import io.gavel.engine.funding.Placements;
 import io.gavel.engine.funding.Restatements;
 import io.gavel.engine.funding.WithdrawalCommands;
 import io.gavel.engine.market.Calendars;
@@ -55,6 +56,7 @@ public final class AdminAdapter
     private final FundingCommands funding;
     private final DepositCommands deposits;
     private final WithdrawalCommands withdrawals;
+    private final Placements placements;
     private final Restatements restatements;
     private final Debts debts;
     private final ClusterCommands cluster;
@@ -84,6 +86,7 @@ public final class AdminAdapter
         funding = new FundingCommands(context, bookings);
         deposits = new DepositCommands(context, bookings);
         withdrawals = new WithdrawalCommands(context, bookings);
+        placements = new Placements(context, bookings);
         restatements = new Restatements(context, bookings, withdrawals);
         debts = bookings.debts;
         final OwedShares owedShares = new OwedShares(context, bookings);
@@ -187,6 +190,7 @@ public final class AdminAdapter
             case CANCEL_WITHDRAWAL -> call(withdrawals::onCancel, new CancelWithdrawalDecoder());
             case DECIDE_WITHDRAWAL -> call(withdrawals::onDecide, new DecideWithdrawalDecoder());
             case REPORT_WITHDRAWAL -> call(withdrawals::onReport, new ReportWithdrawalDecoder());
+            case PLACE_PAYMENT -> call(placements::onPlace, new PlacePaymentDecoder());
             case RESTATE_WITHDRAWAL -> call(restatements::onRestate, new RestateWithdrawalDecoder());
             case ACTIVATE_BEHAVIOUR -> call(cluster::onActivateBehaviour, new ActivateBehaviourDecoder());
             case SET_STRICT -> call(cluster::onSetStrict, new SetStrictDecoder());

@@ -8,7 +8,7 @@ import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
-import io.gavel.engine.funding.Bookings;
+import io.gavel.engine.funding.Fields;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
@@ -130,7 +130,7 @@ final class OnboardingCommands
             AccountStatus.CLOSED == before ? RejectReason.ACCOUNT_CLOSED :
             AccountStatus.NULL_VAL == status || AccountStatus.CLOSED == status ||
                 AccountStatus.SUSPENDED == before && status != before ? RejectReason.INVALID_STATUS :
-            Bookings.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
+            Fields.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
                 ReportIdentityCheckDecoder.referenceLength()) && command.reference().indexOf('@') < 0 ?
                 NONE : RejectReason.INVALID_REFERENCE;
         if (NONE == reason)

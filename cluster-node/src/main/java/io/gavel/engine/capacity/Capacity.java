@@ -192,14 +192,16 @@ public final class Capacity
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
             (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : (long)venue.participants().count() * Table.VOLUMES_BYTES) +
-            custodyBytes(venue.custody());
+            custodyBytes(venue);
     }
 
-    private static long custodyBytes(final Custody custody)
+    private static long custodyBytes(final Venue venue)
     {
+        final Custody custody = venue.custody();
         final long withdrawals = custody.payments().withdrawalCount();
+        final long payers = venue.behaviour().has(Feature.PLACED_PAYMENTS) ? custody.payerCount() : 0;
         return (long)custody.assetCount() * Table.FUNDING_TERMS_BYTES + withdrawals * Table.WITHDRAWAL_BYTES +
-            (custody.payments().count() - withdrawals) * Table.DEPOSIT_BYTES +
+            (custody.payments().count() - withdrawals) * Table.DEPOSIT_BYTES + payers * Table.PAYER_BYTES +
             (long)custody.destinations().count() * Table.DESTINATION_BYTES +
             (long)custody.days().rowCount() * Table.FUNDING_DAY_BYTES;
     }

@@ -42,6 +42,7 @@ public enum Table
     public static final int OLD_SYMBOL_BYTES = 112;
     public static final int OUTSIDE_ID_BYTES = 160;
     public static final int FUNDING_TERMS_BYTES = 160;
+    public static final int PAYER_BYTES = 48;
     public static final int DEPOSIT_BYTES = 576;
     public static final int WITHDRAWAL_BYTES = 960;
     public static final int DESTINATION_BYTES = 384;

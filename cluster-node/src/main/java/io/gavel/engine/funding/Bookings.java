@@ -1,44 +1,35 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Shards;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
-import io.gavel.engine.account.FundingDays;
-import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Ledger;
-import io.gavel.engine.account.Payers;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
+import io.gavel.engine.account.Place;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
-import io.gavel.engine.participant.ApiKeys;
-import io.gavel.engine.participant.Participant;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.FundsMoves;
 import io.gavel.schema.AccountStatus;
-import io.gavel.schema.AddDestinationDecoder;
 import io.gavel.schema.BalanceAdjustedEncoder;
 import io.gavel.schema.PaymentChangedEncoder;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.Role;
 import io.gavel.schema.SetAccountStatusEncoder;
 import io.gavel.schema.TransferredEncoder;
-import io.gavel.venue.Feature;
-import org.agrona.sbe.MessageDecoderFlyweight;
 
-import java.math.BigDecimal;
-import java.util.List;
 import java.util.function.IntConsumer;
 
 import static io.gavel.schema.RejectReason.NONE;
 
-/** The checks and the changes that deposits and withdrawals have in common. */
+/** Changes payments, and moves their money. */
 public final class Bookings
 {
     public final Debts debts;
+
+    final PaymentChecks checks;
+    final DailyAmounts days;
 
     private final CommandContext context;
     private final Venue venue;
@@ -56,202 +47,9 @@ public final class Bookings
         custody = venue.custody();
         ledger = venue.accounts().balances();
         moves = new FundsMoves(venue, context.events);
+        checks = new PaymentChecks(context);
+        days = new DailyAmounts(context, checks);
         debts = new Debts(context, this);
-    }
-
-    /** Whether a field of a command has printable characters without spaces, and at least one. */
-    public static boolean isText(final MessageDecoderFlyweight command, final int fieldOffset, final int length)
-    {
-        return SymbolTable.isText(SymbolTable.PRINTABLE, command.buffer(), command.offset() + fieldOffset, length);
-    }
-
-    static boolean isTextOrEmpty(final MessageDecoderFlyweight command, final int fieldOffset, final int length)
-    {
-        return isText(command, fieldOffset, length) ||
-            0 == Ints.first(1, 0, length, (i) -> 0 != command.buffer().getByte(command.offset() + fieldOffset + i))
-            .length;
-    }
-
-    /** Whether an address and its tag, which follow each other in every command, are well formed. */
-    static boolean isDestination(final MessageDecoderFlyweight command, final int addressOffset)
-    {
-        final int length = AddDestinationDecoder.addressLength();
-
-        return isText(command, addressOffset, length) &&
-            isTextOrEmpty(command, addressOffset + length, AddDestinationDecoder.tagLength());
-    }
-
-    static boolean isAmount(final long minor)
-    {
-        return minor > 0 && minor <= Ledger.TOTAL_MAX;
-    }
-
-    /** Why no payment in an asset can change now; else NONE. */
-    RejectReason checkAsset(final int assetId)
-    {
-        return !venue.shards().isReady() ? RejectReason.SHARD_NOT_READY :
-            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
-            null == custody.asset(assetId) ? RejectReason.FUNDING_NOT_OFFERED :
-            venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY : NONE;
-    }
-
-    /** The same for a command of the asset's custodian. An operator may stand in for it. */
-    RejectReason checkCustodian(final int assetId)
-    {
-        return isOfCustodian() && venue.assets().exists(assetId) &&
-            (null == custody.asset(assetId) || !custody.asset(assetId).payers.mayBook(context.participantId())) ?
-            RejectReason.NOT_PERMITTED : checkAsset(assetId);
-    }
-
-    /** The same for a command on a payment. Its own custodian keeps it, also once the asset has another. */
-    RejectReason checkCustodian(final Payment payment)
-    {
-        final int assetId = payment.instruction().assetId();
-
-        return arePaymentsOwned() && payment.custodianId() == context.participantId() ?
-            checkAsset(assetId) : checkCustodian(assetId);
-    }
-
-    boolean arePaymentsOwned()
-    {
-        return venue.behaviour().has(Feature.OWNED_PAYMENTS);
-    }
-
-    /** The value of a field that an older version of its command lacks; 0 where it is not given. */
-    static int given(final int value)
-    {
-        return Integer.MIN_VALUE == value ? 0 : value;
-    }
-
-    /** Why the sender can't stand in for the custodian that a command names; else NONE. */
-    RejectReason checkNamed(final int namedId)
-    {
-        return 0 == given(namedId) ? NONE :
-            isOfCustodian() ? RejectReason.NOT_PERMITTED :
-            Payers.STAFF == namedId || isCustodian(namedId) ? NONE : RejectReason.INVALID_ROLE;
-    }
-
-    /** Whose payment a command books. An operator stands in for the asset's custodian, unless he names somebody. */
-    int payerId(final int assetId, final int namedId)
-    {
-        final int id = 0 == given(namedId) ? custody.custodianOf(assetId) : namedId;
-
-        return !arePaymentsOwned() || isOfCustodian() || id < 0 ? context.participantId() : id;
-    }
-
-    /** Whether a command that names an asset by its symbol of today, or of earlier days, means what a payment moves. */
-    boolean means(final Payment payment, final long accountId, final int assetId, final long amountMinor)
-    {
-        final Payment.Instruction known = payment.instruction();
-
-        return known.accountId() == accountId && namesakesOf(assetId).contains(known.assetId()) &&
-            0 == amount(assetId, amountMinor).compareTo(amount(known.assetId(), known.amountMinor()));
-    }
-
-    List<Integer> namesakesOf(final int assetId)
-    {
-        return !venue.assets().exists(assetId) ? List.of() :
-            arePaymentsOwned() ? venue.assets().actionLog().namesakesOf(assetId) : List.of(assetId);
-    }
-
-    private BigDecimal amount(final int assetId, final long minor)
-    {
-        return BigDecimal.valueOf(minor, venue.assets().decimals(assetId));
-    }
-
-    /** Why a payment that was made at a version of its asset can't be booked at the present one; else NONE. */
-    RejectReason checkVersion(final int assetId, final int version)
-    {
-        final int present = venue.assets().actionLog().versionOf(assetId);
-
-        return 0 == given(version) || version == present ? NONE :
-            version > present ? RejectReason.NOT_RECONCILED : RejectReason.CORPORATE_ACTION_MISSED;
-    }
-
-    /** The same for one that moves nothing. It misses no action, but a later version may be another asset's. */
-    RejectReason checkNotAhead(final int assetId, final int version)
-    {
-        return version > venue.assets().actionLog().versionOf(assetId) ? RejectReason.NOT_RECONCILED : NONE;
-    }
-
-    /**
-     * Whether the money of a known payment moved after an action that a restore has lost. It waits only while staff
-     * may be repeating actions, as its version could also be that of an earlier symbol.
-     */
-    boolean awaitsAction(final Payment known, final int version)
-    {
-        final int assetId = known.instruction().assetId();
-
-        return NONE != checkNotAhead(assetId, version) &&
-            (isUnreconciled(assetId) || FundingTerms.NONE == custody.custodianOf(assetId));
-    }
-
-    /** Why an account is not the one that a custodian means; else NONE. The trader's name may be empty. */
-    RejectReason checkAccount(final long accountId, final String trader)
-    {
-        if (!venue.accounts().exists(accountId))
-        {
-            return RejectReason.UNKNOWN_ACCOUNT;
-        }
-        final String owner =
-            venue.participants().get(venue.accounts().participantId((int)accountId)).credential().name();
-
-        return trader.isEmpty() || trader.equals(owner) ? NONE : RejectReason.ACCOUNT_NOT_OWNED;
-    }
-
-    /** Whether the sender has an API key of this id that may withdraw, and has not expired. */
-    boolean hasKeyToWithdraw(final String keyId)
-    {
-        final ApiKeys.ApiKey key = venue.participants().apiKeys().get(keyId);
-        return null != key && key.participantId() == context.participantId() && key.mayWithdraw() &&
-            !key.hasExpired(venue.timeNs());
-    }
-
-    boolean isOfCustodian()
-    {
-        return isCustodian(context.participantId());
-    }
-
-    boolean isCustodian(final int participantId)
-    {
-        final Participant participant = venue.participants().get(participantId);
-
-        return null != participant && Role.CUSTODIAN == participant.role();
-    }
-
-    /** Whether a restore has left the asset's withdrawals waiting. */
-    boolean isUnreconciled(final int assetId)
-    {
-        return custody.asset(assetId).reconciledEpoch != venue.lineage().epoch();
-    }
-
-    FundingDays.Day today(final int participantId, final int assetId)
-    {
-        return custody.days().today(participantId, assetId, venue.timeNs());
-    }
-
-    void count(final int participantId, final int assetId, final FundingDays.Day more)
-    {
-        custody.days().add(participantId, assetId, venue.timeNs(), more);
-    }
-
-    /** Whether the sender would pass its daily amount as a custodian. An operator has none. */
-    boolean exceedsCustodiansDay(final int assetId, final long amountMinor, final boolean isIn)
-    {
-        final FundingDays.Day today = today(context.participantId(), assetId);
-
-        return isOfCustodian() && FundingTerms.exceeds(custody.asset(assetId).terms.custodianDayLimitMinor(),
-            isIn ? today.inMinor() : today.outMinor(), amountMinor);
-    }
-
-    /** Counts an amount against the sender's daily amount, where it is a custodian. */
-    void countForCustodian(final int assetId, final long amountMinor, final boolean isIn)
-    {
-        if (isOfCustodian())
-        {
-            count(context.participantId(), assetId,
-                new FundingDays.Day(isIn ? amountMinor : 0, isIn ? 0 : amountMinor, 0));
-        }
     }
 
     /** Whether one more payment fits, with its balance and the sums of its day. */
@@ -276,9 +74,9 @@ public final class Bookings
 
     /** Adds a payment, and emits PaymentChanged. */
     Payment add(final long paymentId, final Payment.Instruction instruction, final PaymentStatus status,
-        final int custodianId, final String reference)
+        final int custodianId, final String reference, final Place place)
     {
-        return change(new Payment(paymentId, venue.timeNs(), instruction, PaymentStatus.NULL_VAL, 0, 0, 0, ""),
+        return change(new Payment(paymentId, venue.timeNs(), instruction, PaymentStatus.NULL_VAL, 0, 0, 0, "", place),
             status, custodianId, reference);
     }
 
@@ -288,7 +86,7 @@ public final class Bookings
         final PaymentChangedEncoder event = context.events.begin(new PaymentChangedEncoder())
             .previousStatus(before.status()).assetCustodianId(custody.custodianOf(before.instruction().assetId()));
         final Payment after = new Payment(before.paymentId(), before.createdNs(), before.instruction(), status,
-            venue.lineage().events().id(venue.eventSeq()), venue.timeNs(), custodianId, reference);
+            venue.lineage().events().id(venue.eventSeq()), venue.timeNs(), custodianId, reference, before.place());
         after.encode(event.buffer(), event.offset() + PaymentChangedEncoder.paymentIdEncodingOffset());
         custody.payments().put(after);
 
@@ -296,27 +94,42 @@ public final class Bookings
     }
 
     /** Pays an amount in or out, and emits BalanceAdjusted. */
-    void adjust(final int accountId, final int assetId, final long deltaMinor)
+    BalanceAdjustedEncoder adjust(final int accountId, final int assetId, final long deltaMinor)
     {
         final int row = ledger.obtain(accountId, assetId);
         ledger.adjust(row, deltaMinor);
-        context.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(deltaMinor)
+
+        return context.events.begin(new BalanceAdjustedEncoder()).accountId(accountId).deltaMinor(deltaMinor)
             .balanceMinor(ledger.balance(row)).assetId(assetId);
+    }
+
+    /** Takes a withdrawal's amount and fee, which are available. */
+    void payOut(final Payment.Instruction paid)
+    {
+        adjust(paid.accountId(), paid.assetId(), -paid.amountMinor());
+        transfer(paid.accountId(), venue.fees().accountId(), paid.assetId(), paid.feeMinor());
     }
 
     /** Moves an available amount to another account. Emits Transferred, unless nothing moves. */
     void transfer(final int fromId, final int toId, final int assetId, final long amountMinor)
     {
-        if (0 == amountMinor || fromId == toId)
+        if (0 != amountMinor && fromId != toId)
         {
-            return;
+            move(fromId, toId, assetId, amountMinor);
         }
+    }
+
+    /** The same where something does move. */
+    TransferredEncoder move(final int fromId, final int toId, final int assetId, final long amountMinor)
+    {
         final int from = ledger.find(fromId, assetId);
         final int to = ledger.obtain(toId, assetId);
         ledger.debit(from, amountMinor, 0);
         ledger.credit(to, amountMinor);
-        context.events.begin(new TransferredEncoder()).fromAccountId(fromId).toAccountId(toId).amountMinor(amountMinor)
-            .fromBalanceMinor(ledger.balance(from)).toBalanceMinor(ledger.balance(to)).assetId(assetId);
+
+        return context.events.begin(new TransferredEncoder()).fromAccountId(fromId).toAccountId(toId)
+            .amountMinor(amountMinor).fromBalanceMinor(ledger.balance(from)).toBalanceMinor(ledger.balance(to))
+            .assetId(assetId);
     }
 
     /** Pays an account's debt from what has just become available. Emits DebtChanged. */

@@ -4,7 +4,9 @@ import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.funding.Versions.Version;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
@@ -26,11 +28,19 @@ public final class DepositCommands
     private final CommandContext context;
     private final Venue venue;
     private final Bookings bookings;
+    private final PaymentChecks checks;
+    private final DailyAmounts days;
+    private final Versions versions;
+    private final Placements placements;
 
     public DepositCommands(final CommandContext context, final Bookings bookings)
     {
         this.context = context;
         this.bookings = bookings;
+        checks = bookings.checks;
+        days = bookings.days;
+        versions = new Versions(context, checks);
+        placements = new Placements(context, bookings);
         venue = context.venue;
     }
 
@@ -39,133 +49,173 @@ public final class DepositCommands
     {
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final Payment known = find(command);
-        final RejectReason form = checkForm(command, known, status);
-        final boolean isNews = null == known || status.value() > known.status().value();
-        final RejectReason reason =
-            NONE != form ? form :
-            null != known && !isSame(command, known) ? RejectReason.REFERENCE_REUSED :
-            !isNews ? NONE :
-            isCredited(known) ? checkReversal(known) : checkNews(command, known, status);
+        final Version version = versions.read(command.assetId(), command.assetVersion(), known);
+        final RejectReason form = checkForm(command, known, status, version.assetId());
         final long paymentId = null == known ? bookings.nextPaymentId() : known.paymentId();
-        if (!context.answer(paymentId, reason) || !isNews)
+        if (NONE != form || null != known && !isSame(command, known))
+        {
+            context.answer(0, NONE != form ? form : RejectReason.REFERENCE_REUSED);
+        }
+        else if (null == known)
+        {
+            add(command, status, version);
+        }
+        else if (status.value() <= known.status().value())
+        {
+            placements.onRepeat(known, status, version);
+        }
+        else if (CREDITED == status)
+        {
+            creditPending(known, version);
+        }
+        else
+        {
+            reverse(known);
+        }
+        placements.afterReport(paymentId, version, command.custodianId());
+    }
+
+    private void add(final ReportDepositDecoder command, final PaymentStatus status, final Version version)
+    {
+        final int accountId = (int)command.accountId();
+        final int assetId = version.assetId();
+        final long paymentId = bookings.nextPaymentId();
+        final Payment.Instruction deposit = new Payment.Instruction(PaymentKind.DEPOSIT,
+            venue.accounts().participantId(accountId), accountId, assetId, command.amountMinor(), 0, "", "", "");
+        final Place place = versions.placeOfNew(version, false);
+        final RejectReason timing = versions.checkNew(version, REVERSED != status);
+        if (!context.answer(paymentId, NONE != timing ? timing :
+            checkNews(deposit, status, place, bookings.hasRoomForPayment(accountId, assetId))))
         {
             return;
         }
-        final int accountId = (int)command.accountId();
-        if (null == known && command.custodianId() > 0)
+        if (command.custodianId() > 0)
         {
-            venue.custody().asset(command.assetId()).payers.remember(command.custodianId());
+            venue.custody().asset(assetId).payers.remember(command.custodianId(), checks.ownsFromId());
         }
-        final Payment deposit = null != known ?
-            bookings.change(known, status,
-            bookings.arePaymentsOwned() ? known.custodianId() : context.participantId(), known.reference()) :
-            bookings.add(paymentId, new Payment.Instruction(PaymentKind.DEPOSIT,
-            venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(), 0, "", "",
-            ""), status, bookings.payerId(command.assetId(), command.custodianId()), command.reference());
+        final Payment added = bookings.add(
+            paymentId, deposit, status, checks.payerId(assetId, command.custodianId()), command.reference(), place);
         if (CREDITED == status)
         {
-            credit(deposit.instruction());
+            credit(added);
         }
-        else if (isCredited(known))
+    }
+
+    private void creditPending(final Payment known, final Version version)
+    {
+        final Payment.Instruction deposit = known.instruction();
+        final Place place = versions.placeOfMove(known, version);
+        if (context.answer(known.paymentId(), versions.awaitsAction(known, version) ? RejectReason.NOT_RECONCILED :
+            checkNews(deposit, CREDITED, place, bookings.hasRoomForBalance(deposit.accountId(), deposit.assetId()))))
         {
-            takeBack(deposit.instruction(), amountTodayMinor(known));
+            credit(change(known.at(place), CREDITED));
         }
+    }
+
+    private void reverse(final Payment known)
+    {
+        if (PENDING == known.status())
+        {
+            context.answer(known.paymentId(), NONE);
+            change(known, REVERSED);
+        }
+        else if (context.answer(known.paymentId(), checkReversal(known)))
+        {
+            final Place place = versions.placeOf(known).reversedAt(venue.eventSeq());
+            change(checks.arePaymentsPlaced() ? known.at(place) : known, REVERSED);
+            takeBack(known.instruction(), amountTodayMinor(known.instruction(), place));
+        }
+    }
+
+    private Payment change(final Payment known, final PaymentStatus status)
+    {
+        return bookings.change(known, status,
+            checks.arePaymentsOwned() ? known.custodianId() : context.participantId(), known.reference());
     }
 
     // The deposit that a report repeats. Else one whose reference it uses wrongly, or null.
     private Payment find(final ReportDepositDecoder command)
     {
-        final int payerId = bookings.payerId(command.assetId(), command.custodianId());
-        final boolean isForAnybody = !bookings.isOfCustodian() && Bookings.given(command.custodianId()) <= 0;
+        final int assetId = versions.read(command.assetId(), command.assetVersion()).assetId();
+        final int payerId = checks.payerId(assetId, command.custodianId());
+        final boolean isForAnybody = !checks.isOfCustodian() && Fields.given(command.custodianId()) <= 0;
         // What staff has booked for no custodian may be in any custodian's list. So may the deposits of one that was
         // replaced under the earlier rules, by which its successor took its references over.
-        final Predicate<Payment> isOwn = (each) -> !bookings.arePaymentsOwned() || payerId == each.custodianId() ||
+        final Predicate<Payment> isOwn = (each) -> !checks.arePaymentsOwned() || payerId == each.custodianId() ||
             !venue.custody().isOfKnownCustodian(each);
         final List<Payment> named = new ArrayList<>();
-        bookings.namesakesOf(command.assetId())
+        checks.namesakesOf(command.assetId())
             .forEach((id) -> named.addAll(venue.custody().payments().deposits(id, command.reference())));
         final List<Payment> same = Lists.all(named, (each) -> isSame(command, each));
         final Payment clashing =
-            Lists.first(named, isOwn.and((each) -> command.assetId() == each.instruction().assetId()), null);
+            Lists.first(named, isOwn.and((each) -> assetId == each.instruction().assetId()), null);
 
         return Lists.first(same, isOwn, isForAnybody && !same.isEmpty() ? same.get(0) : clashing);
     }
 
     private boolean isSame(final ReportDepositDecoder command, final Payment deposit)
     {
-        // The present version of the asset rules out those that had its symbol before.
         final boolean namesPresentAsset =
-            command.assetVersion() == venue.assets().actionLog().versionOf(command.assetId());
+            versions.namesOnly(command.assetId(), command.assetVersion()) && !deposit.place().isProvisional();
 
-        return bookings.means(deposit, command.accountId(), command.assetId(), command.amountMinor()) &&
+        return checks.means(deposit, command.accountId(), command.assetId(), command.amountMinor()) &&
             (!namesPresentAsset || command.assetId() == deposit.instruction().assetId());
     }
 
-    private static boolean isCredited(final Payment deposit)
+    private RejectReason checkForm(
+        final ReportDepositDecoder command, final Payment known, final PaymentStatus status, final int assetId)
     {
-        return null != deposit && CREDITED == deposit.status();
-    }
-
-    private RejectReason checkForm(final ReportDepositDecoder command, final Payment known, final PaymentStatus status)
-    {
-        final RejectReason asset =
-            null == known ? bookings.checkCustodian(command.assetId()) : bookings.checkCustodian(known);
-        final RejectReason named = bookings.checkNamed(command.custodianId());
-        final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
+        final RejectReason asset = null == known ? checks.checkCustodian(assetId) : checks.checkCustodian(known);
+        final RejectReason named = checks.checkNamed(command.custodianId());
+        final RejectReason account = checks.checkAccount(command.accountId(), command.trader());
 
         return NONE != asset ? asset :
             NONE != named ? named :
             NONE != account ? account :
-            !Bookings.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
+            !Fields.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
             PENDING != status && CREDITED != status && REVERSED != status ? RejectReason.INVALID_STATUS :
-            Bookings.isText(command, ReportDepositDecoder.referenceEncodingOffset(),
+            Fields.isText(command, ReportDepositDecoder.referenceEncodingOffset(),
             ReportDepositDecoder.referenceLength()) ? NONE : RejectReason.INVALID_REFERENCE;
     }
 
-    private long amountTodayMinor(final Payment credited)
+    private long amountTodayMinor(final Payment.Instruction deposit, final Place place)
     {
-        return venue.assets().actionLog().afterSplits(credited.instruction().assetId(),
-            credited.instruction().amountMinor(), venue.lineage().events().seq(credited.changeId()));
+        return 0 == place.afterSeq() ? deposit.amountMinor() :
+            venue.assets().actionLog().afterSplits(deposit.assetId(), deposit.amountMinor(), place.afterSeq());
     }
 
     private RejectReason checkReversal(final Payment credited)
     {
         final int assetId = credited.instruction().assetId();
-        final long amountMinor = amountTodayMinor(credited);
+        final long amountMinor = amountTodayMinor(credited.instruction(), versions.placeOf(credited));
 
-        return !bookings.arePaymentsOwned() && credited.changeId() < venue.custody().asset(assetId).splitChangeId ?
+        return !checks.arePaymentsOwned() && credited.changeId() < venue.custody().asset(assetId).splitChangeId ?
             RejectReason.DEPOSIT_BEFORE_SPLIT :
             amountMinor > Ledger.TOTAL_MAX ? RejectReason.BALANCE_OVERFLOW :
-            bookings.exceedsCustodiansDay(assetId, amountMinor, false) ? RejectReason.CUSTODIAN_DAY_LIMIT :
+            days.exceedsCustodiansDay(assetId, amountMinor, false) ? RejectReason.CUSTODIAN_DAY_LIMIT :
             bookings.checkLend(credited.instruction().accountId(), assetId, amountMinor);
     }
 
-    private RejectReason checkNews(final ReportDepositDecoder command, final Payment known, final PaymentStatus status)
+    private RejectReason checkNews(
+        final Payment.Instruction deposit, final PaymentStatus status, final Place place, final boolean hasRoom)
     {
-        final int accountId = (int)command.accountId();
-        final int assetId = null == known ? command.assetId() : known.instruction().assetId();
-        final long amountMinor = null == known ? command.amountMinor() : known.instruction().amountMinor();
-        final RejectReason version = checkVersion(assetId, command.assetVersion(), known, status);
+        final int assetId = deposit.assetId();
+        final long todayMinor = amountTodayMinor(deposit, place);
         final boolean isCredit = CREDITED == status;
-        final boolean hasRoom = null == known ? bookings.hasRoomForPayment(accountId, assetId) :
-            !isCredit || bookings.hasRoomForBalance(accountId, assetId);
 
-        return NONE != version ? version :
-            REVERSED != status && isClosedFor(accountId, assetId, amountMinor) ? RejectReason.ACCOUNT_CLOSED :
-            isCredit && bookings.exceedsCustodiansDay(assetId, amountMinor, true) ? RejectReason.CUSTODIAN_DAY_LIMIT :
-            isCredit && !venue.accounts().canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
-            hasRoom ? NONE : RejectReason.TOO_MANY;
+        return REVERSED != status && isClosedFor(deposit.accountId(), assetId, todayMinor) ?
+            RejectReason.ACCOUNT_CLOSED :
+            isCredit && days.exceedsCustodiansDay(assetId, countedMinor(deposit, place), true) ?
+                RejectReason.CUSTODIAN_DAY_LIMIT :
+            isCredit && !venue.accounts().canDeposit(assetId, deposit.amountMinor()) ? RejectReason.BALANCE_OVERFLOW :
+            !hasRoom ? RejectReason.TOO_MANY :
+            placements.carry(0, deposit, status, place).check(deposit, deposit.amountMinor());
     }
 
-    private RejectReason checkVersion(
-        final int assetId, final int version, final Payment known, final PaymentStatus status)
+    // An old version must not get a thief around the daily amount.
+    private long countedMinor(final Payment.Instruction deposit, final Place place)
     {
-        if (null != known)
-        {
-            return CREDITED == status && bookings.awaitsAction(known, version) ? RejectReason.NOT_RECONCILED : NONE;
-        }
-
-        return REVERSED == status ? bookings.checkNotAhead(assetId, version) : bookings.checkVersion(assetId, version);
+        return Math.max(deposit.amountMinor(), amountTodayMinor(deposit, place));
     }
 
     // After a restore, staff may have closed an account again before its lost payments are booked.
@@ -173,13 +223,15 @@ public final class DepositCommands
     {
         return AccountStatus.CLOSED == venue.accounts().status(accountId) &&
             !context.onlyPaysDebt(accountId, assetId, amountMinor) &&
-            !(bookings.arePaymentsOwned() && bookings.isUnreconciled(assetId));
+            !(checks.arePaymentsOwned() && checks.isUnreconciled(assetId));
     }
 
-    private void credit(final Payment.Instruction deposit)
+    private void credit(final Payment credited)
     {
-        bookings.countForCustodian(deposit.assetId(), deposit.amountMinor(), true);
+        final Payment.Instruction deposit = credited.instruction();
+        days.countForCustodian(deposit.assetId(), countedMinor(deposit, credited.place()), true);
         bookings.adjust(deposit.accountId(), deposit.assetId(), deposit.amountMinor());
+        placements.carry(credited.paymentId(), deposit, CREDITED, credited.place()).book();
         bookings.settle(deposit.accountId(), deposit.assetId());
     }
 
@@ -190,7 +242,7 @@ public final class DepositCommands
             // A reverse split has left nothing of it.
             return;
         }
-        bookings.countForCustodian(deposit.assetId(), amountMinor, false);
+        days.countForCustodian(deposit.assetId(), amountMinor, false);
         final boolean hasDebt = bookings.lend(deposit.accountId(), deposit.assetId(), amountMinor);
         bookings.adjust(deposit.accountId(), deposit.assetId(), -amountMinor);
         if (hasDebt)

@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations.Destination;
 import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Payers;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
@@ -29,12 +30,14 @@ public final class FundingCommands
     private final CommandContext context;
     private final Venue venue;
     private final Custody custody;
-    private final Bookings bookings;
+    private final PaymentChecks checks;
+    private final Doubts doubts;
 
     public FundingCommands(final CommandContext context, final Bookings bookings)
     {
         this.context = context;
-        this.bookings = bookings;
+        checks = bookings.checks;
+        doubts = new Doubts(context.venue);
         venue = context.venue;
         custody = venue.custody();
     }
@@ -47,7 +50,7 @@ public final class FundingCommands
         final Participant custodian = venue.participants().get(terms.custodianId());
         final boolean hasCustodian = FundingTerms.NONE != terms.custodianId();
         final Custody.FundedAsset before = custody.asset(terms.assetId());
-        final boolean changesPayer = bookings.arePaymentsOwned() && 0 == venue.shards().ownId &&
+        final boolean changesPayer = checks.arePaymentsOwned() && 0 == venue.shards().ownId &&
             terms.custodianId() != custody.custodianOf(terms.assetId());
         final boolean retiresPayer = changesPayer && null != before;
         final RejectReason reason =
@@ -65,14 +68,24 @@ public final class FundingCommands
             {
                 before.payers.retire(venue.lineage().epoch());
             }
-            // Shard 0 gets a copy only of terms that a restore has lost, and it has lost their withdrawals too.
-            custody.set(terms, context.isCopy() ? 0 : venue.lineage().epoch());
+            // First terms may be ones that a restore has lost with their withdrawals. A copy on shard 0 always is.
+            custody.set(terms, context.isCopy() || checks.arePaymentsPlaced() ? 0 : venue.lineage().epoch());
             if (changesPayer)
             {
-                custody.asset(terms.assetId()).payers.appoint();
+                appoint(custody.asset(terms.assetId()).payers, terms.custodianId());
             }
             final FundingTermsSetEncoder event = context.events.begin(new FundingTermsSetEncoder());
             terms.encode(event.buffer(), event.offset() + FundingTermsSetEncoder.minimumMinorEncodingOffset());
+        }
+    }
+
+    private void appoint(final Payers payers, final int custodianId)
+    {
+        final int epoch = venue.lineage().epoch();
+        payers.appoint(checks.ownsFromId());
+        if (checks.arePaymentsPlaced() && FundingTerms.NONE != custodianId && payers.isDue(custodianId, epoch))
+        {
+            payers.resumeWait(epoch, false);
         }
     }
 
@@ -83,10 +96,10 @@ public final class FundingCommands
         final int assetId = command.assetId();
         final Destination known = custody.destinations().find(ownerId, assetId, command.address(), command.tag());
         final RejectReason reason =
-            !bookings.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
+            !checks.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
             !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
             null == custody.asset(assetId) ? RejectReason.FUNDING_NOT_OFFERED :
-            !Bookings.isDestination(command, AddDestinationDecoder.addressEncodingOffset()) ?
+            !Fields.isDestination(command, AddDestinationDecoder.addressEncodingOffset()) ?
                 RejectReason.INVALID_REFERENCE :
             null != known ? NONE :
             // Whoever has stolen a key must not sit out the waiting time behind the switch.
@@ -132,33 +145,35 @@ public final class FundingCommands
         final int assetId = command.assetId();
         final int epoch = venue.lineage().epoch();
         final Custody.FundedAsset asset = custody.asset(assetId);
-        final int payerId = bookings.isOfCustodian() ? context.participantId() : Bookings.given(command.custodianId());
+        final int payerId = checks.isOfCustodian() ? context.participantId() : Fields.given(command.custodianId());
         final boolean isPayer = null != asset && asset.payers.contains(payerId);
-        final RejectReason permitted = isPayer ? bookings.checkAsset(assetId) : bookings.checkCustodian(assetId);
+        final RejectReason permitted = isPayer ? checks.checkAsset(assetId) : checks.checkCustodian(assetId);
         final RejectReason reason =
             NONE != permitted ? permitted :
-            bookings.isOfCustodian() && 0 != Bookings.given(command.custodianId()) ? RejectReason.NOT_PERMITTED :
+            checks.isOfCustodian() && 0 != Fields.given(command.custodianId()) ? RejectReason.NOT_PERMITTED :
             !isPayer && EVERYBODY != payerId ? RejectReason.UNKNOWN_PARTICIPANT :
+            payerId <= EVERYBODY && doubts.hasUnplaced(assetId) ? RejectReason.NOT_RECONCILED :
             command.epoch() == epoch ? NONE : RejectReason.NOT_RECONCILED;
         if (!context.answer(0, reason))
         {
             return;
         }
-        final boolean wasWaiting = bookings.isUnreconciled(assetId);
-        if (!bookings.arePaymentsOwned())
+        final boolean wasWaiting = checks.isUnreconciled(assetId);
+        if (!checks.arePaymentsOwned())
         {
             asset.reconciledEpoch = epoch;
         }
         else if (isPayer)
         {
-            asset.payers.onReconciled(payerId, epoch);
+            asset.payers.onReconciled(payerId, epoch, checks.arePaymentsPlaced() && !checks.isOfCustodian());
         }
         else
         {
             asset.payers.endWait(epoch);
         }
-        if (wasWaiting && !bookings.isUnreconciled(assetId))
+        if (wasWaiting && !checks.isUnreconciled(assetId))
         {
+            custody.payments().confirmPlaces(assetId);
             context.events.begin(new ReconciliationEndedEncoder()).assetId(assetId);
         }
     }

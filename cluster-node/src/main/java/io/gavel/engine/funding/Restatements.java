@@ -4,8 +4,10 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.funding.Versions.Version;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
@@ -31,10 +33,14 @@ public final class Restatements
     private final Venue venue;
     private final Custody custody;
     private final Bookings bookings;
+    private final PaymentChecks checks;
+    private final DailyAmounts days;
+    private final Versions versions;
+    private final Placements placements;
     private final WithdrawalCommands withdrawals;
 
     /** What a list says has become of a withdrawal, and whose list it is. */
-    private record Outcome(PaymentStatus status, int payerId, String reference)
+    private record Outcome(PaymentStatus status, int payerId, String reference, Version version)
     {
         boolean takesMoney()
         {
@@ -46,6 +52,10 @@ public final class Restatements
     {
         this.context = context;
         this.bookings = bookings;
+        checks = bookings.checks;
+        days = bookings.days;
+        versions = new Versions(context, checks);
+        placements = new Placements(context, bookings);
         this.withdrawals = withdrawals;
         venue = context.venue;
         custody = venue.custody();
@@ -57,54 +67,65 @@ public final class Restatements
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final Payment known = custody.payments().get(command.paymentId());
         final boolean isSame = null != known && !known.isDeposit() &&
-            bookings.means(known, command.accountId(), command.assetId(), command.amountMinor());
-        final RejectReason form = checkForm(command, isSame ? known : null, status);
+            checks.means(known, command.accountId(), command.assetId(), command.amountMinor());
+        final Version version = versions.read(command.assetId(), command.assetVersion(), isSame ? known : null);
+        final int assetId = isSame ? known.instruction().assetId() : version.assetId();
+        final RejectReason form = checkForm(command, isSame ? known : null, status, assetId);
+        final Outcome outcome = new Outcome(status,
+            DECLINED == status ? FundingTerms.NONE : checks.payerId(assetId, command.custodianId()),
+            command.reference(), version);
         if (NONE != form || null != known && !isSame)
         {
             context.answer(0, NONE != form ? form : UNKNOWN_PAYMENT);
-            return;
         }
-        final int assetId = isSame ? known.instruction().assetId() : command.assetId();
-        final Outcome outcome = new Outcome(status,
-            DECLINED == status ? FundingTerms.NONE : bookings.payerId(assetId, command.custodianId()),
-            command.reference());
-        if (null == known)
+        else if (null == known)
         {
             restateLost(command, outcome);
         }
-        else if (COMPLETED == status && status != known.status() &&
-            bookings.awaitsAction(known, command.assetVersion()))
+        else if (COMPLETED == status && status != known.status() && versions.awaitsAction(known, version))
         {
             context.answer(0, RejectReason.NOT_RECONCILED);
         }
-        else if (!known.holdsFunds())
+        else if (known.holdsFunds())
+        {
+            restateOpen(known, outcome, command.custodianId());
+        }
+        else
         {
             restateEnded(known, outcome);
         }
-        else if (context.answer(known.paymentId(), checkOpen(known, outcome, command.custodianId())) &&
-            status != known.status())
+        placements.afterReport(command.paymentId(), version, command.custodianId());
+    }
+
+    private void restateOpen(final Payment known, final Outcome outcome, final int namedId)
+    {
+        final RejectReason reason = checkOpen(known, outcome, namedId);
+        if (NONE == reason)
         {
-            withdrawals.advance(known, status, outcome.payerId, outcome.reference);
+            withdrawals.book(known, outcome.status, outcome.version, outcome.payerId, outcome.reference);
+        }
+        else
+        {
+            context.answer(0, reason);
         }
     }
 
     private RejectReason checkForm(
-        final RestateWithdrawalDecoder command, final Payment known, final PaymentStatus status)
+        final RestateWithdrawalDecoder command, final Payment known, final PaymentStatus status, final int assetId)
     {
-        final RejectReason asset =
-            null == known ? bookings.checkCustodian(command.assetId()) : bookings.checkCustodian(known);
-        final RejectReason named = bookings.checkNamed(command.custodianId());
-        final RejectReason account = bookings.checkAccount(command.accountId(), command.trader());
-        final boolean isStaffsNo = DECLINED == status && bookings.arePaymentsOwned() && !bookings.isOfCustodian();
+        final RejectReason asset = null == known ? checks.checkCustodian(assetId) : checks.checkCustodian(known);
+        final RejectReason named = checks.checkNamed(command.custodianId());
+        final RejectReason account = checks.checkAccount(command.accountId(), command.trader());
+        final boolean isStaffsNo = DECLINED == status && checks.arePaymentsOwned() && !checks.isOfCustodian();
 
         return NONE != asset ? asset :
             NONE != named ? named :
-            !bookings.arePaymentsOwned() && !bookings.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
+            !checks.arePaymentsOwned() && !checks.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
             NONE != account ? account :
-            !Bookings.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
+            !Fields.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
                 command.feeMinor() > FundingTerms.FEE_MAX_MINOR ? RejectReason.INVALID_AMOUNT :
-            !Bookings.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
-                !Bookings.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
+            !Fields.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
+                !Fields.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
                 RestateWithdrawalDecoder.clientIdLength()) ? RejectReason.INVALID_REFERENCE :
             WithdrawalCommands.checkReported(
                 isStaffsNo ? FAILED : status, command, RestateWithdrawalDecoder.referenceEncodingOffset());
@@ -119,9 +140,9 @@ public final class Restatements
     private RejectReason checkClaim(final Payment known, final Outcome outcome)
     {
         final boolean hasTaken = known.custodianId() == context.participantId();
-        final boolean isFact = COMPLETED == outcome.status && (hasTaken || !bookings.isOfCustodian());
+        final boolean isFact = COMPLETED == outcome.status && (hasTaken || !checks.isOfCustodian());
 
-        return !bookings.arePaymentsOwned() || DECLINED == outcome.status ? NONE :
+        return !checks.arePaymentsOwned() || DECLINED == outcome.status ? NONE :
             isOfThisEpoch(known.paymentId()) && !isFact ? WRONG_PAYMENT_STATUS :
             checkDay(known.instruction(), outcome);
     }
@@ -129,11 +150,11 @@ public final class Restatements
     // Once a custodian has reconciled, its daily amount bounds what a thief of its password can make up.
     private RejectReason checkDay(final Payment.Instruction taken, final Outcome outcome)
     {
-        final boolean isReconciling = bookings.isUnreconciled(taken.assetId()) ||
+        final boolean isReconciling = checks.isUnreconciled(taken.assetId()) ||
             custody.asset(taken.assetId()).payers.isDue(context.participantId(), venue.lineage().epoch());
 
         return outcome.takesMoney() && !isReconciling &&
-            bookings.exceedsCustodiansDay(taken.assetId(), taken.amountMinor(), false) ?
+            days.exceedsCustodiansDay(taken.assetId(), taken.amountMinor(), false) ?
             RejectReason.CUSTODIAN_DAY_LIMIT : NONE;
     }
 
@@ -148,16 +169,16 @@ public final class Restatements
     // The taker may be paying. So a list that another wrote, or that is older than the take, must not free the money.
     private boolean mayRestateTaken(final Payment taken, final Outcome outcome, final int namedId)
     {
-        final boolean isOfOperator = !bookings.isOfCustodian();
+        final boolean isOfOperator = !checks.isOfCustodian();
         final boolean isTakersList = taken.custodianId() == outcome.payerId ||
-            isOfOperator && (0 == Bookings.given(namedId) || !bookings.isCustodian(taken.custodianId()));
+            isOfOperator && (0 == Fields.given(namedId) || !checks.isCustodian(taken.custodianId()));
 
-        return !bookings.arePaymentsOwned() || switch (outcome.status)
+        return !checks.arePaymentsOwned() || switch (outcome.status)
         {
             case TAKEN -> isTakersList;
             case COMPLETED -> isTakersList || isOfOperator || !isOfThisEpoch(taken.paymentId());
             case FAILED -> isTakersList && (taken.custodianId() == context.participantId() ||
-                !isOfThisEpoch(taken.changeId()) || bookings.isUnreconciled(taken.instruction().assetId()));
+                !isOfThisEpoch(taken.changeId()) || checks.isUnreconciled(taken.instruction().assetId()));
             default -> false;
         };
     }
@@ -168,41 +189,52 @@ public final class Restatements
         final PaymentStatus status = outcome.status;
         final boolean isTakenAfterAll = COMPLETED != known.status() &&
             (COMPLETED == status || TAKEN == status && FAILED != known.status());
+        final Place place = versions.placeOfMove(known, outcome.version);
         final RejectReason reason =
-            isTakenAfterAll ? checkTakenAfterAll(known, outcome) :
+            isTakenAfterAll ? checkTakenAfterAll(known, outcome, place) :
             COMPLETED != known.status() || TAKEN == status ? NONE :
             COMPLETED == status ? WithdrawalCommands.checkRepeat(known, outcome.reference) : WRONG_PAYMENT_STATUS;
-        if (context.answer(known.paymentId(), reason) && isTakenAfterAll)
+        if (NONE == reason && !isTakenAfterAll)
+        {
+            placements.onRepeat(known, status, outcome.version);
+        }
+        else if (context.answer(known.paymentId(), reason))
         {
             declineRepeatOf(known.instruction());
-            charge(bookings.change(known, status, outcome.payerId, outcome.reference));
+            placements.carry(known.paymentId(), known.instruction(), status, place)
+                .bookAround(() -> charge(bookings.change(known.at(place), status, outcome.payerId, outcome.reference)));
         }
     }
 
-    private RejectReason checkTakenAfterAll(final Payment ended, final Outcome outcome)
+    private RejectReason checkTakenAfterAll(final Payment ended, final Outcome outcome, final Place place)
     {
         final RejectReason claim = checkClaim(ended, outcome);
         final boolean isBeforeSplit = ended.changeId() < custody.asset(ended.instruction().assetId()).splitChangeId;
 
         return NONE != claim ? claim :
-            bookings.arePaymentsOwned() && isBeforeSplit ? RejectReason.CORPORATE_ACTION_MISSED :
-            checkCharge(ended.instruction(), outcome.status);
+            refusesOldShares() && isBeforeSplit ? RejectReason.CORPORATE_ACTION_MISSED :
+            checkCharge(ended.instruction(), outcome.status, place);
+    }
+
+    private boolean refusesOldShares()
+    {
+        return checks.arePaymentsOwned() && !checks.arePaymentsPlaced();
     }
 
     private void restateLost(final RestateWithdrawalDecoder command, final Outcome outcome)
     {
         final int accountId = (int)command.accountId();
         final Payment.Instruction lost = new Payment.Instruction(PaymentKind.WITHDRAWAL,
-            venue.accounts().participantId(accountId), accountId, command.assetId(), command.amountMinor(),
+            venue.accounts().participantId(accountId), accountId, outcome.version.assetId(), command.amountMinor(),
             command.feeMinor(), command.clientId(), command.address(), command.tag());
         final long paymentId = command.paymentId();
+        final Place place = versions.placeOfNew(outcome.version, true);
         final Payment repeat = custody.payments().withdrawal(lost.participantId(), lost.clientId());
         final RejectReason reason =
             paymentId <= 0 || !venue.lineage().events().isLost(paymentId) ? UNKNOWN_PAYMENT :
-            null != repeat && !bookings.arePaymentsOwned() ? RejectReason.REQUEST_KEY_REUSED :
+            null != repeat && !checks.arePaymentsOwned() ? RejectReason.REQUEST_KEY_REUSED :
             !bookings.hasRoomForPayment(accountId, lost.assetId()) ? RejectReason.TOO_MANY :
-            outcome.takesMoney() ? checkLost(lost, outcome, command.assetVersion()) :
-            bookings.checkNotAhead(lost.assetId(), command.assetVersion());
+            outcome.takesMoney() ? checkLost(lost, outcome, place) : versions.checkNew(outcome.version, false);
         if (!context.answer(paymentId, reason))
         {
             return;
@@ -211,11 +243,15 @@ public final class Restatements
         {
             declineRepeatOf(lost);
         }
-        final Payment restated = bookings.add(paymentId, lost, outcome.status, outcome.payerId, outcome.reference);
-        if (outcome.takesMoney())
+        placements.carry(paymentId, lost, outcome.status, place).bookAround(() ->
         {
-            charge(restated);
-        }
+            final Payment added =
+                bookings.add(paymentId, lost, outcome.status, outcome.payerId, outcome.reference, place);
+            if (outcome.takesMoney())
+            {
+                charge(added);
+            }
+        });
     }
 
     // The trader may have asked again for what was paid or declined already.
@@ -229,25 +265,27 @@ public final class Restatements
         }
     }
 
-    private RejectReason checkLost(final Payment.Instruction lost, final Outcome outcome, final int assetVersion)
+    private RejectReason checkLost(final Payment.Instruction lost, final Outcome outcome, final Place place)
     {
         // A split since the restore may be a new one, or the repeat of one that came before this withdrawal.
-        final boolean isInUnknownShares = bookings.arePaymentsOwned() && 0 == Bookings.given(assetVersion) &&
+        final boolean isInUnknownShares = refusesOldShares() && Versions.Kind.NOT_GIVEN == outcome.version.kind() &&
             isOfThisEpoch(custody.asset(lost.assetId()).splitChangeId);
-        final RejectReason version = bookings.checkVersion(lost.assetId(), assetVersion);
+        final RejectReason version = versions.checkNew(outcome.version, true);
         final RejectReason day = checkDay(lost, outcome);
 
         return isInUnknownShares ? RejectReason.CORPORATE_ACTION_MISSED :
             NONE != version ? version :
-            NONE != day ? day : checkCharge(lost, outcome.status);
+            NONE != day ? day : checkCharge(lost, outcome.status, place);
     }
 
-    private RejectReason checkCharge(final Payment.Instruction taken, final PaymentStatus status)
+    private RejectReason checkCharge(final Payment.Instruction taken, final PaymentStatus status, final Place place)
     {
         final RejectReason fee = taken.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ?
             RejectReason.NO_FEE_ACCOUNT : withdrawals.checkFee(taken, status);
+        final RejectReason carry = placements.carry(0, taken, status, place).check(taken, -taken.withFeeMinor());
 
-        return NONE != fee ? fee : bookings.checkLend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
+        return NONE != fee ? fee :
+            NONE != carry ? carry : bookings.checkLend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
     }
 
     // Takes the money of a restated withdrawal that held nothing.
@@ -255,7 +293,7 @@ public final class Restatements
     {
         final Payment.Instruction taken = restated.instruction();
         final boolean hasDebt = bookings.lend(taken.accountId(), taken.assetId(), taken.withFeeMinor());
-        bookings.countForCustodian(taken.assetId(), taken.amountMinor(), false);
+        days.countForCustodian(taken.assetId(), taken.amountMinor(), false);
         withdrawals.hold(restated);
         withdrawals.carryOut(restated);
         if (hasDebt)

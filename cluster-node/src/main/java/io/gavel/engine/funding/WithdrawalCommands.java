@@ -7,7 +7,9 @@ import io.gavel.engine.account.FundingDays;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.funding.Versions.Version;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.schema.CancelWithdrawalDecoder;
 import io.gavel.schema.DecideWithdrawalDecoder;
@@ -44,11 +46,19 @@ public final class WithdrawalCommands
     private final Custody custody;
     private final Ledger ledger;
     private final Bookings bookings;
+    private final PaymentChecks checks;
+    private final DailyAmounts days;
+    private final Versions versions;
+    private final Placements placements;
 
     public WithdrawalCommands(final CommandContext context, final Bookings bookings)
     {
         this.context = context;
         this.bookings = bookings;
+        checks = bookings.checks;
+        days = bookings.days;
+        versions = new Versions(context, checks);
+        placements = new Placements(context, bookings);
         venue = context.venue;
         custody = venue.custody();
         ledger = venue.accounts().balances();
@@ -64,12 +74,12 @@ public final class WithdrawalCommands
         {
             final Payment.Instruction first = known.instruction();
             final boolean isSame =
-                bookings.means(known, command.accountId(), command.assetId(), command.amountMinor()) &&
+                checks.means(known, command.accountId(), command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
             context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
             return;
         }
-        final RejectReason asset = NONE == form ? bookings.checkAsset(command.assetId()) : form;
+        final RejectReason asset = NONE == form ? checks.checkAsset(command.assetId()) : form;
         final Payment.Instruction wanted = NONE != asset ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
             context.participantId(), (int)command.accountId(), command.assetId(), command.amountMinor(),
             terms(command.assetId()).feeMinor(), command.clientId(), command.address(), command.tag());
@@ -78,9 +88,9 @@ public final class WithdrawalCommands
         {
             // By the day's sum, so that small parts don't get around the approval.
             final boolean needsApproval = FundingTerms.exceeds(terms(wanted.assetId()).approvalAboveMinor(),
-                bookings.today(context.participantId(), wanted.assetId()).outMinor(), wanted.amountMinor());
-            final Payment added =
-                bookings.add(paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "");
+                days.today(context.participantId(), wanted.assetId()).outMinor(), wanted.amountMinor());
+            final Payment added = bookings.add(
+                paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "", Place.NONE);
             hold(added);
         }
     }
@@ -101,17 +111,17 @@ public final class WithdrawalCommands
     {
         return !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
             !context.ownsAccount(command.accountId()) ? RejectReason.ACCOUNT_NOT_OWNED :
-            !bookings.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
-            !Bookings.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
-            Bookings.isDestination(command, RequestWithdrawalDecoder.addressEncodingOffset()) &&
-            Bookings.isText(command, RequestWithdrawalDecoder.clientIdEncodingOffset(),
+            !checks.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
+            !Fields.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
+            Fields.isDestination(command, RequestWithdrawalDecoder.addressEncodingOffset()) &&
+            Fields.isText(command, RequestWithdrawalDecoder.clientIdEncodingOffset(),
             RequestWithdrawalDecoder.clientIdLength()) ? NONE : RejectReason.INVALID_REFERENCE;
     }
 
     private RejectReason checkRequest(final Payment.Instruction wanted)
     {
         final FundingTerms terms = terms(wanted.assetId());
-        final FundingDays.Day today = bookings.today(wanted.participantId(), wanted.assetId());
+        final FundingDays.Day today = days.today(wanted.participantId(), wanted.assetId());
         final RejectReason stop = checkStops(wanted);
         // What an account owes stays in the venue.
         final long freeMinor =
@@ -135,7 +145,7 @@ public final class WithdrawalCommands
         final Destinations.Destination destination =
             custody.destinations().find(wanted.participantId(), wanted.assetId(), wanted.address(), wanted.tag());
 
-        return bookings.isUnreconciled(wanted.assetId()) ? NOT_RECONCILED :
+        return checks.isUnreconciled(wanted.assetId()) ? NOT_RECONCILED :
             switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
             switches.isKilled(Scope.PARTICIPANT, wanted.participantId()) ||
                 switches.isKilled(Scope.PARTICIPANT, context.connection().participantId()) ?
@@ -163,7 +173,7 @@ public final class WithdrawalCommands
     {
         if (isToday(withdrawal.createdNs()))
         {
-            bookings.count(withdrawal.instruction().participantId(), withdrawal.instruction().assetId(),
+            days.count(withdrawal.instruction().participantId(), withdrawal.instruction().assetId(),
                 new FundingDays.Day(0, amountMinor, requests));
         }
     }
@@ -211,9 +221,9 @@ public final class WithdrawalCommands
             null == withdrawal ? UNKNOWN_PAYMENT :
             status == withdrawal.status() ? NONE :
             !withdrawal.isUntaken() ? WRONG_PAYMENT_STATUS :
-            PaymentStatus.DECLINED == status && bookings.arePaymentsOwned() ? NONE :
-            NONE != bookings.checkAsset(assetId) ? bookings.checkAsset(assetId) :
-            bookings.isUnreconciled(assetId) ? NOT_RECONCILED : NONE;
+            PaymentStatus.DECLINED == status && checks.arePaymentsOwned() ? NONE :
+            NONE != checks.checkAsset(assetId) ? checks.checkAsset(assetId) :
+            checks.isUnreconciled(assetId) ? NOT_RECONCILED : NONE;
         if (context.answer(null == withdrawal ? 0 : withdrawal.paymentId(), reason) && status != withdrawal.status())
         {
             carryOut(bookings.change(withdrawal, status, FundingTerms.NONE, ""));
@@ -225,29 +235,55 @@ public final class WithdrawalCommands
     {
         final Payment found = withdrawal(command.paymentId());
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
-        final RejectReason custodian = null == found ? UNKNOWN_PAYMENT : bookings.checkCustodian(found);
+        final RejectReason custodian = null == found ? UNKNOWN_PAYMENT : checks.checkCustodian(found);
         final RejectReason form = checkReported(status, command, ReportWithdrawalDecoder.referenceEncodingOffset());
+        if (NONE != custodian)
+        {
+            context.answer(0, RejectReason.NOT_PERMITTED == custodian ? UNKNOWN_PAYMENT : custodian);
+            return;
+        }
+        final Version version = versions.ofCompletion(found, COMPLETED == status ? command.assetVersion() : 0);
         final RejectReason reason =
-            RejectReason.NOT_PERMITTED == custodian ? UNKNOWN_PAYMENT :
-            NONE != custodian ? custodian :
             NONE != form ? form :
             TAKEN == status ? checkTake(found) :
             status == found.status() ? checkRepeat(found, command.reference()) :
             isTakenByAnother(found) ? WRONG_PAYMENT_STATUS :
-            COMPLETED == status && bookings.awaitsAction(found, command.assetVersion()) ? NOT_RECONCILED :
+            versions.awaitsAction(found, version) ? NOT_RECONCILED :
             TAKEN == found.status() ? checkFee(found.instruction(), status) :
             FAILED != status || REQUESTED != found.status() ? WRONG_PAYMENT_STATUS :
-            bookings.isUnreconciled(found.instruction().assetId()) ? NOT_RECONCILED : NONE;
-        if (context.answer(command.paymentId(), reason) && status != found.status())
+            checks.isUnreconciled(found.instruction().assetId()) ? NOT_RECONCILED : NONE;
+        if (NONE == reason)
         {
-            advance(found, status, context.participantId(), command.reference());
+            book(found, status, version, context.participantId(), command.reference());
+        }
+        else
+        {
+            context.answer(0, reason);
+        }
+        placements.afterReport(found.paymentId(), version, 0);
+    }
+
+    /** Answers a valid report that repeats a withdrawal's status, or gives one that holds funds its next. */
+    void book(final Payment known, final PaymentStatus status, final Version version, final int payerId,
+        final String reference)
+    {
+        if (status == known.status())
+        {
+            placements.onRepeat(known, status, version);
+            return;
+        }
+        final Place place = COMPLETED == status ? versions.placeOfMove(known, version) : known.place();
+        final Carry carry = placements.carry(known.paymentId(), known.instruction(), status, place);
+        if (context.answer(known.paymentId(), carry.check(known.instruction(), 0)))
+        {
+            carry.bookAround(() -> advance(known.at(place), status, payerId, reference));
         }
     }
 
     // Only the taker knows whether it has paid. An operator can ask it.
     private boolean isTakenByAnother(final Payment withdrawal)
     {
-        return bookings.arePaymentsOwned() && bookings.isOfCustodian() && TAKEN == withdrawal.status() &&
+        return checks.arePaymentsOwned() && checks.isOfCustodian() && TAKEN == withdrawal.status() &&
             withdrawal.custodianId() != context.participantId();
     }
 
@@ -255,8 +291,8 @@ public final class WithdrawalCommands
         final PaymentStatus status, final MessageDecoderFlyweight command, final int referenceOffset)
     {
         final int length = ReportWithdrawalDecoder.referenceLength();
-        final boolean isReference = COMPLETED == status ? Bookings.isText(command, referenceOffset, length) :
-            Bookings.isTextOrEmpty(command, referenceOffset, length);
+        final boolean isReference = COMPLETED == status ? Fields.isText(command, referenceOffset, length) :
+            Fields.isTextOrEmpty(command, referenceOffset, length);
 
         return TAKEN != status && COMPLETED != status && FAILED != status ? RejectReason.INVALID_STATUS :
             isReference ? NONE : RejectReason.INVALID_REFERENCE;
@@ -272,16 +308,16 @@ public final class WithdrawalCommands
                 context.heldBack(RejectReason.ACCOUNT_NOT_VERIFIED) : NONE;
         if (TAKEN == withdrawal.status() && withdrawal.custodianId() == context.participantId())
         {
-            return bookings.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : debt;
+            return checks.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : debt;
         }
         final RejectReason stop = checkStops(instruction);
 
         return REQUESTED != withdrawal.status() ? WRONG_PAYMENT_STATUS :
             NONE != stop ? stop :
             NONE != debt ? debt :
-            bookings.arePaymentsOwned() && FundingTerms.NONE == custody.custodianOf(instruction.assetId()) ?
+            checks.arePaymentsOwned() && FundingTerms.NONE == custody.custodianOf(instruction.assetId()) ?
                 RejectReason.FUNDING_NOT_OFFERED :
-            bookings.exceedsCustodiansDay(instruction.assetId(), instruction.amountMinor(), false) ?
+            days.exceedsCustodiansDay(instruction.assetId(), instruction.amountMinor(), false) ?
                 RejectReason.CUSTODIAN_DAY_LIMIT : NONE;
     }
 
@@ -305,12 +341,12 @@ public final class WithdrawalCommands
         final boolean wasTaken = TAKEN == withdrawal.status();
         if (!wasTaken && (TAKEN == status || COMPLETED == status))
         {
-            bookings.countForCustodian(instruction.assetId(), instruction.amountMinor(), false);
+            days.countForCustodian(instruction.assetId(), instruction.amountMinor(), false);
         }
-        else if (wasTaken && FAILED == status && bookings.arePaymentsOwned() && isToday(withdrawal.changedNs()) &&
-            bookings.isCustodian(withdrawal.custodianId()))
+        else if (wasTaken && FAILED == status && checks.arePaymentsOwned() && isToday(withdrawal.changedNs()) &&
+            checks.isCustodian(withdrawal.custodianId()))
         {
-            bookings.count(
+            days.count(
                 withdrawal.custodianId(), instruction.assetId(), new FundingDays.Day(0, -instruction.amountMinor(), 0));
         }
         carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : payerId,
@@ -328,9 +364,7 @@ public final class WithdrawalCommands
         ledger.hold(row(instruction), -instruction.withFeeMinor());
         if (COMPLETED == withdrawal.status())
         {
-            bookings.adjust(instruction.accountId(), instruction.assetId(), -instruction.amountMinor());
-            bookings.transfer(
-                instruction.accountId(), venue.fees().accountId(), instruction.assetId(), instruction.feeMinor());
+            bookings.payOut(instruction);
             return;
         }
         countForTrader(withdrawal, -instruction.amountMinor(), 0);

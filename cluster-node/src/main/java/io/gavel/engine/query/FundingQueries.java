@@ -9,6 +9,7 @@ import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.admin.Permissions;
+import io.gavel.engine.funding.Doubts;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.DestinationReplyEncoder;
 import io.gavel.schema.FundingTermsReplyEncoder;
@@ -57,12 +58,14 @@ final class FundingQueries
         final int kind = query.kindRaw();
         final boolean isKind = PaymentKind.NULL_VAL.value() == kind || PaymentKind.DEPOSIT.value() == kind ||
             PaymentKind.WITHDRAWAL.value() == kind;
-        final boolean isOfOthers = PaymentView.CHANGED.value() == view || PaymentView.OPEN.value() == view ||
+        final int viewMax =
+            (venue.behaviour().has(Feature.PLACED_PAYMENTS) ? PaymentView.UNPLACED : PaymentView.OPEN).value();
+        final boolean isOfOthers = view >= PaymentView.CHANGED.value() && view <= viewMax ||
             PaymentView.OF_TRADER.value() == view && query.participantId() != asker.participantId();
         final RejectReason reason =
             !seesAll && Role.CUSTODIAN != asker.role() && (!isTrader || isOfOthers) ? RejectReason.NOT_PERMITTED :
             0 != venue.shards().ownId ? RejectReason.WRONG_SHARD :
-            !isKind || view < PaymentView.BY_ID.value() || view > PaymentView.OPEN.value() ?
+            !isKind || view < PaymentView.BY_ID.value() || view > viewMax ?
                 RejectReason.MALFORMED_COMMAND : RejectReason.NONE;
         if (RejectReason.NONE == reason)
         {
@@ -85,6 +88,8 @@ final class FundingQueries
             case OF_TRADER -> payments.forEachOf(query.participantId(), cursor <= 0 ? Long.MAX_VALUE : cursor - 1,
                 (row, each) -> look(query, each, row + 1));
             case CHANGED -> payments.forEachChanged(cursor, (each) -> look(query, each, each.changeId()));
+            case UNPLACED ->
+                payments.forEachProvisional(query.assetId(), cursor, (row, each) -> look(query, each, row + 1));
             default -> payments.forEachOpen(cursor, (row, each) -> look(query, each, row + 1));
         }
     }
@@ -121,7 +126,8 @@ final class FundingQueries
         nextCursor = cursorAfter;
         final Payment.Instruction instruction = payment.instruction();
         final boolean isWanted = (0 == query.assetId() || query.assetId() == instruction.assetId()) &&
-            (PaymentKind.NULL_VAL == query.kind() || query.kind() == instruction.kind());
+            (PaymentKind.NULL_VAL == query.kind() || query.kind() == instruction.kind()) &&
+            (PaymentView.UNPLACED != query.view() || new Doubts(venue).isUnplaced(payment));
         // A custodian takes the open payments for its own unfinished work.
         if (isWanted && isShown(payment, PaymentView.OPEN == query.view()))
         {
@@ -164,7 +170,7 @@ final class FundingQueries
                 .assetVersion(hasPayers ? venue.assets().actionLog().versionOf(id) : 0)
                 .awaitsStaff((short)(hasPayers && asset.payers.awaitsStaff(epoch) ? 1 : 0))
                 .awaitsCustodian((short)(hasPayers && asset.payers.awaitsCustodian(epoch) ? 1 : 0))
-                .askerIsDue((short)(isDue ? 1 : 0))
+                .askerIsDue((short)(isDue ? 1 : 0)).unheardCustodianId(seesAll ? asset.payers.unheardId() : 0)
                 .withdrawnTodayMinor(today.outMinor()).creditedTodayMinor(today.inMinor());
             asset.terms.encode(reply.buffer(), at);
             if (!seesAll && asset.terms.custodianId() != asker.participantId())

@@ -38,6 +38,7 @@ final class FundingRecords
             writer.send(record);
             asset.payers.rows().forEach((payer) -> writer.send(writer.begin(new SnapshotPayerEncoder()).assetId(assetId)
                 .custodianId(payer.id()).reconciledEpoch(payer.reconciledEpoch())
+                .ownsFromId(payer.ownsFromId()).listState((short)payer.list().ordinal())
                 .awaited((short)(payer.isAwaited() ? 1 : 0))));
         }
         for (final int id : venue.participants().ids().all())
@@ -63,8 +64,10 @@ final class FundingRecords
 
     void load(final SnapshotPayerDecoder from)
     {
+        final boolean hasState = from.actingVersion() >= SnapshotPayerDecoder.listStateSinceVersion();
         custody.asset(from.assetId()).payers.put(
-            new Payers.Payer(from.custodianId(), from.reconciledEpoch(), 1 == from.awaited()));
+            new Payers.Payer(from.custodianId(), from.reconciledEpoch(), 1 == from.awaited(),
+            hasState ? from.ownsFromId() : 0, Payers.ListState.values()[hasState ? from.listState() : 0]));
     }
 
     void load(final SnapshotDestinationDecoder from)

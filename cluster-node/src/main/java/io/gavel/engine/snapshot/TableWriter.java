@@ -325,6 +325,8 @@ final class TableWriter extends RecordWriter
         for (final Payment payment : payments)
         {
             payment.encode(begin(record).buffer(), BODY);
+            record.afterSeq(payment.place().afterSeq()).reversedSeq(payment.place().reversedSeq())
+                .basis((short)payment.place().basis().ordinal());
             send(record);
         }
     }

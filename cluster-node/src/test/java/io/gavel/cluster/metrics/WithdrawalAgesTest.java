@@ -2,6 +2,7 @@ package io.gavel.cluster.metrics;
 
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
+import io.gavel.engine.account.Place;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class WithdrawalAgesTest
     {
         final PaymentKind kind = PaymentStatus.PENDING == status ? PaymentKind.DEPOSIT : PaymentKind.WITHDRAWAL;
         payments.put(new Payment(id, 0, new Payment.Instruction(kind, 1, 1, 1, 1, 0, "c" + id, "", ""), status, second,
-            second * SECOND_NS, 2, "r" + id));
+            second * SECOND_NS, 2, "r" + id, Place.NONE));
     }
 
     private void assertWaitsAfterALook(final long awaiting, final long requested, final long taken)

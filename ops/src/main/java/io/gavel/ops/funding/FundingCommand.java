@@ -36,6 +36,7 @@ import java.util.function.UnaryOperator;
         PaymentCommands.Fail.class,
         ReconcileCommand.class,
         ReviewCommand.class,
+        PlaceCommand.class,
     })
 public final class FundingCommand extends CommandGroup
 {

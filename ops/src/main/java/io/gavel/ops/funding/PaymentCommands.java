@@ -23,6 +23,8 @@ final class PaymentCommands
 {
     static final String ID = "Its id, as 'funding list' shows it.";
 
+    private static final String VERSION = "The asset's when the money moved, as 'funding terms' showed it.";
+
     private PaymentCommands()
     {
     }
@@ -88,10 +90,13 @@ final class PaymentCommands
         @Option(names = "--reference", required = true, paramLabel = "TEXT", description = "The bank's or the chain's.")
         private String reference;
 
+        @Option(names = "--asset-version", paramLabel = "N", description = VERSION)
+        private int version;
+
         @Override
         protected Change change()
         {
-            return FundingChanges.complete(paymentId, reference);
+            return FundingChanges.complete(paymentId, reference, version);
         }
     }
 
@@ -138,6 +143,9 @@ final class PaymentCommands
             description = "As an operator: whose deposit it is, where two custodians have the same reference.")
         private String custodian;
 
+        @Option(names = "--asset-version", paramLabel = "N", description = VERSION)
+        private int version;
+
         @Override
         protected String plan()
         {
@@ -152,8 +160,8 @@ final class PaymentCommands
 
         private Change change(final UnaryOperator<FundingDesk> whose)
         {
-            return FundingChanges.deposit(
-                reference, accountId, asset, amount, PaymentStatus.valueOf(status.name()), whose);
+            return FundingChanges.deposit(reference, accountId, asset, amount, PaymentStatus.valueOf(status.name()),
+                desk -> whose.apply(desk).atAssetVersion(version));
         }
     }
 }

@@ -60,6 +60,10 @@ final class ReconcileCommand extends OperatorCommand
         description = "Columns of the file that change no row's meaning.")
     private String ignoredColumns = "";
 
+    @Option(names = "--former-symbol", paramLabel = "SYMBOL",
+        description = "The rows are from before a rename, and their versions count under this symbol.")
+    private String formerSymbol;
+
     @Option(names = "--own", description = "It is staff's list, of what it has booked, paid or declined by hand.")
     private boolean isOwn;
 
@@ -100,7 +104,7 @@ final class ReconcileCommand extends OperatorCommand
         final List<Long> left = new ArrayList<>();
         for (final CustodianList.Row row : rows)
         {
-            if (!book(desk.ofTrader(row.trader()).atAssetVersion(row.assetVersion()), row))
+            if (!book(desk, row))
             {
                 left.add(row.line());
             }
@@ -110,7 +114,17 @@ final class ReconcileCommand extends OperatorCommand
             payment -> payment.status() != PaymentStatus.TAKEN, SHOWN_MAX);
         if (ends)
         {
+            if (left.isEmpty() && custodian == null && sender.role() != Role.CUSTODIAN)
+            {
+                FundingChanges.requirePlaced(client, symbol);
+            }
             end(desk, sender, left);
+            // A refusal after the end makes withdrawals wait for the rest of the list.
+            for (final CustodianList.Row row :
+                rows.stream().filter(each -> !left.isEmpty() && left.get(0) == each.line()).toList())
+            {
+                book(desk, row);
+            }
         }
         print(client, rows.size() - left.size(), left, unpaid);
     }
@@ -201,10 +215,27 @@ final class ReconcileCommand extends OperatorCommand
         }
     }
 
+    private FundingDesk atVersion(final FundingDesk desk, final CustodianList.Row row) throws InterruptedException
+    {
+        final FundingDesk dated = desk.atAssetVersion(row.assetVersion());
+        if (formerSymbol == null || row.assetVersion() == 0)
+        {
+            return dated;
+        }
+        final FundingDesk.Resolved meant = VenueOptions.await(dated.resolveFormer(formerSymbol));
+        if (!meant.asset().equals(row.payment().asset()))
+        {
+            throw new CommandFailure(file + " line " + row.line() + ": version " + row.assetVersion() + " of " +
+                formerSymbol + " is today's " + meant.asset().symbol() + ", not " + symbol);
+        }
+        return meant.desk();
+    }
+
     // Gives false for a row that follows a lost action. Any other refusal stops all: without a deposit, the
     // withdrawals after it would make debts.
-    private boolean book(final FundingDesk desk, final CustodianList.Row row) throws InterruptedException
+    private boolean book(final FundingDesk owners, final CustodianList.Row row) throws InterruptedException
     {
+        final FundingDesk desk = atVersion(owners.ofTrader(row.trader()), row);
         final Payment it = row.payment();
         final AdminReport report = VenueOptions.await(it.kind() == PaymentKind.DEPOSIT ?
             desk.reportDeposit(it.reference(), it.accountId(), symbol, it.amount(), it.status()) :

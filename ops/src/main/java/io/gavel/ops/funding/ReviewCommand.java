@@ -9,7 +9,6 @@ import io.gavel.client.GavelOperator;
 import io.gavel.client.PaymentPage;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingChanges;
-import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.action.PaymentList;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Output;
@@ -68,9 +67,10 @@ final class ReviewCommand extends VenueCommand
                 .map(each -> FundingChanges.endStaffsWait(each.asset().symbol(), each.unreconciledEpoch())).toList();
             if (ends && !endings.isEmpty())
             {
-                end(client, endings, table);
+                end(client, endings, describe(client, assets, table, Output.object()).toString());
             }
-            print(VenueOptions.await(desk.assets()).stream().filter(each -> reviewed.contains(each.asset())).toList(),
+            print(client,
+                VenueOptions.await(desk.assets()).stream().filter(each -> reviewed.contains(each.asset())).toList(),
                 open, table);
             return 0;
         }
@@ -93,18 +93,27 @@ final class ReviewCommand extends VenueCommand
         }
     }
 
-    private void print(final List<FundedAsset> assets, final PaymentPage open, final String table)
+    private static StringJoiner describe(final GavelClient client, final List<FundedAsset> assets, final String table,
+        final ObjectNode document) throws InterruptedException
+    {
+        final ArrayNode rows = document.putArray("assets");
+        final StringJoiner text = new StringJoiner("\n").add(table);
+        final ReviewNotes notes = new ReviewNotes(client, text);
+        for (final FundedAsset each : assets)
+        {
+            notes.add(each, rows.addObject().put("asset", each.asset().symbol()).put("awaitsStaff", each.awaitsStaff())
+                .put("awaitsCustodian", each.awaitsCustodian()));
+        }
+        notes.addIdleCustodians(document.putArray("idleCustodians"));
+        return text;
+    }
+
+    private void print(final GavelClient client, final List<FundedAsset> assets, final PaymentPage open,
+        final String table) throws InterruptedException
     {
         final ObjectNode document = Output.object().put("moreOpen", open.hasMore());
         document.putArray("open").addAll(open.payments().stream().map(FundingChanges::document).toList());
-        final ArrayNode rows = document.putArray("assets");
-        final StringJoiner text = new StringJoiner("\n").add(table);
-        for (final FundedAsset each : assets)
-        {
-            rows.addObject().put("asset", each.asset().symbol()).put("awaitsStaff", each.awaitsStaff())
-                .put("awaitsCustodian", each.awaitsCustodian());
-            text.add(FundingTexts.afterRestore(each));
-        }
+        final StringJoiner text = describe(client, assets, table, document);
         if (assets.stream().anyMatch(FundedAsset::awaitsStaff))
         {
             text.add("once the venue has all that staff has paid or stopped, repeat this with --end");

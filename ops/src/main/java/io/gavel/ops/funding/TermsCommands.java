@@ -132,7 +132,9 @@ final class TermsCommands
             final FundedAsset funded = FundingCommand.funded(client, asset).orElseThrow();
             final Map<Integer, String> names = Participants.names(client);
             done(document(funded, names),
-                asset + ": " + FundingTexts.of(funded.terms(), names.getOrDefault(custodianId, NONE)));
+                asset + ": " + FundingTexts.of(funded.terms(), names.getOrDefault(custodianId, NONE)) +
+                (funded.isUnreconciled() ? "\nthe venue was restored, so " + FundingTexts.afterRestore(funded) +
+                ": see ./gavel funding review" : ""));
         }
     }
 

@@ -142,12 +142,27 @@ class ReconcileCommandTest extends FundingFixture
             says(own, "1 payment of the list\nline 3 follows a corporate action");
             refused(own + " --end", "the wait was not ended");
             runBank(cluster);
+            final String unversioned =
+                run("funding deposit 2 5 AAPL --reference in-5 --json" + BANK).json().path("paymentId").asText();
+            says("funding review", "the venue may lack payments of bank");
             done("corporate-action split AAPL 2:1 --why again");
             runBank(cluster);
+            refused("funding review AAPL --end --why restore", "may be on the wrong side of a corporate action");
+            refused(own + " --end", "may be on the wrong side of a corporate action");
+            says("funding review", unversioned);
+            refused("funding place " + unversioned + " --before 7 --why test", "AAPL has no corporate action 7");
+            says("funding place " + unversioned + " --last --why test", "1 payment is placed after all actions");
             says(own + " --end", "withdrawals of AAPL go on");
 
-            says("account show 2", "AAPL 77 0 77");
-            refused(reconcile("AAPL", "CREDITED,2,1,in-4,,,,,1"), "give it in today's shares");
+            says("account show 2", "AAPL 82 0 82");
+            done("funding deposit 2 1 AAPL --reference in-4 --asset-version 1" + BANK);
+            done("corporate-action rename AAPL APEX --why test");
+            done(reconcile("APEX", "CREDITED,2,3,in-6,,,,,1") + " --former-symbol AAPL");
+            says("account show 2", "APEX 90 0 90");
+
+            done("participant add vault --role CUSTODIAN --new-password-file " + folder.resolve("bank.password"));
+            says("funding review", "bank will pay them\nthe custodian vault has no asset");
+            says("funding set APEX --custodian vault --why test", "withdrawals of APEX still wait for a custodian");
         }
     }
 

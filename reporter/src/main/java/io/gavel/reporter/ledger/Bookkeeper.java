@@ -209,6 +209,11 @@ final class Bookkeeper
     // Without a payment or a split before it, an operator has booked it by hand.
     private void onAdjusted(final BalanceAdjustedDecoder event)
     {
+        if (event.placedPaymentId() > 0)
+        {
+            onPlaced(event);
+            return;
+        }
         if (null == half)
         {
             adjust(Kind.DEPOSIT, Kind.WITHDRAWAL, event.accountId(), event.assetId(), event.deltaMinor());
@@ -228,10 +233,34 @@ final class Bookkeeper
         }
     }
 
+    private void onPlaced(final BalanceAdjustedDecoder event)
+    {
+        final boolean isIn = event.deltaMinor() > 0;
+        book.add(isIn ? Kind.DEPOSIT : Kind.WITHDRAWAL, new Terms(event.placedPaymentId(), 0, 0, 0, 0),
+            new Amount(event.assetId(), Math.abs(event.deltaMinor())), new Amount(event.assetId(), 0),
+            Party.of(isIn ? event.accountId() : Entry.OUTSIDE, 0),
+            Party.of(isIn ? Entry.OUTSIDE : event.accountId(), 0));
+    }
+
+    private void onLateDividend(final TransferredDecoder event)
+    {
+        final boolean isPaid = event.dividendId() > 0;
+        final Party to = Party.of(event.toAccountId(), 0);
+        final Party from = Party.of(event.fromAccountId(), 0);
+        book.add(Kind.DIVIDEND, new Terms(Math.abs(event.dividendId()), 0, 0, 1, 1),
+            new Amount(event.dividendAssetId(), 0),
+            new Amount(event.assetId(), isPaid ? -event.amountMinor() : event.amountMinor()),
+            isPaid ? to : from, isPaid ? from : to);
+    }
+
     // Behind a payment it is the withdrawal's fee, unless it comes from another account to pay a debt.
     private void onTransferred(final TransferredDecoder event)
     {
-        if (!isHalf(PaymentChangedDecoder.TEMPLATE_ID) ||
+        if (event.dividendAssetId() > 0)
+        {
+            onLateDividend(event);
+        }
+        else if (!isHalf(PaymentChangedDecoder.TEMPLATE_ID) ||
             payment(new UnsafeBuffer(half)).accountId() != event.fromAccountId())
         {
             move(Kind.TRANSFER, event.fromAccountId(), event.toAccountId(), event.assetId(), event.amountMinor());

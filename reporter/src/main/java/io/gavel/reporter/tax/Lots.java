@@ -115,7 +115,8 @@ final class Lots
                 case TRANSFER, BROUGHT_FORWARD, FUNDS_SENT, FUNDS_RECEIVED, DEBT, DEBT_PAID, DEBT_SPLIT -> onMove();
                 case CASH_IN_LIEU -> onCashInLieu();
                 case SPLIT -> onSplit();
-                case DIVIDEND, WITHDRAWAL -> post(entry.postings());
+                case DIVIDEND -> post(entry.postings());
+                case WITHDRAWAL -> onWithdrawal();
                 // A trade that was seen has counted this already. Others are from before the ledger began.
                 case BUST, CORRECTION ->
                     post(changedTrades.contains(new Books.Match(entry)) ? List.of() : entry.postings());
@@ -234,6 +235,19 @@ final class Lots
         else
         {
             onMove();
+        }
+    }
+
+    // It may be what a deposit has lost by being placed among the splits.
+    private void onWithdrawal()
+    {
+        if (books.isReversed(entry))
+        {
+            onDepositReversed();
+        }
+        else
+        {
+            post(entry.postings());
         }
     }
 

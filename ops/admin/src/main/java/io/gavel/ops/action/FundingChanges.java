@@ -3,9 +3,11 @@ package io.gavel.ops.action;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.AdminReport;
 import io.gavel.client.FundingDesk;
+import io.gavel.client.GavelClient;
 import io.gavel.client.Payment;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentKind;
@@ -47,9 +49,15 @@ public final class FundingChanges
 
     public static Change complete(final long paymentId, final String reference)
     {
+        return complete(paymentId, reference, 0);
+    }
+
+    /** The same with the asset's version at the time of the payment; 0 for none. */
+    public static Change complete(final long paymentId, final String reference, final int assetVersion)
+    {
         return change("Withdrawal " + paymentId + " will be booked as paid.",
             "Its amount and its fee leave the account. This can't be undone.",
-            desk -> desk.complete(paymentId, reference));
+            desk -> desk.atAssetVersion(assetVersion).complete(paymentId, reference));
     }
 
     public static Change fail(final long paymentId, final String reference)
@@ -83,10 +91,29 @@ public final class FundingChanges
         {
             Behaviours.require(actor.client(), SchemaVersion.OWNED_PAYMENTS, "staff's part of the wait");
             final FundingDesk desk = actor.client().funding();
+            requirePlaced(actor.client(), asset);
             actor.send(operator -> desk.because(operator.why()).forStaff().endReconciliation(asset, epoch));
             return new Outcome(Output.object().put("asset", asset),
                 "the withdrawals of " + asset + " no longer wait for staff");
         });
+    }
+
+    /** Some of the payments that staff has to place among an asset's corporate actions. */
+    public static List<Payment> unplaced(final GavelClient client, final String asset, final int enough)
+        throws InterruptedException
+    {
+        return !Behaviours.has(client, SchemaVersion.PLACED_PAYMENTS) ? List.of() :
+            PaymentList.read(cursor -> client.funding().unplaced(asset, cursor), 0, each -> true, enough).payments();
+    }
+
+    /** Says why the venue would refuse to end staff's part of the wait. */
+    public static void requirePlaced(final GavelClient client, final String asset) throws InterruptedException
+    {
+        if (!unplaced(client, asset, 1).isEmpty())
+        {
+            throw new CommandFailure("the wait was not ended, as payments of " + asset +
+                " may be on the wrong side of a corporate action: see ./gavel funding review " + asset);
+        }
     }
 
     private static Change change(

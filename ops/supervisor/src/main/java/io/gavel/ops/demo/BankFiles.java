@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -51,9 +52,15 @@ record BankFiles(Path folder, FundingDesk desk)
             row[0], Long.parseLong(row[ACCOUNT]), row[SYMBOL], amount(row), PaymentStatus.valueOf(row[4]));
     }
 
-    boolean isPaid(final long paymentId) throws IOException
+    Optional<String[]> paid(final long paymentId) throws IOException
     {
-        return rows(PAID).stream().anyMatch((row) -> row[0].equals(Long.toString(paymentId)));
+        return rows(PAID).stream().filter((row) -> row[0].equals(Long.toString(paymentId))).findFirst();
+    }
+
+    /** Completes a withdrawal that is paid. */
+    CompletableFuture<AdminReport> complete(final String[] row)
+    {
+        return desk.atAssetVersion(version(row)).complete(Long.parseLong(row[0]), "wire-" + row[0]);
     }
 
     /** The line is the payment. A real bank gets the id as its key against double payments. */

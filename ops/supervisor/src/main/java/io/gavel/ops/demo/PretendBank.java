@@ -105,7 +105,7 @@ public final class PretendBank
     // What is paid needs no new take, which a debt of the trader would hold back.
     private void pay(final long id, final Payment withdrawal) throws IOException
     {
-        final boolean isPaid = files.isPaid(id);
+        final boolean isPaid = files.paid(id).isPresent();
         if (isPaid && isTakenHere(withdrawal) || step("take " + id, () -> client.funding().take(id)) == NONE)
         {
             if (!isPaid)
@@ -113,7 +113,7 @@ public final class PretendBank
                 files.pay(withdrawal);
                 log.accept("pay " + id + ": done");
             }
-            step("complete " + id, () -> client.funding().complete(id, "wire-" + id));
+            files.paid(id).ifPresent((row) -> step("complete " + id, () -> files.complete(row)));
         }
     }
 

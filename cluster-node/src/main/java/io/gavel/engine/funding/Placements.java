@@ -1,0 +1,207 @@
+package io.gavel.engine.funding;
+
+import io.gavel.engine.Lists;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.FundingTerms;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.Payers;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Place;
+import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.funding.Versions.Version;
+import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.PlacePaymentDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SnapshotLoggedActionDecoder;
+
+import java.math.BigDecimal;
+
+import static io.gavel.schema.RejectReason.NONE;
+
+/** Moves a booked payment to its true place, and keeps withdrawals waiting while a place or a payment is missing. */
+public final class Placements
+{
+    private final CommandContext context;
+    private final Venue venue;
+    private final Custody custody;
+    private final Ledger ledger;
+    private final Bookings bookings;
+    private final PaymentChecks checks;
+    private final Versions versions;
+    private final Doubts doubts;
+
+    public Placements(final CommandContext context, final Bookings bookings)
+    {
+        this.context = context;
+        this.bookings = bookings;
+        venue = context.venue;
+        custody = venue.custody();
+        ledger = venue.accounts().balances();
+        checks = bookings.checks;
+        versions = new Versions(context, checks);
+        doubts = new Doubts(venue);
+    }
+
+    /** Emits AdminReport and the events of what moves. In another asset, the payment is told as a new one. */
+    public void onPlace(final PlacePaymentDecoder command)
+    {
+        final Payment payment = custody.payments().get(command.paymentId());
+        final int assetId = command.assetId();
+        final SnapshotLoggedActionDecoder next = Lists.first(
+            venue.assets().actionLog().after(assetId, 0), (each) -> each.actionId() == command.beforeActionId(), null);
+        final RejectReason reason =
+            null == payment ? RejectReason.UNKNOWN_PAYMENT :
+            payment.isUntaken() ? RejectReason.WRONG_PAYMENT_STATUS :
+            null == next && 0 != command.beforeActionId() ? RejectReason.INVALID_REFERENCE : checks.checkAsset(assetId);
+        if (NONE != reason)
+        {
+            context.answer(0, reason);
+            return;
+        }
+        move(payment, assetId, null == next ? venue.eventSeq() : next.beginSeq() - 1,
+            null == next && checks.isUnreconciled(assetId) ? Place.Basis.LAST_SO_FAR : Place.Basis.STATED);
+    }
+
+    /** Answers a report that has no new status. An operator's version places a payment that came without one. */
+    void onRepeat(final Payment known, final PaymentStatus status, final Version version)
+    {
+        final boolean mayPlace =
+            !checks.isOfCustodian() && status == known.status() && Place.Basis.STATED != known.place().basis();
+        if (mayPlace && Versions.Kind.KNOWN == version.kind())
+        {
+            move(known, version.assetId(), version.afterSeq(), Place.Basis.STATED);
+        }
+        else
+        {
+            context.answer(known.paymentId(),
+                mayPlace && versions.awaitsAction(known, version) ? RejectReason.NOT_RECONCILED : NONE);
+        }
+    }
+
+    private void move(final Payment payment, final int assetId, final long afterSeq, final Place.Basis basis)
+    {
+        final Place place = new Place(afterSeq, payment.place().reversedSeq(), basis);
+        final Payment.Instruction booked = payment.instruction();
+        final Carry carry = new Carry(venue, bookings, payment.paymentId())
+            .add(booked, payment.status(), versions.placeOf(payment), -1);
+        if (assetId != booked.assetId())
+        {
+            changeAsset(payment, assetId, place, carry);
+        }
+        else if (context.answer(payment.paymentId(), carry.add(booked, payment.status(), place, 1).check(booked, 0)))
+        {
+            custody.payments().place(payment, place);
+            carry.book();
+        }
+    }
+
+    private void changeAsset(final Payment payment, final int assetId, final Place place, final Carry carry)
+    {
+        final Payment.Instruction booked = payment.instruction();
+        final Payment.Instruction meant = new Payment.Instruction(booked.kind(), booked.participantId(),
+            booked.accountId(), assetId, rescaled(booked.amountMinor(), booked.assetId(), assetId),
+            rescaled(booked.feeMinor(), booked.assetId(), assetId), booked.clientId(), booked.address(), booked.tag());
+        final long takenMinor = payment.isTakenOrPaid() ? meant.withFeeMinor() : 0;
+        final RejectReason other = checkOtherAsset(payment, meant, takenMinor);
+        carry.add(meant, payment.status(), place, 1).undo(payment);
+        final long ownMinor = payment.isDeposit() ? meant.amountMinor() : -takenMinor;
+        if (context.answer(payment.paymentId(), NONE != other ? other : carry.check(meant, ownMinor)))
+        {
+            carry.bookAround(() -> bookAgain(payment, meant, place, takenMinor));
+        }
+    }
+
+    // Below zero where the other asset's decimals can't express it.
+    private long rescaled(final long minor, final int fromId, final int toId)
+    {
+        final BigDecimal exact =
+            BigDecimal.valueOf(minor, venue.assets().decimals(fromId) - venue.assets().decimals(toId));
+
+        return exact.stripTrailingZeros().scale() > 0 ||
+            exact.compareTo(BigDecimal.valueOf(FundingTerms.FEE_MAX_MINOR)) > 0 ? -1 : exact.longValueExact();
+    }
+
+    private RejectReason checkOtherAsset(final Payment payment, final Payment.Instruction meant, final long takenMinor)
+    {
+        final int bookedId = payment.instruction().assetId();
+        final boolean isThere = payment.isDeposit() &&
+            !Lists.all(custody.payments().deposits(meant.assetId(), payment.reference()),
+            (each) -> each.custodianId() == payment.custodianId()).isEmpty();
+
+        return NONE != checks.checkAsset(bookedId) ? checks.checkAsset(bookedId) :
+            NONE != checks.checkAsset(meant.assetId()) ? checks.checkAsset(meant.assetId()) :
+            !venue.assets().actionLog().haveSharedSymbol(bookedId, meant.assetId()) ? RejectReason.UNKNOWN_ASSET :
+            Math.min(meant.amountMinor(), meant.feeMinor()) < 0 ? RejectReason.INVALID_AMOUNT :
+            isThere ? RejectReason.REFERENCE_REUSED :
+            bookings.checkLend(meant.accountId(), meant.assetId(), takenMinor);
+    }
+
+    private void bookAgain(
+        final Payment payment, final Payment.Instruction meant, final Place place, final long takenMinor)
+    {
+        final int accountId = meant.accountId();
+        final int assetId = meant.assetId();
+        if (checks.isCustodian(payment.custodianId()))
+        {
+            custody.asset(assetId).payers.remember(payment.custodianId(), payment.paymentId());
+        }
+        bookings.add(payment.paymentId(), meant, payment.status(), payment.custodianId(), payment.reference(), place);
+        final boolean hasDebt = bookings.lend(accountId, assetId, takenMinor);
+        if (PaymentStatus.CREDITED == payment.status())
+        {
+            bookings.adjust(accountId, assetId, meant.amountMinor());
+        }
+        else if (PaymentStatus.COMPLETED == payment.status())
+        {
+            bookings.payOut(meant);
+        }
+        else if (payment.holdsFunds())
+        {
+            ledger.hold(ledger.find(accountId, payment.instruction().assetId()), -payment.instruction().withFeeMinor());
+            ledger.hold(ledger.find(accountId, assetId), takenMinor);
+        }
+        if (hasDebt)
+        {
+            bookings.onDebt(accountId, assetId);
+        }
+    }
+
+    /** What a payment that gets a status at a place has missed. */
+    Carry carry(final long paymentId, final Payment.Instruction paid, final PaymentStatus status, final Place place)
+    {
+        return new Carry(venue, bookings, paymentId).add(paid, status, place, 1);
+    }
+
+    /** A report was answered. Withdrawals wait for staff if its payment may be in the wrong place. */
+    void afterReport(final long paymentId, final Version version, final int namedId)
+    {
+        final Payment booked = custody.payments().get(paymentId);
+        if (NONE != context.reason())
+        {
+            onRefused(version, Fields.given(namedId));
+        }
+        else if (doubts.isUnplaced(booked))
+        {
+            custody.asset(booked.instruction().assetId()).payers.resumeWait(venue.lineage().epoch(), true);
+        }
+    }
+
+    // A program ends its part although such a payment was refused. So the venue has to remember that.
+    private void onRefused(final Version version, final int namedId)
+    {
+        final int assetId = version.assetId();
+        final int payerId = checks.isOfCustodian() ? context.participantId() : namedId;
+        final boolean isEarly = RejectReason.NOT_RECONCILED == context.reason();
+        final boolean isAhead = isEarly && Versions.Kind.AHEAD == version.kind();
+        final boolean isAmbiguous = isEarly && doubts.isAmbiguous(assetId, context.participantId());
+        final boolean isStranger = RejectReason.NOT_PERMITTED == context.reason() && 0 == namedId;
+        final boolean waits = null != custody.asset(assetId) && checks.isUnreconciled(assetId);
+        if (checks.arePaymentsPlaced() && waits && payerId > 0 && (isAhead || isAmbiguous || isStranger))
+        {
+            custody.asset(assetId).payers.onRefused(payerId,
+                isAhead ? Payers.ListState.AHEAD : Payers.ListState.REFUSED, checks.ownsFromId(),
+                venue.lineage().epoch());
+        }
+    }
+}
