@@ -11,7 +11,6 @@ import org.junit.jupiter.api.BeforeEach;
 import java.io.IOException;
 import java.io.StringWriter;
 
-import static io.gavel.engine.ReportedVenue.USD;
 import static io.gavel.reporter.ReportedLedger.lines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -11,7 +11,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.util.List;
 
-import static io.gavel.engine.ReportedVenue.USD;
 import static io.gavel.reporter.ReportedLedger.lines;
 import static io.gavel.schema.PaymentStatus.CREDITED;
 import static io.gavel.schema.PaymentStatus.REVERSED;

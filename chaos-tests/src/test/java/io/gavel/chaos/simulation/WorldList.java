@@ -265,6 +265,9 @@ final class WorldList
         if (row.isDeposit())
         {
             world.name("payment", report.resultId(), row);
+            // Without shards, the venue can't know of a lost rename, and staff moves the deposit later.
+            require(!venue.isSharded() || row.asset.id == venue.assetIdOf(report.resultId()),
+                () -> row + " was booked in another asset");
         }
         if (!row.isBooked)
         {

@@ -151,6 +151,11 @@ final class WorldVenue
         return assets.stream().filter((each) -> each.symbol().equals(symbol)).findFirst().orElse(null);
     }
 
+    int assetIdOf(final long paymentId)
+    {
+        return scene.shards.get(0).venue().custody().payments().get(paymentId).instruction().assetId();
+    }
+
     boolean hasRenameComeBack(final int assetId)
     {
         return scene.shards.get(0).venue().assets().actionLog().after(assetId, 0).stream()

@@ -17,7 +17,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -176,7 +175,7 @@ public final class ActionLog
     /** Whether two assets have ever had the same symbol. */
     public boolean haveSharedSymbol(final int assetId, final int otherId)
     {
-        return !Collections.disjoint(symbolsOf(assetId), symbolsOf(otherId));
+        return !Lists.all(symbolsOf(assetId), symbolsOf(otherId)::contains).isEmpty();
     }
 
     private List<String> symbolsOf(final int assetId)

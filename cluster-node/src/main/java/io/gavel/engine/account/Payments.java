@@ -12,9 +12,7 @@ import org.agrona.collections.LongArrayList;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 
@@ -37,8 +35,8 @@ public final class Payments
     private final Int2ObjectHashMap<IntArrayList> rowsByParticipant = new Int2ObjectHashMap<>();
     // Ascending.
     private final IntArrayList openRows = new IntArrayList();
-    // By asset, then row.
-    private final TreeSet<Long> provisionalRows = new TreeSet<>();
+    // By asset, ascending.
+    private final Int2ObjectHashMap<IntArrayList> provisionalRows = new Int2ObjectHashMap<>();
     // Each change with its row, ascending. It is out of date where the row has a newer one.
     private final LongArrayList changeIds = new LongArrayList();
     private final IntArrayList changedRows = new IntArrayList();
@@ -103,11 +101,11 @@ public final class Payments
             final Payment payment = at((int)rowsByName.get(key));
             if (isWanted.test(payment))
             {
-                found.add(payment);
+                // One that has changed its asset was indexed out of turn.
+                found.add(countBelow(found.size(), (i) -> rowsById.get(found.get(i).paymentId()), rowsByName.get(key)),
+                    payment);
             }
         }
-        // One that has changed its asset was indexed out of turn.
-        found.sort(Comparator.comparingLong((each) -> rowsById.get(each.paymentId())));
 
         return found;
     }
@@ -144,7 +142,11 @@ public final class Payments
     {
         final Payment before = rows.set(row, payment);
         final boolean wasOpen = before.isOpen();
-        provisionalRows.remove(Ledger.key(before.instruction().assetId(), row));
+        if (before.place().isProvisional())
+        {
+            final IntArrayList own = provisionalRows.get(before.instruction().assetId());
+            own.removeAt(countBelow(own.size(), own::getInt, row));
+        }
         indexPlace(row, payment);
         if (before.instruction().assetId() != payment.instruction().assetId())
         {
@@ -197,7 +199,9 @@ public final class Payments
     {
         if (payment.place().isProvisional())
         {
-            provisionalRows.add(Ledger.key(payment.instruction().assetId(), row));
+            final IntArrayList own =
+                provisionalRows.computeIfAbsent(payment.instruction().assetId(), (id) -> new IntArrayList());
+            own.addInt(countBelow(own.size(), own::getInt, row), row);
         }
     }
 
@@ -210,24 +214,15 @@ public final class Payments
     /** Visits an asset's payments that have a provisional place, from a row on. False if the visitor said so. */
     public boolean forEachProvisional(final int assetId, final long fromRow, final IntObjPredicate<Payment> visitor)
     {
-        final long end = Ledger.key(assetId, count());
-        Long key = provisionalRows.ceiling(Ledger.key(assetId, (int)Math.max(0, Math.min(fromRow, count()))));
-        while (null != key && key < end && visitor.test(key.intValue(), at(key.intValue())))
-        {
-            key = provisionalRows.higher(key);
-        }
-
-        return null == key || key >= end;
+        return forEach(provisionalRows.getOrDefault(assetId, NO_ROWS), fromRow, visitor);
     }
 
     /** An asset's wait has ended. */
     public void confirmPlaces(final int assetId)
     {
-        forEachProvisional(assetId, 0, (row, each) ->
-        {
-            replace(row, each.at(each.place().confirmed()));
-            return true;
-        });
+        provisionalRows.getOrDefault(assetId, NO_ROWS)
+            .forEachInt((row) -> rows.set(row, at(row).at(at(row).place().confirmed())));
+        provisionalRows.remove(assetId);
     }
 
     /** Puts the changes of a snapshot's rows in order. */
@@ -257,11 +252,18 @@ public final class Payments
     /** Visits the open payments with their rows, from a row on, until the visitor says false. */
     public void forEachOpen(final long fromRow, final IntObjPredicate<Payment> visitor)
     {
-        int at = countOpenBelow(fromRow);
-        while (at < openRows.size() && visitor.test(openRows.getInt(at), at(openRows.getInt(at))))
+        forEach(openRows, fromRow, visitor);
+    }
+
+    private boolean forEach(final IntArrayList ascending, final long fromRow, final IntObjPredicate<Payment> visitor)
+    {
+        int at = countBelow(ascending.size(), ascending::getInt, fromRow);
+        while (at < ascending.size() && visitor.test(ascending.getInt(at), at(ascending.getInt(at))))
         {
             at++;
         }
+
+        return at == ascending.size();
     }
 
     public boolean hasOpen(final Predicate<Payment> isWanted)

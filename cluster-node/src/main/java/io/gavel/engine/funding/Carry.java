@@ -26,13 +26,14 @@ import static io.gavel.schema.RejectReason.NONE;
  */
 final class Carry
 {
-    private static final int MOVES_MAX = 256;
+    private static final int ACTIONS_MAX = 256;
     private static final int OUTSIDE = 0;
 
     private final Venue venue;
     private final Bookings bookings;
     private final long paymentId;
     private final List<Move> moves = new ArrayList<>();
+    private boolean isTooFar;
 
     /** Cash of an action comes from its payer. Shares come from outside, and have no action. */
     private record Route(int holderId, int assetId, long actionId, Terms terms)
@@ -65,6 +66,11 @@ final class Carry
         final long untilSeq = 0 == place.afterSeq() ? 0 : hasMoved(status) ? Long.MAX_VALUE : place.reversedSeq();
         final List<SnapshotLoggedActionDecoder> actions = Lists.all(
             venue.assets().actionLog().after(paid.assetId(), place.afterSeq()), (each) -> each.beginSeq() < untilSeq);
+        if (actions.size() > ACTIONS_MAX)
+        {
+            isTooFar = true;
+            return this;
+        }
         for (final Move part : parts(paid, sign))
         {
             final BigDecimal direction = BigDecimal.valueOf(part.minor.signum());
@@ -132,13 +138,13 @@ final class Carry
      */
     RejectReason check(final Payment.Instruction paid, final long ownMinor)
     {
-        if (moves.isEmpty())
+        if (moves.isEmpty() && !isTooFar)
         {
             return NONE;
         }
         final List<Move> all = new ArrayList<>(moves);
         all.add(shares(paid.accountId(), paid.assetId(), ownMinor));
-        RejectReason reason = moves.size() <= MOVES_MAX && venue.accounts().balances().roomFor(2 * all.size()) &&
+        RejectReason reason = !isTooFar && venue.accounts().balances().roomFor(2 * all.size()) &&
             venue.accounts().funds().roomFor(all.size()) ? NONE : RejectReason.TOO_MANY;
         for (int i = 0; NONE == reason && i < all.size(); i++)
         {
