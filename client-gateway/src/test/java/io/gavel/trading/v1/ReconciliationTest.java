@@ -71,6 +71,10 @@ class ReconciliationTest
             TradedVenue.done(venue.funding().forCustodian(nextId).endReconciliation("USD", epoch));
             awaitWithdrawals(alice, "RECONCILING");
             TradedVenue.done(venue.funding().forStaff().endReconciliation("USD", epoch));
+            // The bank has named a version that the venue lacks, so staff has to say that nothing is missing.
+            alice.refused(422, "NOT_RECONCILED", WITHDRAWAL.replace("`a`", "`b`"));
+            final int bankId = venue.funding().assets().join().get(0).unheardCustodianId();
+            TradedVenue.done(venue.funding().forCustodian(bankId).endReconciliation("USD", epoch));
 
             awaitWithdrawals(alice, "OPEN");
             assertEquals(id + " COMPLETED", restated.text("paymentId") + " " + restated.text("status"));

@@ -148,6 +148,7 @@ public final class Examples
         funding take 4711 --why "by hand"
         funding complete 4711 --reference wire-88-2 --why "by hand"
         funding fail 4711 --why "no such account"
+        funding place 4702 4711 --before 3 --why "paid before the split"
         funding reconcile USD bank.csv --why "restore of 3 March"
         funding reconcile USD bank.csv --custodian bank --end --why "restore of 3 March"
         funding reconcile USD by-hand.csv --own --why "restore of 3 March"
