@@ -28,7 +28,7 @@ class DebtReportsTest extends FundedMarket
         return SchemaVersion.behaviourOf(SchemaVersion.OWNED_PAYMENTS);
     }
 
-    private String statement(final int accountId, final String asset) throws IOException
+    private String linesOf(final int accountId, final String asset) throws IOException
     {
         final Reconciliation reconciliation = Reconciliation.withEngine(venue.snapshot());
         final StringWriter text = new StringWriter();
@@ -59,7 +59,7 @@ class DebtReportsTest extends FundedMarket
         bank.deposit("in-1", ALICE, ACME, 10, REVERSED);
         aliceSells(20, 6_000);
 
-        assertEquals("BUY 10, DEPOSIT 10, SPLIT 20, DEPOSIT_REVERSED -20, SELL -20, CLOSING", statement(ALICE, "ACME"));
+        assertEquals("BUY 10, DEPOSIT 10, SPLIT 20, DEPOSIT_REVERSED -20, SELL -20, CLOSING", linesOf(ALICE, "ACME"));
         assertEquals("1201.20 1003.00\n", lines(ledger.rows(Kind.TAX, "participant", "alice"), "proceeds", "basis"));
     }
 
@@ -71,7 +71,7 @@ class DebtReportsTest extends FundedMarket
         bank.deposit("in-1", ALICE, ACME, 3, REVERSED);
         venue.adjust(ALICE, ACME, 7);
 
-        assertEquals("DEPOSIT 3, SPLIT -3, DEPOSIT 7, CLOSING", statement(ALICE, "ACME"));
+        assertEquals("DEPOSIT 3, SPLIT -3, DEPOSIT 7, CLOSING", linesOf(ALICE, "ACME"));
     }
 
     @Test
@@ -84,7 +84,7 @@ class DebtReportsTest extends FundedMarket
             message(new SettleDebtEncoder()).accountId(ALICES_OTHER).assetId(ACME).writeOff((short)1).why("a test")));
 
         assertEquals("DEPOSIT 10, TRANSFER -10, DEBT 10, DEPOSIT_REVERSED -10, DEBT 20, DEBT_SPLIT -20, " +
-            "DEBT_SPLIT 15, DEBT_PAID -15, DEPOSIT 15, DEBT_PAID -15, CLOSING", statement(ALICES_OTHER, "ACME"));
+            "DEBT_SPLIT 15, DEBT_PAID -15, DEPOSIT 15, DEBT_PAID -15, CLOSING", linesOf(ALICES_OTHER, "ACME"));
     }
 
     @Test
@@ -94,7 +94,7 @@ class DebtReportsTest extends FundedMarket
         assertEquals(RejectReason.NONE, venue.dividend(ACME, "2", BOB));
 
         assertEquals("DEBT 20.00, TRANSFER -20.00, TRANSFER 20.00, DEBT_PAID -20.00, CLOSING",
-            statement(ALICES_OTHER, "USD"));
+            linesOf(ALICES_OTHER, "USD"));
     }
 
     @Test
