@@ -87,6 +87,8 @@ class ReleasedNamesTest
         {
             scan(list, "market-data", WORD, sources("server-support", part));
         }
+        // The scan once took this property of the JDBC driver for a field. A database's URL may still have it.
+        list.add("market-data options");
         scan(list, "sandbox", WORD, sources("ops", "ops/sandbox/SandboxRoutes.java"));
         // The broker's settings have their TLS made there.
         scan(list, "broker-settings", Pattern.compile("\"(TLS)\""), sources("server-support", "gateway"));
