@@ -37,6 +37,7 @@ class FrozenFilesTest
         "client-gateway/" + FROZEN + "/2c664aef",
         "client-gateway/" + FROZEN + "/96832047",
         "client-gateway/" + FROZEN + "/9e918651",
+        "client-gateway/" + FROZEN + "/de833083",
         "client-sdk/" + FROZEN + "/113992e2",
         "client-sdk/" + FROZEN + "/96832047",
         "client-sdk/" + FROZEN + "/9e918651",

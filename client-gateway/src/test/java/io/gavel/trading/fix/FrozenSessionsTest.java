@@ -102,6 +102,20 @@ class FrozenSessionsTest
     }
 
     @Test
+    void shouldReadRoutesFromAStoreAndFromAJournalOfVersion2() throws IOException, SQLException
+    {
+        FrozenArchive.unpack("de833083/client-gateway.tar.gz", directory);
+        fix = directory.resolve("fix");
+        try (SessionStore store = new SessionStore(fix, new SessionRegistry(fix).find("ALICE").orElseThrow()))
+        {
+            assertEquals(new Route("57=DESK1\001128=FUND1\001"), store.route(4294967315L));
+            assertEquals(Route.NONE, store.route(4294967316L));
+            assertEquals(new Route("57=DESK2\001128=FUND2\001"), store.route(4294967320L));
+            assertEquals(12, store.getNextSenderMsgSeqNum());
+        }
+    }
+
+    @Test
     void shouldRefuseANewerStore() throws IOException, SQLException
     {
         unpack("113992e2");
