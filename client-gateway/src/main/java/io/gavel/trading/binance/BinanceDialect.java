@@ -6,6 +6,7 @@ import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
+import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;
 import io.javalin.config.RoutesConfig;
@@ -70,9 +71,10 @@ public final class BinanceDialect implements Dialect
         this.requests = requests;
         this.alpacaStream = alpacaStream;
         final Symbols symbols = new Symbols(service.listings());
-        final MarketQueries market = new MarketQueries(marketData, symbols, service.listings().clock());
+        final Upstream upstream = new Upstream("binance-streams", marketData);
+        final MarketQueries market = new MarketQueries(marketData, upstream, symbols, service.listings().clock());
         endpoints = new Endpoints(service, requests, symbols, market);
-        streams = new MarketStreams(market, symbols, marketData);
+        streams = new MarketStreams(market, symbols, upstream);
     }
 
     @Override

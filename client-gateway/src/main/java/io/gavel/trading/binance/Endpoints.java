@@ -74,7 +74,7 @@ final class Endpoints
         open("ping", "ping", any -> 1, any -> completedFuture(object()));
         open("time", "time", any -> 1, any -> completedFuture(object("serverTime", trading.clock().millis())));
         open("exchangeInfo", "exchangeInfo", any -> 20, this::exchangeInfo);
-        open("depth", "depth", request -> Math.max(5, request.limit(100) / 20), market::depth);
+        open("depth", "depth", request -> Math.max(5, MarketQueries.levels(request) / 20), market::depth);
         open("trades", "trades.recent", any -> 25, request -> market.trades(request, MarketAnswers::trade));
         open("historicalTrades", "trades.historical", any -> 25,
             request -> market.trades(request, MarketAnswers::trade));

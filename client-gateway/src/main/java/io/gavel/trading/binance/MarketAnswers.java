@@ -1,6 +1,7 @@
 package io.gavel.trading.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.trading.market.Upstream;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -36,6 +37,11 @@ final class MarketAnswers
     static Object depth(final JsonNode book, final Stream<JsonNode> bids, final Stream<JsonNode> asks)
     {
         return object("lastUpdateId", book.get("eventSeq"), "bids", levels(bids), "asks", levels(asks));
+    }
+
+    static Object depth(final Upstream.Channel book, final int count)
+    {
+        return depth(book.message, book.bids.values().stream().limit(count), book.asks.values().stream().limit(count));
     }
 
     static long timeMs(final JsonNode document)

@@ -3,6 +3,7 @@ package io.gavel.trading.binance;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.trading.http.Errors;
+import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.marketdata.MarketRequest;
 import io.gavel.trading.marketdata.ShardedQueries;
@@ -30,23 +31,45 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** Answers questions about the market by asking the market data gateway. It keeps no state. */
 final class MarketQueries
 {
+    private static final int LEVELS_MAX = 5_000;
+    private static final int REST_LEVELS_MAX = 1_000;
+
     final Clock clock;
 
     private final ShardedQueries queries;
+    private final Upstream upstream;
     private final Symbols symbols;
 
-    MarketQueries(final MarketGateways gateways, final Symbols symbols, final Clock clock)
+    MarketQueries(final MarketGateways gateways, final Upstream upstream, final Symbols symbols, final Clock clock)
     {
         this.clock = clock;
         queries = new ShardedQueries(gateways);
+        this.upstream = upstream;
         this.symbols = symbols;
     }
 
     CompletableFuture<?> depth(final Parameters request)
     {
         return symbols.withStatus(request, List.of(symbols.of(request)))
-            .thenCompose(one -> get("orderBook/L2", one.get(0), "depth=" + request.limit(100)))
-            .thenApply(book -> MarketAnswers.depth(fresh(book), rows(book.get("bids")), rows(book.get("asks"))));
+            .thenCompose(one -> depth(one.get(0), levels(request)));
+    }
+
+    /** Of each side. Binance cuts a higher limit too. */
+    static int levels(final Parameters request)
+    {
+        return request.limit(100, LEVELS_MAX);
+    }
+
+    private CompletableFuture<Object> depth(final Listing instrument, final int levels)
+    {
+        return get("orderBook/L2", instrument, "depth=" + Math.min(levels, REST_LEVELS_MAX)).thenCompose(book ->
+        {
+            final JsonNode bids = fresh(book).get("bids");
+            final JsonNode asks = book.get("asks");
+            final boolean mayBeCut = levels > REST_LEVELS_MAX && Math.max(bids.size(), asks.size()) == REST_LEVELS_MAX;
+            return mayBeCut ? DeepBook.read(upstream, instrument, levels) :
+                completedFuture(MarketAnswers.depth(book, rows(bids), rows(asks)));
+        });
     }
 
     CompletableFuture<?> trades(final Parameters request, final Function<JsonNode, ?> translation)

@@ -184,8 +184,7 @@ final class MarketStream implements Upstream.Listener
     {
         if (0 != name.levels)
         {
-            return List.of(MarketAnswers.depth(book.message,
-                book.bids.values().stream().limit(name.levels), book.asks.values().stream().limit(name.levels)));
+            return List.of(MarketAnswers.depth(book, name.levels));
         }
         return event("depthUpdate", object("U", book.previousEventSeq + 1, "u", book.message.get("eventSeq"),
             "b", MarketAnswers.levels(rows(book.message.get("bids"))),

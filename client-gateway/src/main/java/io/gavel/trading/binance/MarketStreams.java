@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.market.Upstream;
-import io.gavel.trading.marketdata.MarketGateways;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,11 +30,11 @@ final class MarketStreams implements AutoCloseable
     private final Symbols symbols;
     private final Upstream upstream;
 
-    MarketStreams(final MarketQueries queries, final Symbols symbols, final MarketGateways marketData)
+    MarketStreams(final MarketQueries queries, final Symbols symbols, final Upstream upstream)
     {
         this.queries = queries;
         this.symbols = symbols;
-        upstream = new Upstream("binance-streams", marketData);
+        this.upstream = upstream;
         thread = upstream.thread();
     }
 

@@ -185,7 +185,12 @@ final class Parameters
     /** Rows to answer with. More than 1,000 are cut to that, as Binance does. */
     int limit(final int absent)
     {
-        return has("limit") ? (int)Math.min(LIMIT_MAX, number("limit", 1, Long.MAX_VALUE)) : absent;
+        return limit(absent, LIMIT_MAX);
+    }
+
+    int limit(final int absent, final int max)
+    {
+        return has("limit") ? (int)Math.min(max, number("limit", 1, Long.MAX_VALUE)) : absent;
     }
 
     /** Whether the client pages by time, and so will go on with the millisecond behind the last row. */
