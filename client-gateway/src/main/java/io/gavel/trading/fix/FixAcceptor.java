@@ -1,13 +1,11 @@
 package io.gavel.trading.fix;
 
 import io.gavel.format.Directories;
-import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
-import io.gavel.text.PemFile;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;
@@ -20,9 +18,6 @@ import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import quickfix.Application;
@@ -155,9 +150,7 @@ public final class FixAcceptor implements AutoCloseable
     /** TLS from PEM files, which lets clients show any certificate: the Logon holds it against the session's. */
     public static SSLContext tls(final Path chain, final Path key)
     {
-        return UncheckedIo.call(() -> Certificates.forJdk(
-            SslContextBuilder.forServer(PemFile.read(chain), PemFile.read(key))
-                .sslProvider(SslProvider.JDK).trustManager(InsecureTrustManagerFactory.INSTANCE).build()));
+        return Certificates.forJdk(Certificates.ofFiles(chain, key));
     }
 
     private void accept(final Channel channel)

@@ -437,7 +437,8 @@ final class Link extends ApplicationAdapter
         isTest = logon.isSetField(TestMessageIndicator.FIELD) && logon.getBoolean(TestMessageIndicator.FIELD);
         if (isTest && !settings.isForTests)
         {
-            throw new RejectLogon("TestMessageIndicator (464): expected N, as this venue's orders are real");
+            throw new RejectLogon("TestMessageIndicator (464): expected N, as this venue's orders are real. " +
+                "The operator of a test venue allows Y with --fix-test-venue");
         }
         final int bytesMax = logon.isSetField(MaxMessageSize.FIELD) ? logon.getInt(MaxMessageSize.FIELD) : 0;
         if (bytesMax != 0 && bytesMax < MAX_MESSAGE_SIZE_MIN)

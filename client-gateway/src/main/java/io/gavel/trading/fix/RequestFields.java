@@ -133,6 +133,7 @@ final class RequestFields
             case SymbolSfx.FIELD -> "is not supported: put the whole symbol into Symbol (55)";
             case SecurityID.FIELD, SecurityAltID.FIELD -> "is not an id that the venue has for Symbol (55)";
             case Currency.FIELD, SettlCurrency.FIELD -> "is not the quote asset of Symbol (55)";
+            case ExDestination.FIELD, MarketID.FIELD -> "is not the venue's CompID: give that, or leave it out";
             case MaxShow.FIELD -> "below OrderQty is not supported: use MaxFloor (111)";
             default -> "is not supported" + (USUAL.containsKey(tag) ? " with this value" : "") + ": leave it out";
         };

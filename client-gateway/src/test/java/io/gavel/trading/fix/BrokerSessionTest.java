@@ -6,6 +6,7 @@ import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.gateway.Certificates;
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.KeyRights;
@@ -63,6 +64,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
@@ -462,6 +464,7 @@ class BrokerSessionTest
         final Path chain = pem("CERTIFICATE", made.getCertificate("gateway").getEncoded());
         final FixAcceptor.Settings settings = settings();
         settings.tls = FixAcceptor.tls(chain, pem("PRIVATE KEY", made.getKey("gateway", password).getEncoded()));
+        assertInstanceOf(ServedCertificate.class, settings.tls, "it follows its files");
         settings.isPlainToo = true;
         final SSLContext anonymous = SSLContext.getInstance("TLS");
         anonymous.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);

@@ -127,6 +127,10 @@ public final class ClientGatewayServeCommand extends ServerCommand
         description = "What the store of one FIX session may take, such as 500m, or unlimited.")
     private Long fixBytes;
 
+    @Option(names = "--fix-test-venue",
+        description = "Take FIX Logons with TestMessageIndicator (464) = Y. Their orders trade like any others.")
+    private boolean isFixTestVenue;
+
     @Option(names = "--sdk-port", paramLabel = "PORT",
         description = "Serve the SDK over TLS on this port; 0 for any that is free. Needs a certificate.")
     private Integer sdkPort;
@@ -227,11 +231,13 @@ public final class ClientGatewayServeCommand extends ServerCommand
                 "expected --sdk-port together with --tls-certificate or --tls-self-signed");
             settings.sdkPort = sdkPort;
         }
+        output.refuseIf(isFixTestVenue && fixPort == null, "expected --fix-test-venue together with --fix-port");
         if (fixPort != null)
         {
             output.checkRange("--fix-port", fixPort, 0, 65_535);
             settings.fix = server.fix(settings);
             settings.fix.port = fixPort;
+            settings.fix.isForTests = isFixTestVenue;
             settings.fix.directory = fixDirectory;
             settings.fix.retention = StoreSizeConverter.retention("--fix-days", fixDays, fixBytes, output);
         }

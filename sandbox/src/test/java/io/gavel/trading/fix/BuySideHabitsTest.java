@@ -139,6 +139,7 @@ class BuySideHabitsTest extends TwoTradersOnASandbox
     @Test
     void shouldConfirmATestSessionAtAVenueForTests() throws IOException
     {
+        assertTrue(logOn("", "|464=Y", "35=5").toString().contains("--fix-test-venue"));
         settings.isForTests = true;
         logOn("", "|464=Y", "35=A|464=Y");
     }

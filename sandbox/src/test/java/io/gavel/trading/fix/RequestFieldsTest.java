@@ -99,6 +99,8 @@ class RequestFieldsTest extends BrokerAtVenue
         {
             broker.send("35=D|11=a|40=1|" + fields).expect("150=8");
         }
+        broker.send("35=D|11=a|40=1|100=XNYS")
+            .expect("58=ExDestination (100) is not the venue's CompID: give that, or leave it out");
         broker.send("35=x|320=a|559=4|167=OPT").expect("35=j|58=SecurityType (167) is not supported with this value: " +
             "leave it out");
         broker.send("35=D|11=a|40=1|167=CS|15=USD|100=GAVEL|58=hello|528=A|168=" + inSeconds(-5))
