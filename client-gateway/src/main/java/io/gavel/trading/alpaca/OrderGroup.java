@@ -39,7 +39,8 @@ final class OrderGroup
     static final String EXIT_PREFIX = "exitOf:";
     /** An entry that ends so gets no exit for what it has traded (docs/concepts/orders.md). */
     private static final Set<CancelReason> WITHDRAWALS = EnumSet.of(CancelReason.REQUESTED, CancelReason.MASS_CANCEL,
-        CancelReason.KILL_SWITCH, CancelReason.DISCONNECTED, CancelReason.DEAD_MAN, CancelReason.ACCOUNT_STATUS);
+        CancelReason.KILL_SWITCH, CancelReason.DISCONNECTED, CancelReason.DEAD_MAN, CancelReason.ACCOUNT_STATUS,
+        CancelReason.CORPORATE_ACTION);
 
     private final Map<AlpacaId, AlpacaOrder> versions = new LinkedHashMap<>();
     private final Map<Kind, AlpacaOrder> newest = new EnumMap<>(Kind.class);
@@ -189,8 +190,8 @@ final class OrderGroup
         {
             // An exit comes first where its entry is older than the records are kept.
             final Kind kind = rootId == record.orderId() ? Kind.ORDER :
-                OrdType.LIMIT == report.ordType() ? Kind.TAKE_PROFIT : Kind.STOP_LOSS;
-            add(kind.of(rootId), record, report.price(), report.stopPrice());
+                isStop(report) ? Kind.STOP_LOSS : Kind.TAKE_PROFIT;
+            add(kind.of(rootId), record, report.price(), stopPrice(kind, report));
             if (null != terms.takeProfitPrice())
             {
                 add(Kind.TAKE_PROFIT.of(rootId), record, terms.takeProfitPrice(), null);
@@ -213,7 +214,16 @@ final class OrderGroup
         final AlpacaOrder heldStop = Kind.TAKE_PROFIT == working.id.kind() && open.size() > 1 ? open.get(1) : null;
         switch (report.execType())
         {
-            case NEW -> events.add(become(working, Status.NEW));
+            case NEW ->
+            {
+                // The book had no room for the take-profit.
+                final boolean isStopAlone = null != heldStop && isStop(report);
+                if (isStopAlone)
+                {
+                    events.add(become(working, Status.CANCELED));
+                }
+                events.add(become(isStopAlone ? heldStop : working, Status.NEW));
+            }
             case REJECTED -> events.add(become(working, Status.REJECTED));
             case CANCELED -> events.add(become(working, Status.CANCELED));
             case EXPIRED -> events.add(become(working, Status.EXPIRED));
@@ -224,7 +234,7 @@ final class OrderGroup
             {
                 if (null == heldStop)
                 {
-                    working.stopPrice = report.stopPrice();
+                    working.stopPrice = stopPrice(working.id.kind(), report);
                 }
                 else
                 {
@@ -243,6 +253,17 @@ final class OrderGroup
         {
             open().forEach(leg -> events.add(become(leg, Status.CANCELED)));
         }
+    }
+
+    private static boolean isStop(final ExecutionReport report)
+    {
+        return OrdType.STOP == report.ordType() || OrdType.STOP_LIMIT == report.ordType();
+    }
+
+    /** A take-profit has none, also where it waits as LIMIT_IF_TOUCHED. */
+    private static BigDecimal stopPrice(final Kind kind, final ExecutionReport report)
+    {
+        return Kind.TAKE_PROFIT == kind ? null : report.stopPrice();
     }
 
     private Event trade(final ExecutionReport report, final AlpacaOrder order)
@@ -277,7 +298,7 @@ final class OrderGroup
         }
         if (!isStopMoved || 0 != working.limitPrice.compareTo(report.price()))
         {
-            succeed(working, report.price(), null == heldStop ? report.stopPrice() : null, events);
+            succeed(working, report.price(), stopPrice(working.id.kind(), report), events);
         }
     }
 
