@@ -260,7 +260,8 @@ final class OpenOrderChecks
                 venue.pool().leavesLots(slot) + ", as reports have it " + tally.leaves(venue.pool().orderId(slot)));
         }
         checkMayBeOpen(slot, instrument, account, participant);
-        final long notional = orders.heldTicks(slot) * instrument.tickLotMinor() * leaves;
+        final long countedStop = orders.countsStop(slot) ? orders.stopTicks(slot) : 0;
+        final long notional = Math.max(orders.heldTicks(slot), countedStop) * instrument.tickLotMinor() * leaves;
         rested -= orders.isOneCancelsOther(slot) ? 1 : 0;
         open++;
         ofDay += TimeInForce.DAY == tif || TimeInForce.AT_THE_OPEN == tif || TimeInForce.AT_THE_CLOSE == tif ? 1 : 0;

@@ -4,6 +4,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdStatus;
+import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
@@ -24,6 +25,8 @@ final class OrderTally
 
     private final Venue venue;
     private final Long2ObjectHashMap<Order> orders = new Long2ObjectHashMap<>();
+    // The newest order by amount. It may have one lot beyond a limit, which must not trade.
+    private long byAmountId;
     private int open;
     long accepted;
     long rejected;
@@ -58,6 +61,11 @@ final class OrderTally
     {
         final Order order = orders.get(orderId);
         return null == order || !order.isOpen ? -1 : order.leaves();
+    }
+
+    void onTerms(final OrderTermsDecoder terms)
+    {
+        byAmountId = terms.amountMinor() > 0 ? terms.orderId() : byAmountId;
     }
 
     void onReport(final ExecutionReportDecoder report)
@@ -95,6 +103,10 @@ final class OrderTally
             assertTrue(order.isOpen, "nothing happens to an order that is done");
         }
         add(order, report);
+        if (report.orderId() == byAmountId)
+        {
+            checkLots(report, order.filled);
+        }
         assertEquals(order.filled, report.cumQtyLots(), "filled");
         assertEquals(order.leaves(), report.leavesQtyLots(), "ordered = open + filled + taken out");
         if (order.isOpen && 0 == order.leaves())
@@ -148,14 +160,19 @@ final class OrderTally
         final int instrumentId = report.instrumentId();
         final long minor = report.priceTicks() *
             venue.instruments().get(instrumentId).tickLotMinor() * report.orderQtyLots();
-        check(venue.accountLimits().limit(account, instrumentId, LimitType.MAX_ORDER_LOTS), report.orderQtyLots());
+        checkLots(report, report.orderQtyLots() - (report.orderId() == byAmountId ? 1 : 0));
         check(venue.accountLimits().limit(account, instrumentId, LimitType.MAX_ORDER_NOTIONAL), minor);
         assertTrue(venue.accountLimits().limit(account, instrumentId, LimitType.RESTRICTED) <= 0);
         final int participant = report.participantId();
-        check(venue.participantLimits().limit(participant, instrumentId, LimitType.MAX_ORDER_LOTS),
-            report.orderQtyLots());
         check(venue.participantLimits().limit(participant, instrumentId, LimitType.MAX_ORDER_NOTIONAL), minor);
         assertTrue(venue.participantLimits().limit(participant, instrumentId, LimitType.RESTRICTED) <= 0);
+    }
+
+    private void checkLots(final ExecutionReportDecoder report, final long lots)
+    {
+        final int instrumentId = report.instrumentId();
+        check(venue.accountLimits().limit((int)report.accountId(), instrumentId, LimitType.MAX_ORDER_LOTS), lots);
+        check(venue.participantLimits().limit(report.participantId(), instrumentId, LimitType.MAX_ORDER_LOTS), lots);
     }
 
     private static void check(final long limit, final long value)

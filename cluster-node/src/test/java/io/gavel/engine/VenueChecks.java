@@ -20,6 +20,7 @@ import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
+import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeBustedDecoder;
@@ -150,6 +151,10 @@ public final class VenueChecks
             market.onEvent(templateId, buffer, offset);
             actions.onEvent(templateId, buffer, offset);
             onPublic(templateId, buffer, offset);
+        }
+        else if (OrderTermsDecoder.TEMPLATE_ID == templateId)
+        {
+            orders.onTerms(new OrderTermsDecoder().wrapAndApplyHeader(buffer, offset, header));
         }
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {

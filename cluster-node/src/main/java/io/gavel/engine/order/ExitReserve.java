@@ -38,7 +38,8 @@ public final class ExitReserve
         final Orders orders = venue.orders();
         prices(venue.instruments().get(orders.instrumentId(entry)), orders.side(entry),
             orders.takeProfitTicks(entry), orders.stopLossTicks(entry), orders.stopLossLimitTicks(entry));
-        size(orders.priceTicks(entry), orders.orderQty(entry), orders.cumQty(entry), orders.feeRate(entry));
+        final int lots = orders.orderQty(entry) - OrderFlags.spareLots(orders.flags(entry));
+        size(orders.priceTicks(entry), lots, orders.cumQty(entry), orders.feeRate(entry));
         heldRow = isEntryBuy ? orders.baseRow(entry) : orders.quoteRow(entry);
         accountExposure = orders.accountExposure(entry);
         participantExposure = orders.participantExposure(entry);

@@ -159,8 +159,8 @@ final class FillCheck
      * amount, unless the order says that it comes on top.
      *
      * <p>From behaviour 13, an amount that would pay for more than the book has, at its last price, gets one lot more.
-     * That lot can't trade, so the order does not count as filled. An amount that no order can trade gives more than
-     * {@link Limits#ORDER_LOTS_MAX}.
+     * That lot, which is noted in the form, can't trade, so the order does not count as filled. An amount that no order
+     * can trade gives more than {@link Limits#ORDER_LOTS_MAX}.
      */
     int lotsFor(final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate)
     {
@@ -193,7 +193,8 @@ final class FillCheck
         {
             return lots;
         }
-        return Orders.NIL == resting ? lots + 1 : lotsMax;
+        form.hasSpareLot = Orders.NIL == resting;
+        return form.hasSpareLot ? lots + 1 : lotsMax;
     }
 
     /** How many of a market buy's lots a balance pays for. Lots that the book lacks cost nothing. */

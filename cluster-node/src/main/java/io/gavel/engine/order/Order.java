@@ -137,9 +137,10 @@ public final class Order
     void noteBound(final int lots)
     {
         final long ticks = heldTicks(priceTicks);
-        boundLots = lots;
-        boundMinor = ticks * instrument.tickLotMinor() * lots;
-        heldMinor = OpenOrders.heldMinor(isBuy(), instrument, ticks, lots, feeRate);
+        final long countedTicks = OrderFlags.countsStop(flags) ? Math.max(ticks, orders.stopTicks(slot)) : ticks;
+        boundLots = lots - OrderFlags.spareLots(flags);
+        boundMinor = countedTicks * instrument.tickLotMinor() * boundLots;
+        heldMinor = OpenOrders.heldMinor(isBuy(), instrument, ticks, boundLots, feeRate);
     }
 
     /** Sets its limit, what is ordered in all, and the most that it may be charged. */

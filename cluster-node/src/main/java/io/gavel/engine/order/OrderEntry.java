@@ -468,6 +468,7 @@ public final class OrderEntry
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
+        form.hasSpareLot &= paid == form.lots;
         form.lots = paid;
         return NONE;
     }
@@ -475,16 +476,20 @@ public final class OrderEntry
     // Whether a new order, or what a replace adds to the order, keeps within limits and is paid for.
     private RejectReason checkMeans(final boolean isNew, final Side side, final long heldTicks)
     {
-        final int leaves = (int)form.lots - (isNew ? 0 : order.cumQty);
+        final int lots = form.tradableLots();
+        final int leaves = lots - (isNew ? 0 : order.cumQty);
         final int addedLots = leaves - (isNew ? 0 : order.boundLots);
-        final long wholeMinor = OpenOrders.notionalMinor(instrument, heldTicks, form.lots);
-        final long addedMinor = heldTicks * instrument.tickLotMinor() * leaves - (isNew ? 0 : order.boundMinor);
-        if (wholeMinor < 0 || !rows.hasRoomFor(addedMinor))
+        final long wholeMinor = OpenOrders.notionalMinor(instrument, heldTicks, lots);
+        final boolean countsStop = !isNew && !form.isPlain && orders.countsStop(order.slot);
+        final long countedTicks = countsStop ? Math.max(heldTicks, form.stopTicks) : heldTicks;
+        final long addedMinor = countedTicks * instrument.tickLotMinor() * leaves - (isNew ? 0 : order.boundMinor);
+        if (wholeMinor < 0 || countsStop && OpenOrders.notionalMinor(instrument, countedTicks, lots) < 0 ||
+            !rows.hasRoomFor(addedMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         final RejectReason limits =
-            isReduction ? NONE : risk.checkLimits(rows, side, form.lots, wholeMinor, addedLots, addedMinor);
+            isReduction ? NONE : risk.checkLimits(rows, side, lots, wholeMinor, addedLots, addedMinor);
         if (NONE != limits)
         {
             return limits;
@@ -509,17 +514,18 @@ public final class OrderEntry
         }
         final ExitReserve exit = !isNew ? exitReserve.of(order.slot) : exitReserve.prices(
             instrument, form.side, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
-        if (OpenOrders.notionalMinor(instrument, exit.countedTicks, form.lots) < 0)
+        final int lots = form.tradableLots();
+        if (OpenOrders.notionalMinor(instrument, exit.countedTicks, lots) < 0)
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         final long heldBefore = exit.heldMinor();
         final long countedBefore = exit.countedMinor;
-        exit.size(priceTicks, (int)form.lots, isNew ? 0 : order.cumQty, feeRate);
+        exit.size(priceTicks, lots, isNew ? 0 : order.cumQty, feeRate);
         final long bothMinor = Exposures.sum(addedMinor, exit.countedMinor - countedBefore);
         final RejectReason reason = Long.MAX_VALUE == bothMinor || !rows.hasRoomFor(bothMinor) ?
             RejectReason.NOTIONAL_OVERFLOW :
-            risk.checkLimitsWithExit(rows, instrument.notionalMinor(exit.limitTicks, form.lots), addedLots, bothMinor);
+            risk.checkLimitsWithExit(rows, instrument.notionalMinor(exit.limitTicks, lots), addedLots, bothMinor);
         // Only a sell can need more than it holds.
         return NONE != reason || exit.heldMinor() - heldBefore <= accounts.balances().available(rows.quote) ?
             reason : RejectReason.INSUFFICIENT_BALANCE;
@@ -607,6 +613,11 @@ public final class OrderEntry
             orders.rename(order.slot, clOrdId);
             order.clOrdIdWord = clOrdId.word(0);
         }
+        if (!form.isPlain)
+        {
+            // First, as what an exit binds depends on it.
+            orders.stopTicks(order.slot, form.stopTicks);
+        }
         openOrders.changeTerms(order, priceTicks, (int)form.lots, feeRate);
         if (!form.isPlain)
         {
@@ -635,7 +646,6 @@ public final class OrderEntry
 
     private void replaceRareTerms(final int slot)
     {
-        orders.stopTicks(slot, form.stopTicks);
         orders.displayQty(slot, (int)form.displayLots);
         orders.instructions(slot, form);
         openOrders.expireAt(slot, form.expireTimeNs);

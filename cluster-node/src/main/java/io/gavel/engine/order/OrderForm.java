@@ -56,6 +56,8 @@ final class OrderForm
     boolean isAmountBeforeFee;
     boolean areFundsRequired;
     boolean mustStopWait;
+    boolean isReservedExit;
+    boolean hasSpareLot;
     // Stands for the terms of an order that ends before them.
     private final NewOrderSingleDecoder noTerms =
         new NewOrderSingleDecoder().wrap(new UnsafeBuffer(UNSET_ORDER), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
@@ -63,7 +65,6 @@ final class OrderForm
     private final OrderCancelReplaceRequestDecoder replace = new OrderCancelReplaceRequestDecoder();
     private final BracketDecoder bracket = new BracketDecoder();
     private boolean knowsConditions;
-    private boolean isReservedExit;
     private RejectReason reason;
 
     /** Takes the terms of a new order. */
@@ -124,6 +125,7 @@ final class OrderForm
         trailTicks = orZero(terms.trailTicks());
         trailBps = Integer.MIN_VALUE == terms.trailBps() ? 0 : terms.trailBps();
         stopLimitTicks = orZero(terms.stopLimitTicks());
+        hasSpareLot = false;
         takeProfitTicks = 0;
         stopLossTicks = 0;
         stopLossLimitTicks = 0;
@@ -279,6 +281,7 @@ final class OrderForm
             return RejectReason.NONE;
         }
         isPlain = false;
+        hasSpareLot = false;
         return amend(command.decode(replace), orders, order.slot, nowNs);
     }
 
@@ -410,6 +413,12 @@ final class OrderForm
     private static boolean isQuantity(final long lots)
     {
         return lots > 0 && lots <= Limits.ORDER_LOTS_MAX;
+    }
+
+    /** Its quantity without a {@link OrderFlags#SPARE_LOT}. */
+    int tradableLots()
+    {
+        return (int)lots - (hasSpareLot ? 1 : 0);
     }
 
     boolean isMarket()

@@ -845,6 +845,12 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return 0 != (flags(slot) & OrderFlags.RESERVES_EXIT);
     }
 
+    /** Whether it is an exit whose stop price counts against the day's limits. */
+    public boolean countsStop(final int slot)
+    {
+        return OrderFlags.countsStop(flags(slot));
+    }
+
     /** The entry whose exit it is. */
     public long parentOrderId(final int slot)
     {
