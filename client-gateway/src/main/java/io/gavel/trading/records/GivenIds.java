@@ -73,7 +73,12 @@ public final class GivenIds implements AutoCloseable
 
     GivenIds(final Database database)
     {
-        schema = new Schema(database, "given ids", "given_ids", "given_ids", STEPS);
+        schema = schema(database);
+    }
+
+    static Schema schema(final Database database)
+    {
+        return new Schema(database, "given ids", "given_ids", "given_ids", STEPS);
     }
 
     /** Commits an entry. One with an orderId never changes, and takes the place of that without. */

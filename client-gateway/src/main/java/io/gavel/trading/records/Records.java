@@ -74,12 +74,14 @@ public final class Records extends Projection<RecordsReader>
     public static void inspect(final Path directory)
     {
         Tables.schema(new SqliteDatabase(directory.resolve(FILE_NAME))).inspect();
+        GivenIds.schema(new SqliteDatabase(directory.resolve(GivenIds.FILE_NAME))).inspect();
     }
 
     /** The same for a PostgreSQL database, as far as it answers. */
     public static void inspect(final String url)
     {
         Tables.schema(new PostgresDatabase(url)).inspect();
+        GivenIds.schema(new PostgresDatabase(url)).inspect();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import org.junit.jupiter.api.Tag;
@@ -8,14 +9,28 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.util.List;
 import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 @Tag("frozen")
 class FrozenGivenIdsTest
 {
+    @Test
+    void shouldRefuseANewerFormatAtTheStart(@TempDir final Path directory) throws Exception
+    {
+        FrozenArchive.unpack("de833083/client-gateway.tar.gz", directory);
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("given-ids.db")))
+        {
+            connection.createStatement().execute("UPDATE format_version SET version = 99");
+        }
+        assertThrows(UnknownFormatException.class, () -> Records.inspect(directory));
+    }
+
     @Test
     void shouldReadALongIdAndTheThreeIdsOfAnOco(@TempDir final Path directory) throws IOException
     {
