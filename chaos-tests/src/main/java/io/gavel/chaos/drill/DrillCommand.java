@@ -3,6 +3,7 @@ package io.gavel.chaos.drill;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.chaos.drill.catalog.DrillCatalog;
+import io.gavel.chaos.drill.catalog.FundingFaults;
 import io.gavel.chaos.drill.catalog.RollingUpgrade;
 import io.gavel.chaos.drill.catalog.ShardSplit;
 import io.gavel.chaos.drill.catalog.SmallPackets;
@@ -24,6 +25,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Runs drills, each on real processes that are started for it. */
@@ -39,6 +43,10 @@ import java.util.stream.Stream;
     })
 public final class DrillCommand extends GavelCommand
 {
+    private static final Map<String, Function<Build, Drill>> FROM_BUILD = new TreeMap<>(Map.of(
+        RollingUpgrade.NAME, RollingUpgrade::from, ShardSplit.NAME, ShardSplit::from,
+        SmallPackets.NAME, SmallPackets::from, FundingFaults.NAME, FundingFaults::from));
+
     private static final int ROUNDS_MAX = 100_000;
 
     @Parameters(paramLabel = "NAME", arity = "0..*",
@@ -69,7 +77,7 @@ public final class DrillCommand extends GavelCommand
 
     @Option(names = "--from", paramLabel = "DIR",
         description = "For rolling-upgrade, shard-split and small-packets: the build to begin with, as a built " +
-        "checkout or an unpacked distribution.")
+        "checkout or an unpacked distribution. For funding: the build of the custodian.")
     private Path from;
 
     @Override
@@ -115,23 +123,15 @@ public final class DrillCommand extends GavelCommand
         {
             return drills;
         }
-        if (drills.stream().map(Drill::name)
-            .noneMatch(List.of(RollingUpgrade.NAME, ShardSplit.NAME, SmallPackets.NAME)::contains))
+        if (drills.stream().noneMatch(drill -> FROM_BUILD.containsKey(drill.name())))
         {
-            throw output.wrongArgument(
-                "--from is only for the drills " + RollingUpgrade.NAME + ", " + ShardSplit.NAME + " and " +
-                SmallPackets.NAME);
+            throw output.wrongArgument("--from is only for the drills " + String.join(", ", FROM_BUILD.keySet()));
         }
         try
         {
             final Build older = BuildDirectory.read(from);
-            return drills.stream().map(drill -> switch (drill.name())
-            {
-                case RollingUpgrade.NAME -> RollingUpgrade.from(older);
-                case ShardSplit.NAME -> ShardSplit.from(older);
-                case SmallPackets.NAME -> SmallPackets.from(older);
-                default -> drill;
-            }).toList();
+            return drills.stream().map(drill -> FROM_BUILD.getOrDefault(drill.name(), any -> drill).apply(older))
+                .toList();
         }
         catch (final IOException e)
         {

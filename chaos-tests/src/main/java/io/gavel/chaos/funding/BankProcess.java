@@ -1,5 +1,6 @@
 package io.gavel.chaos.funding;
 
+import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.demo.PretendBank;
 import io.gavel.ops.venue.Patience;
@@ -33,12 +34,12 @@ public final class BankProcess implements AutoCloseable
     private final Path folder;
     private final Subprocess process;
 
-    /** Starts it, and returns at once. */
-    public BankProcess(final String members, final Path folder) throws IOException
+    /** Starts the bank and the SDK of a build, and returns at once. */
+    public BankProcess(final String members, final Path folder, final Build build) throws IOException
     {
         this.folder = Files.createDirectories(folder);
-        process = new Jvm(BankProcess.class, Jvm.SHORT_LIVED, "-Xmx128m").process(members, folder)
-            .log(folder.resolve("bank.log")).start();
+        process = new Jvm(BankProcess.class, Jvm.SHORT_LIVED, "-Xmx128m").classPath(build.withDrills().classPath())
+            .process(members, folder).log(folder.resolve("bank.log")).start();
     }
 
     /** Arguments: the venue's members, and the bank's folder. */

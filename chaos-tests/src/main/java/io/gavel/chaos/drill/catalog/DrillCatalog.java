@@ -142,7 +142,7 @@ public final class DrillCatalog
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
             .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
         RestoreWithGateways.drill(),
-        FundingFaults.drill(),
+        FundingFaults.from(Build.own()),
         ShardKill.drill(),
         ShardRestore.drill(),
         ShardSplit.from(Build.own()),

@@ -34,8 +34,10 @@ import static io.gavel.schema.PaymentStatus.REVERSED;
  * Two payments pass each step. After the first the leader and the client gateway are killed, so the bank's next
  * command goes to a dead node. After the second the bank is killed. Last, a restore loses payments that were made.
  */
-final class FundingFaults
+public final class FundingFaults
 {
+    public static final String NAME = "funding";
+
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int COMMANDS_PER_SECOND = 20;
     private static final int FEE = 1;
@@ -56,16 +58,17 @@ final class FundingFaults
         this.trader = trader;
     }
 
-    static Drill drill()
+    /** With the custodian's program of a build, at a venue of this one. */
+    public static Drill from(final Build bankBuild)
     {
-        return new Drill("funding",
+        return new Drill(NAME,
             "kill -9 of the leader, the client gateway and a custodian at each step of payments, and a restore; " +
-            "nothing is paid or credited twice", 60, FundingFaults::run)
+            "nothing is paid or credited twice", 60, stage -> run(stage, bankBuild))
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0"))
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()));
     }
 
-    private static void run(final DrillStage stage) throws Exception
+    private static void run(final DrillStage stage, final Build bankBuild) throws Exception
     {
         final GavelClient operator = stage.load().operator();
         final int bankId = (int)done(
@@ -73,7 +76,7 @@ final class FundingFaults
         done(operator.funding().setTerms(new FundingTerms(
             Shares.CURRENCY, bankId, BigDecimal.ONE, BigDecimal.valueOf(FEE), null, null, Duration.ZERO, null)));
         try (BankProcess bank =
-            new BankProcess(stage.venue().clientMembers(), stage.venue().directory().resolve("bank")))
+            new BankProcess(stage.venue().clientMembers(), stage.venue().directory().resolve("bank"), bankBuild))
         {
             final FundingFaults faults =
                 new FundingFaults(stage, bank, new FundingTrader(stage.venue().clientGateway(), operator));
