@@ -68,6 +68,31 @@ class ShardDebtsTest extends TwoShards
     }
 
     @Test
+    void shouldRefuseANewPayoutByHandWhileShardZeroIsOutOfReach()
+    {
+        activate();
+        faults.killCourier(0);
+        load.done(load.operator.api().transfer(2, 3, "BBB", ONE, 7));
+        reverseSpentDeposit(1);
+        first.goDown(60 * VirtualTime.SECOND);
+
+        assertEquals(RejectReason.SHARD_NOT_READY, withdraw(2, "BBB"));
+        assertEquals(RejectReason.SHARD_NOT_READY,
+            await(load.operator.api().transfer(2, 3, "BBB", ONE, 8)).rejectReason());
+        assertEquals(NONE, await(load.operator.api().transfer(2, 3, "BBB", ONE, 7)).rejectReason());
+        assertEquals(NONE, await(load.trader(3).transfer(3, 4, "BBB", ONE, 0)).rejectReason());
+        assertEquals(NONE, await(load.admin().deposit(2, "BBB", ONE)).rejectReason());
+    }
+
+    @Test
+    void shouldPayOutWithoutShardZeroUnderTheEarlierRules()
+    {
+        first.goDown(60 * VirtualTime.SECOND);
+
+        assertEquals(NONE, withdraw(2, "BBB"));
+    }
+
+    @Test
     void shouldHoldEverybodyUntilARestoredShardsDebtorsAreKnown()
     {
         activate();

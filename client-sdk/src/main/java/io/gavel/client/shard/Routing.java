@@ -13,6 +13,7 @@ import io.gavel.schema.ReportWithdrawalDecoder;
 import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
+import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Reach;
@@ -113,7 +114,7 @@ final class Routing
         requestKey = command.requestKey(message, body);
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :
-            settlesDebt || reach == Reach.BY_ASSET;
+            settlesDebt ? read(new SettleDebtDecoder()).payerAccountId() > 0 : reach == Reach.BY_ASSET;
         if (command == AdminCommand.SET_ACCOUNT_STATUS)
         {
             final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());

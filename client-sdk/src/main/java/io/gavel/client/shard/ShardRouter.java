@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** Takes each command to the shards that it is for, and fetches the funds that it needs there. For any thread. */
 public final class ShardRouter<C extends ShardCore> implements Shards<C>
 {
@@ -133,19 +135,37 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         return cores.connected().thenCompose((done) -> new Reconciler(cores).reconcile());
     }
 
-    /**
-     * Tells a shard of another's debts, without waiting for a courier. It never fails: where a shard is away or this
-     * client is no operator's, the target goes by what a courier has brought.
-     */
-    CompletableFuture<Void> tellDebts(final int sourceId, final int targetId)
+    /** Tells a shard of another's debts, without waiting for a courier. It gives false where that has failed. */
+    CompletableFuture<Boolean> tellDebts(final int sourceId, final int targetId)
     {
         if (sourceId == targetId || !cores.isConnected(sourceId) || !cores.isConnected(targetId))
         {
-            return CompletableFuture.completedFuture(null);
+            return completedFuture(sourceId == targetId);
         }
 
-        return CompletableFuture.anyOf(new Deliveries(cores).debts(sourceId, targetId), cores.after(WAIT_MAX))
-            .handle((done, refusal) -> null);
+        return holdsSoon(new Deliveries(cores).debts(sourceId, targetId).thenApply((done) -> true));
+    }
+
+    /** Brings shard 0's debts to a shard before staff pays out there. The repeat of a done request needs none. */
+    CompletableFuture<Boolean> clearPayout(final int shardId, final long requestKey)
+    {
+        if (shardId == 0 || !cores.isConnected(shardId))
+        {
+            return completedFuture(true);
+        }
+
+        // A trader may not ask this, and can pay nothing out there. Before behaviour 13, no shard has others' debts.
+        return holdsSoon(cores.ask(shardId, ShardQueries.status()).thenApply((own) -> !own.debtVersions().isEmpty()))
+            .thenCompose((needsDebts) -> needsDebts ? tellDebts(0, shardId) : completedFuture(true))
+            .thenCompose((isTold) -> isTold || requestKey <= 0 ? completedFuture(isTold) :
+            holdsSoon(cores.ask(shardId, ShardQueries.requestKey(requestKey)).thenApply((done) -> done.value() != 0)));
+    }
+
+    // False for a refusal, and where no answer comes in time.
+    private CompletableFuture<Boolean> holdsSoon(final CompletableFuture<Boolean> answer)
+    {
+        return CompletableFuture.anyOf(answer, cores.after(WAIT_MAX))
+            .handle((first, refusal) -> Boolean.TRUE.equals(first));
     }
 
     // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.

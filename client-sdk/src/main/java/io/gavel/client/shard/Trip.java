@@ -233,26 +233,37 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
     {
-        // Only shard 0 makes a new debtor without a restore. A trader can pay nothing out on another.
-        final boolean needsDebts = routing.mayPayOut && onBehalfOf == Message.ONESELF;
-
-        return cores.coreSoon(shardId).thenCompose((core) -> needsDebts ? router.tellDebts(0, shardId) : SENT)
-            .thenCompose((told) -> routing.closedAccountId == 0 ? completedFuture(true) :
-            router.reads.account(onBehalfOf, routing.closedAccountId).handle((account, failure) ->
-            failure == null ? completedFuture(account.balances().isEmpty()) :
-            Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(true) :
-            CompletableFuture.<Boolean>failedFuture(failure)).thenCompose((isEmpty) -> isEmpty))
-            .thenCompose((mayGo) ->
+        return cores.coreSoon(shardId).thenCompose((core) -> checkOtherShards(shardId))
+            .thenCompose((reason) ->
             {
-                if (!mayGo)
+                if (reason != RejectReason.NONE)
                 {
-                    return completedFuture(refusal(RejectReason.ACCOUNT_NOT_EMPTY));
+                    return completedFuture(refusal(reason));
                 }
                 final CompletableFuture<T> first = send(shardId, false);
                 sent.complete(null);
 
                 return first.thenCompose((report) -> afterFirstTry(shardId, report));
             });
+    }
+
+    // Why the command must not go, for a reason that its own shard can't see; else NONE.
+    private CompletableFuture<RejectReason> checkOtherShards(final int shardId)
+    {
+        if (routing.mayPayOut && onBehalfOf == Message.ONESELF)
+        {
+            return router.clearPayout(shardId, routing.requestKey)
+                .thenApply((isClear) -> isClear ? RejectReason.NONE : RejectReason.SHARD_NOT_READY);
+        }
+        if (routing.closedAccountId == 0)
+        {
+            return completedFuture(RejectReason.NONE);
+        }
+
+        return router.reads.account(onBehalfOf, routing.closedAccountId)
+            .thenApply((account) -> account.balances().isEmpty() ? RejectReason.NONE : RejectReason.ACCOUNT_NOT_EMPTY)
+            .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof QueryRejectedException ?
+            completedFuture(RejectReason.NONE) : failedFuture(failure));
     }
 
     private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
