@@ -219,13 +219,25 @@ public final class FundingDesk
      */
     public CommandFuture<AdminReport> withdraw(final Withdrawal withdrawal, final String keyId)
     {
+        return withdraw(withdrawal, keyId, false);
+    }
+
+    /** The same, but the fee comes out of the amount, and the destination gets the rest. Needs behaviour 13. */
+    public CommandFuture<AdminReport> withdrawIncludingFee(final Withdrawal withdrawal, final String keyId)
+    {
+        return withdraw(withdrawal, keyId, true);
+    }
+
+    private CommandFuture<AdminReport> withdraw(
+        final Withdrawal withdrawal, final String keyId, final boolean isFeeIncluded)
+    {
         AdminChecks.account(withdrawal.accountId());
         final Asset asset = core.asset(withdrawal.asset());
 
         return client.submit(message(new RequestWithdrawalEncoder()).accountId(withdrawal.accountId())
             .amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset)).assetId(asset.assetId())
             .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
-            .keyId(AdminChecks.name("keyId", keyId)).why(why), null);
+            .keyId(AdminChecks.name("keyId", keyId)).feeIncluded((short)(isFeeIncluded ? 1 : 0)).why(why), null);
     }
 
     /** A trader cancels a withdrawal that the custodian has not taken. */

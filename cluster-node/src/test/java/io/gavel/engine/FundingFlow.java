@@ -301,9 +301,11 @@ final class FundingFlow
         final Payment.Instruction wanted = null != known ? known.instruction() : new Payment.Instruction(
             PaymentKind.WITHDRAWAL, trader, accounts.isEmpty() || 0 == dice(30) ? dice(20) : any(accounts),
             to.assetId(), amount(to.assetId(), 30), 0, "w" + names++, to.address(), to.tag());
+        final boolean includesFee = venue().behaviour().has(Feature.INCLUDED_FEES) && 0 == names % 4;
         send(trader, begin(new RequestWithdrawalEncoder()).accountId(wanted.accountId()).assetId(wanted.assetId())
             .amountMinor(wanted.amountMinor() + (0 == dice(6) ? 1 : 0)).address(wanted.address()).tag(wanted.tag())
-            .clientId(wanted.clientId()).keyId(keyId(trader)).why(encoder.why));
+            .clientId(wanted.clientId()).keyId(keyId(trader)).feeIncluded((short)(includesFee ? 1 : 0))
+            .why(encoder.why));
     }
 
     private void advance()

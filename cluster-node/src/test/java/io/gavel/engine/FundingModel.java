@@ -100,8 +100,14 @@ final class FundingModel
         }
     }
 
-    private record Timing(int actionsBefore, Basis basis)
+    private record Timing(int actionsBefore, Basis basis, int epoch)
     {
+        // Only a place that came without a version needs its epoch.
+        Timing(final int actionsBefore, final Basis basis)
+        {
+            this(actionsBefore, basis, 0);
+        }
+
         boolean isProvisional()
         {
             return Basis.GUESSED == basis || Basis.LAST_SO_FAR == basis;
@@ -363,20 +369,21 @@ final class FundingModel
     {
         final Holding holding = new Holding(command.accountId(), command.assetId());
         final Place place = new Place(sender.participantId(), holding.assetId, command.address(), command.tag());
-        final long amount = command.amountMinor();
+        final long asked = command.amountMinor();
+        final boolean includesFee = 1 == command.feeIncluded();
         final Row known = withdrawal(place.ownerId, command.clientId());
         onlyFor(Role.TRADER);
         needsKey(command.keyId());
         needsText(place.address);
-        needsAmount(amount);
+        needsAmount(asked);
         if (!hasAccount(holding) || !rule(owner(holding) == place.ownerId, ACCOUNT_NOT_OWNED))
         {
             return refused();
         }
         if (null != known)
         {
-            rule(known.holding.equals(holding) && known.amount == amount && known.place.equals(place),
-                REQUEST_KEY_REUSED);
+            rule(known.holding.equals(holding) && known.amount + (includesFee ? known.fee : 0) == asked &&
+                known.place.equals(place), REQUEST_KEY_REUSED);
             return (result) -> assertEquals(known.id, result);
         }
         if (!isOffered(holding.assetId))
@@ -384,13 +391,14 @@ final class FundingModel
             return refused();
         }
         final Terms of = terms.get(holding.assetId);
+        final long amount = includesFee ? asked - of.fee : asked;
         final Row row = new Row(holding, amount, of.fee, command.clientId(), place);
         final long[] today = payments.stream().filter((each) -> each.isCounted && each.day == today() &&
             each.place.ownerId == place.ownerId && each.holding.assetId == holding.assetId &&
             !RELEASED.contains(each.status)).mapToLong((each) -> each.amount).toArray();
         rule(of.custodianId >= 0, FUNDING_NOT_OFFERED);
         mayLeave(row);
-        rule(amount >= of.minimum, BELOW_MINIMUM);
+        rule(amount > 0 && amount >= of.minimum, BELOW_MINIMUM);
         rule(isWithin(of.dayLimit, amount, today), WITHDRAWAL_DAY_LIMIT);
         rule(amount <= available(holding) - of.fee && !hasDebtor(holding), INSUFFICIENT_BALANCE);
 
@@ -670,7 +678,8 @@ final class FundingModel
         final boolean isNew = isGuess && !isLost && !isOperator() && !isDue(assetId, sender.participantId());
 
         return new Timing(actionsBefore(assetId, version), isNew && version == version(assetId) ? Basis.LAST_SO_FAR :
-            version > 0 && version <= version(assetId) ? Basis.STATED : isGuess ? Basis.GUESSED : Basis.ASSUMED);
+            version > 0 && version <= version(assetId) ? Basis.STATED : isGuess ? Basis.GUESSED : Basis.ASSUMED,
+            epoch());
     }
 
     // A known payment stays between the same two splits.
@@ -685,7 +694,7 @@ final class FundingModel
         {
             at--;
         }
-        return new Timing(at, wanted.basis);
+        return new Timing(at, wanted.basis, at < wanted.actionsBefore ? actions.get(at).epoch : epoch());
     }
 
     private Timing timingOfCompletion(final Row row, final int version)
@@ -775,7 +784,9 @@ final class FundingModel
 
     private void repeat(final Row row, final Timing given, final int version)
     {
-        if (isOperator() && Basis.STATED != row.timing.basis)
+        final boolean isOlderRow = Basis.ASSUMED == row.timing.basis && Basis.STATED == given.basis &&
+            (0 == epoch() || row.timing.epoch < epoch()) && given.actionsBefore >= row.timing.actionsBefore;
+        if (isOperator() && Basis.STATED != row.timing.basis && !isOlderRow)
         {
             if (Basis.STATED == given.basis)
             {
@@ -848,7 +859,7 @@ final class FundingModel
     {
         final Row repeat = withdrawal(first.place.ownerId, first.name);
         return null != repeat && UNTAKEN.contains(repeat.status) && repeat.holding.equals(first.holding) &&
-            repeat.amount == first.amount ? repeat : null;
+            (repeat.amount == first.amount || repeat.amount + repeat.fee == first.amount + first.fee) ? repeat : null;
     }
 
     // The trader's repeat, if there is one, is declined first.
@@ -985,7 +996,8 @@ final class FundingModel
                 lists.keySet().removeIf((each) -> each.assetId == assetId);
                 payments.stream().filter((row) -> row.holding.assetId == assetId && row.timing.isProvisional())
                     .forEach((row) -> row.timing = new Timing(
-                    row.timing.actionsBefore, Basis.GUESSED == row.timing.basis ? Basis.ASSUMED : Basis.STATED));
+                    row.timing.actionsBefore, Basis.GUESSED == row.timing.basis ? Basis.ASSUMED : Basis.STATED,
+                    row.timing.epoch));
                 reconciledEpochs.put(assetId, epoch());
             }
         };

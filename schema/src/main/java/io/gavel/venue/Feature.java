@@ -24,6 +24,8 @@ public enum Feature
     OWNED_PAYMENTS(12),
     /** A payment is carried across corporate actions, and withdrawals wait for each list that may lack a part. */
     PLACED_PAYMENTS(13),
+    /** A withdrawal's amount may include its fee. Its repeat is then known by that sum, whatever the fee has become. */
+    INCLUDED_FEES(13),
     /** A debt binds all accounts of its trader, is paid by freed money, and follows corporate actions. */
     TRADER_DEBTS(12),
     /** A debt binds its trader on all shards, his money on any of them pays it, and the capacity counts it. */

@@ -474,6 +474,7 @@
         <field name="clientId" id="7" type="ClientId" description="done once however often it is sent"/>
         <field name="keyId" id="8" type="Name" description="of the sender&apos;s, with the right to withdraw"/>
         <field name="why" id="9" type="Why"/>
+        <field name="feeIncluded" id="10" type="uint8" sinceVersion="14" description="1 if the fee comes out of the amount, so that the destination gets less"/>
     </sbe:message>
 
     <sbe:message name="CancelWithdrawal" id="60" sinceVersion="11" description="One of the sender&apos;s that is not taken yet; resultId the paymentId">

@@ -57,7 +57,7 @@ final class Payments
         this.lookups = lookups;
     }
 
-    /** Binance takes the fee out of the amount, and the venue adds it on top. */
+    /** Binance takes the fee out of the amount. */
     CompletableFuture<?> withdraw(final Key key, final Parameters request)
     {
         final String coin = request.text("coin");
@@ -75,7 +75,7 @@ final class Payments
         final Withdrawal gross = new Withdrawal(clientId, 0, coin, amount, address, tag);
 
         return funding.assets(key.participantId())
-            .thenCompose(assets -> funding.withdraw(key, lessFee(gross, assets), request.deadline))
+            .thenCompose(assets -> funding.withdrawIncludingFee(key, gross, feeOf(gross, assets), request.deadline))
             .exceptionallyCompose(failure -> key.mayWithdraw() && mayHideFirstTry(Errors.of(failure)) ?
                 firstTry(key.participantId(), gross, failure) : failedFuture(failure))
             .handle((payment, failure) ->
@@ -89,7 +89,7 @@ final class Payments
             });
     }
 
-    private static Withdrawal lessFee(final Withdrawal gross, final List<FundedAsset> assets)
+    private static BigDecimal feeOf(final Withdrawal gross, final List<FundedAsset> assets)
     {
         final BigDecimal fee = assets.stream().filter(each -> each.asset().symbol().equals(gross.asset()))
             .map(FundedAsset::terms).findAny()
@@ -99,8 +99,7 @@ final class Payments
             throw Refusal.error(-4028, "The amount includes the fee, and must be above " + fee.toPlainString() + ".");
         }
 
-        return new Withdrawal(
-            gross.clientId(), 0, gross.asset(), gross.amount().subtract(fee), gross.address(), gross.tag());
+        return fee;
     }
 
     // After a change of the fee or the symbol, a retry becomes another command than the first try, or none at all.

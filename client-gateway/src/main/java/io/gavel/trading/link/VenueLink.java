@@ -11,6 +11,7 @@ import io.gavel.client.ShardDesk;
 import io.gavel.client.ShardStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
 import java.time.Clock;
@@ -155,6 +156,11 @@ public final class VenueLink
     public boolean knowsConditions()
     {
         return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.CONDITIONS;
+    }
+
+    public boolean knowsIncludedFees()
+    {
+        return client.behaviourVersion() >= Feature.INCLUDED_FEES.behaviour();
     }
 
     public boolean knowsFunding()

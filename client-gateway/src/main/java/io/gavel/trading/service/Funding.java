@@ -16,6 +16,7 @@ import io.gavel.trading.keys.Key;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.venue.Asset;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,11 +113,26 @@ public final class Funding
     /** The same with a time, by this machine's clock, after which the venue does not do it. */
     public CompletableFuture<Payment> withdraw(final Key key, final Withdrawal wanted, final Instant deadline)
     {
+        return withdraw(key, wanted, wanted.amount(), false, deadline);
+    }
+
+    /** The same for an amount that includes the fee. Only a venue before behaviour 13 needs the fee as last read. */
+    public CompletableFuture<Payment> withdrawIncludingFee(
+        final Key key, final Withdrawal gross, final BigDecimal fee, final Instant deadline)
+    {
+        return link.knowsIncludedFees() ? withdraw(key, gross, gross.amount(), true, deadline) :
+            withdraw(key, gross, gross.amount().subtract(fee), false, deadline);
+    }
+
+    private CompletableFuture<Payment> withdraw(final Key key, final Withdrawal wanted, final BigDecimal amount,
+        final boolean includesFee, final Instant deadline)
+    {
         final int ownerId = key.participantId();
-        return change(ownerId, deadline, wanted.asset(), (desk, asset) ->
-            lookups.accountId(ownerId, wanted.accountId()).thenCompose(accountId -> desk.withdraw(new Withdrawal(
-            wanted.clientId(), accountId, wanted.asset(), wanted.amount(), wanted.address(), wanted.tag()),
-            key.keyId())));
+        return change(ownerId, deadline, wanted.asset(), (desk, asset) -> lookups.accountId(ownerId, wanted.accountId())
+            .thenApply(accountId ->
+            new Withdrawal(wanted.clientId(), accountId, wanted.asset(), amount, wanted.address(), wanted.tag()))
+            .thenCompose(request ->
+            includesFee ? desk.withdrawIncludingFee(request, key.keyId()) : desk.withdraw(request, key.keyId())));
     }
 
     /** Cancels a withdrawal that the custodian has not taken. The key must be able to trade or withdraw. */

@@ -87,8 +87,15 @@ final class PaymentChecks
     {
         final Payment.Instruction known = payment.instruction();
 
-        return known.accountId() == accountId && namesakesOf(assetId).contains(known.assetId()) &&
-            0 == amount(assetId, amountMinor).compareTo(amount(known.assetId(), known.amountMinor()));
+        return known.accountId() == accountId &&
+            meansAmount(known.assetId(), known.amountMinor(), assetId, amountMinor);
+    }
+
+    /** The same for an amount alone. */
+    boolean meansAmount(final int knownAssetId, final long knownMinor, final int assetId, final long amountMinor)
+    {
+        return namesakesOf(assetId).contains(knownAssetId) &&
+            0 == amount(assetId, amountMinor).compareTo(amount(knownAssetId, knownMinor));
     }
 
     List<Integer> namesakesOf(final int assetId)

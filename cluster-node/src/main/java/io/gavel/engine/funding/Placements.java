@@ -68,7 +68,7 @@ public final class Placements
     {
         final boolean mayPlace =
             !checks.isOfCustodian() && status == known.status() && Place.Basis.STATED != known.place().basis();
-        if (mayPlace && Versions.Kind.KNOWN == version.kind())
+        if (mayPlace && Versions.Kind.KNOWN == version.kind() && !isOlderRow(known.place(), version))
         {
             move(known, version.assetId(), version.afterSeq(), Place.Basis.STATED);
         }
@@ -77,6 +77,14 @@ public final class Placements
             context.answer(known.paymentId(),
                 mayPlace && versions.awaitsAction(known, version) ? RejectReason.NOT_RECONCILED : NONE);
         }
+    }
+
+    // A list may have one version for all its rows. What the venue had before the restore was not paid later than that.
+    private boolean isOlderRow(final Place booked, final Version version)
+    {
+        final long keptSeq = venue.lineage().events().keptSeq(venue.lineage().epoch() - 1);
+
+        return !booked.isProvisional() && booked.afterSeq() <= Math.min(keptSeq, version.afterSeq());
     }
 
     private void move(final Payment payment, final int assetId, final long afterSeq, final Place.Basis basis)

@@ -13,6 +13,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 
 import static io.gavel.schema.PaymentStatus.COMPLETED;
 import static io.gavel.schema.PaymentStatus.DECLINED;
@@ -258,11 +259,18 @@ public final class Restatements
     private void declineRepeatOf(final Payment.Instruction first)
     {
         final Payment repeat = custody.payments().withdrawal(first.participantId(), first.clientId());
-        if (null != repeat && repeat.isUntaken() &&
-            repeat.instruction().moves(first.accountId(), first.assetId(), first.amountMinor()))
+        if (null != repeat && repeat.isUntaken() && asksTheSame(repeat.instruction(), first))
         {
             withdrawals.advance(repeat, DECLINED, FundingTerms.NONE, "");
         }
+    }
+
+    // An amount that includes the fee is divided differently once the fee has changed.
+    private boolean asksTheSame(final Payment.Instruction repeat, final Payment.Instruction first)
+    {
+        return repeat.moves(first.accountId(), first.assetId(), first.amountMinor()) ||
+            venue.behaviour().has(Feature.INCLUDED_FEES) &&
+            repeat.moves(first.accountId(), first.assetId(), first.withFeeMinor() - repeat.feeMinor());
     }
 
     private RejectReason checkLost(final Payment.Instruction lost, final Outcome outcome, final Place place)

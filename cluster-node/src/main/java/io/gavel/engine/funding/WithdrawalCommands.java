@@ -73,16 +73,15 @@ public final class WithdrawalCommands
         if (null != known)
         {
             final Payment.Instruction first = known.instruction();
-            final boolean isSame =
-                checks.means(known, command.accountId(), command.assetId(), command.amountMinor()) &&
+            final long firstMinor = includesFee(command) ? first.withFeeMinor() : first.amountMinor();
+            final boolean isSame = first.accountId() == command.accountId() &&
+                checks.meansAmount(first.assetId(), firstMinor, command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
             context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
             return;
         }
         final RejectReason asset = NONE == form ? checks.checkAsset(command.assetId()) : form;
-        final Payment.Instruction wanted = NONE != asset ? null : new Payment.Instruction(PaymentKind.WITHDRAWAL,
-            context.participantId(), (int)command.accountId(), command.assetId(), command.amountMinor(),
-            terms(command.assetId()).feeMinor(), command.clientId(), command.address(), command.tag());
+        final Payment.Instruction wanted = NONE != asset ? null : instructionOf(command);
         final long paymentId = bookings.nextPaymentId();
         if (context.answer(paymentId, NONE != asset ? asset : checkRequest(wanted)))
         {
@@ -93,6 +92,21 @@ public final class WithdrawalCommands
                 paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "", Place.NONE);
             hold(added);
         }
+    }
+
+    private static boolean includesFee(final RequestWithdrawalDecoder command)
+    {
+        return command.actingVersion() >= RequestWithdrawalDecoder.feeIncludedSinceVersion() &&
+            0 != command.feeIncluded();
+    }
+
+    private Payment.Instruction instructionOf(final RequestWithdrawalDecoder command)
+    {
+        final long feeMinor = terms(command.assetId()).feeMinor();
+        final long amountMinor = command.amountMinor() - (includesFee(command) ? feeMinor : 0);
+
+        return new Payment.Instruction(PaymentKind.WITHDRAWAL, context.participantId(), (int)command.accountId(),
+            command.assetId(), amountMinor, feeMinor, command.clientId(), command.address(), command.tag());
     }
 
     /** Sets the amount and the fee aside, and counts the withdrawal for its trader's day. */
@@ -113,6 +127,7 @@ public final class WithdrawalCommands
             !context.ownsAccount(command.accountId()) ? RejectReason.ACCOUNT_NOT_OWNED :
             !checks.hasKeyToWithdraw(command.keyId()) ? RejectReason.NO_WITHDRAWAL_RIGHT :
             !Fields.isAmount(command.amountMinor()) ? RejectReason.INVALID_AMOUNT :
+            includesFee(command) && 1 != command.feeIncluded() ? RejectReason.INVALID_STATUS :
             Fields.isDestination(command, RequestWithdrawalDecoder.addressEncodingOffset()) &&
             Fields.isText(command, RequestWithdrawalDecoder.clientIdEncodingOffset(),
             RequestWithdrawalDecoder.clientIdLength()) ? NONE : RejectReason.INVALID_REFERENCE;
@@ -129,7 +144,7 @@ public final class WithdrawalCommands
 
         return FundingTerms.NONE == terms.custodianId() ? RejectReason.FUNDING_NOT_OFFERED :
             NONE != stop ? stop :
-            wanted.amountMinor() < terms.minimumMinor() ? RejectReason.BELOW_MINIMUM :
+            wanted.amountMinor() < Math.max(1, terms.minimumMinor()) ? RejectReason.BELOW_MINIMUM :
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :

@@ -4,6 +4,7 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.Payment;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.DialectClient;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import static io.gavel.trading.DialectClient.assertRefused;
 import static io.gavel.trading.DialectClient.ok;
@@ -65,10 +67,40 @@ class BinanceRetryTest extends TwoTradersOnASandbox
         }
     }
 
+    @Test
+    void shouldChargeTheAmountWhileTheFeeKeepsChanging()
+    {
+        try (GavelClient operator = GavelClient.connect(venue.context("operator").connectionId(1)))
+        {
+            final FundingDesk staff = operator.funding();
+            final int bank = (int)done(venue.operator().addParticipant("safe", "secret".toCharArray(), Role.CUSTODIAN));
+            done(staff.setTerms(terms("USD", bank, 2)));
+            done(trader.sdk().funding().addDestination("USD", "home", "", key.key().keyId()));
+            for (int i = 0; i < 10; i++)
+            {
+                final String query = "coin=USD&amount=9&address=home&withdrawOrderId=race" + i;
+                final CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(() -> send(query));
+                for (int fee = 0; !answer.isDone(); fee++)
+                {
+                    done(staff.setTerms(terms("USD", bank, fee % 7)));
+                }
+                final Payment made = staff.payment(ok(answer.join()).get("id").asLong()).join();
+
+                assertEquals(9, made.amount().add(made.fee()).intValueExact());
+                assertEquals(made.paymentId(), ok(send(query)).get("id").asLong());
+            }
+        }
+    }
+
     private static FundingTerms terms(final int custodianId, final int fee)
     {
+        return terms("BTC", custodianId, fee);
+    }
+
+    private static FundingTerms terms(final String asset, final int custodianId, final int fee)
+    {
         return new FundingTerms(
-            "BTC", custodianId, BigDecimal.ONE, BigDecimal.valueOf(fee), null, null, Duration.ZERO, null);
+            asset, custodianId, BigDecimal.ONE, BigDecimal.valueOf(fee), null, null, Duration.ZERO, null);
     }
 
     private long withdraw()
