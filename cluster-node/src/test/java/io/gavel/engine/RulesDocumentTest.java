@@ -38,7 +38,7 @@ class RulesDocumentTest
     // They need more orders, levels, rows or shards than a script can have; BoundsTest and its like show them.
     private static final Set<String> WITHOUT_SCRIPT = Set.of(
         "ORDERS_FULL", "PRICE_LEVELS_FULL", "TOO_MANY_OPEN_ORDERS", "CL_ORD_IDS_FULL", "TOO_MANY", "NO_ROOM",
-        "DISK_FULL", "INVALID_CAPACITY", "NEEDS_FUNDS", "WRONG_SHARD", "SHARD_NOT_READY", "INVALID_SHARD");
+        "DISK_FULL", "INVALID_CAPACITY", "NEEDS_FUNDS", "WRONG_SHARD", "INVALID_SHARD");
 
     private static final List<String> PAGES = new ArrayList<>();
 
