@@ -147,7 +147,7 @@ final class ReconcileCommand extends OperatorCommand
     {
         if (!left.isEmpty() && custodian == null && sender.role() != Role.CUSTODIAN)
         {
-            throw new CommandFailure("the wait was not ended, as " + describe(left));
+            throw new CommandFailure("the wait was not ended, as " + describe(left, false));
         }
         final CompletableFuture<AdminReport> answer = desk.endReconciliation(symbol, sender.epoch());
         if (VenueOptions.await(answer).rejectReason() == RejectReason.UNKNOWN_PARTICIPANT)
@@ -158,11 +158,13 @@ final class ReconcileCommand extends OperatorCommand
         AdminReports.accepted(answer);
     }
 
-    private static String describe(final List<Long> left)
+    private static String describe(final List<Long> left, final boolean hasEnded)
     {
+        final String first = hasEnded ? "this part has ended for now. Once each custodian's has" :
+            "end each custodian's part by --custodian NAME --end";
         return "line " + left.get(0) + (left.size() == 1 ? " follows" : " and " + (left.size() - 1) + " more follow") +
-            " a corporate action that the venue lacks: end each custodian's part by --custodian NAME --end, " +
-            "repeat the action, and give the file again";
+            " a corporate action that the venue lacks: " + first +
+            ", repeat the action, and give the file again with --end";
     }
 
     private void print(final GavelClient client, final int booked, final List<Long> left, final PaymentPage unpaid)
@@ -178,7 +180,7 @@ final class ReconcileCommand extends OperatorCommand
             booked + (booked == 1 ? " payment" : " payments") + " of the list");
         if (!left.isEmpty())
         {
-            text.add(describe(left));
+            text.add(describe(left, ends));
         }
         if (!unpaid.payments().isEmpty())
         {

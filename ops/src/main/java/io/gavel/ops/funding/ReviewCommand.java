@@ -67,6 +67,10 @@ final class ReviewCommand extends VenueCommand
                 .map(each -> FundingChanges.endStaffsWait(each.asset().symbol(), each.unreconciledEpoch())).toList();
             if (ends && !endings.isEmpty())
             {
+                for (final FundedAsset each : assets.stream().filter(FundedAsset::awaitsStaff).toList())
+                {
+                    FundingChanges.requirePlaced(client, each.asset().symbol());
+                }
                 end(client, endings, describe(client, assets, table, Output.object()).toString());
             }
             print(client,

@@ -141,12 +141,16 @@ class ReconcileCommandTest extends FundingFixture
             final String own = reconcile("AAPL", "CREDITED,2,10,in-2,,,,,1", "CREDITED,2,7,in-3,,,,,2") + " --own";
             says(own, "1 payment of the list\nline 3 follows a corporate action");
             refused(own + " --end", "the wait was not ended");
+            refused("corporate-action split AAPL 2:1 --why early", "corporate actions for the custodian alone");
             runBank(cluster);
             final String unversioned =
                 run("funding deposit 2 5 AAPL --reference in-5 --json" + BANK).json().path("paymentId").asText();
             says("funding review", "the venue may lack payments of bank");
+            says(own.replace("--own", "--custodian bank --end"), "this part has ended for now");
             done("corporate-action split AAPL 2:1 --why again");
             runBank(cluster);
+            refused("funding review --end --why restore", "the wait was not ended");
+            says("funding review USD", "staff; bank will pay them");
             refused("funding review AAPL --end --why restore", "may be on the wrong side of a corporate action");
             refused(own + " --end", "may be on the wrong side of a corporate action");
             says("funding review", unversioned);
