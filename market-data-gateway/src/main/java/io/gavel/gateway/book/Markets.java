@@ -552,6 +552,12 @@ public final class Markets
         return byId.get(instrumentId);
     }
 
+    /** The ids of all markets, ascending. They skip after a restore. */
+    public List<Integer> ids()
+    {
+        return byId.keySet().stream().sorted().toList();
+    }
+
     /** The markets that are not delisted: by symbol, a copy. */
     public Collection<Market> all()
     {

@@ -112,7 +112,7 @@ final class EventTranslator
     {
         final Markets markets = new Markets(new Unheard());
         markets.read(snapshot);
-        for (int id = 1; null != markets.market(id); id++)
+        for (final int id : markets.ids())
         {
             if (!markets.market(id).isElsewhere())
             {
