@@ -230,8 +230,14 @@ public final class ShardDesk
             .collect(Collectors.toMap(AssetTotal::assetId, (each) -> each, AssetTotal::plus, TreeMap::new)).values()));
     }
 
-    /** The debts on a shard; before behaviour 13, only those of restores. It reads all its totals of funds. */
+    /** The debts that restores have left on a shard. It reads every total of funds that the shard has. */
     public CompletableFuture<List<Debt>> debts(final int shardId)
+    {
+        return debts(shardId, false);
+    }
+
+    /** The same, and from behaviour 13 on those of payments too. */
+    public CompletableFuture<List<Debt>> allDebts(final int shardId)
     {
         return status(shardId).thenCompose((status) -> debts(shardId, !status.debtVersions().isEmpty()));
     }

@@ -363,7 +363,7 @@ public final class ShardSimulation
         scene.pass(3 * VirtualTime.SECOND);
         for (int id = 0; id < SHARDS; id++)
         {
-            for (final ShardDesk.Debt debt : scene.await(load.admin().shards().debts(id), "the debts"))
+            for (final ShardDesk.Debt debt : scene.await(load.admin().shards().allDebts(id), "the debts"))
             {
                 scene.shards.forEach((shard) -> checkDebt(debt, shard));
             }
@@ -388,14 +388,15 @@ public final class ShardSimulation
         scene.await(load.operator.api().assets(), "the assets");
         for (int id = 0; id < SHARDS; id++)
         {
-            for (final ShardDesk.Debt debt : scene.await(load.admin().shards().debts(id), "the debts"))
+            for (final ShardDesk.Debt debt : scene.await(load.admin().shards().allDebts(id), "the debts"))
             {
                 final AdminReport report = scene.await(load.operator.api().shard(id).operator().ledger().writeOffDebt(
                     debt.accountId(), load.operator.api().knownAsset(debt.assetId()).symbol()), "a write-off");
                 // An account has a debt for each shard that it had sent to, and the first write-off ends them all.
                 require(!report.isRejected() || RejectReason.ALREADY_SO == report.rejectReason(), report::toString);
             }
-            require(scene.await(load.admin().shards().debts(id), "the debts").isEmpty(), "a debt is not written off");
+            require(scene.await(load.admin().shards().allDebts(id), "the debts").isEmpty(),
+                "a debt is not written off");
         }
     }
 

@@ -62,7 +62,7 @@ class ShardDebtsTest extends TwoShards
         assertEquals(INSUFFICIENT_BALANCE, withdraw(2, "BBB"));
         assertEquals(INSUFFICIENT_BALANCE, await(load.operator.api().transfer(2, 3, "BBB", ONE, 0)).rejectReason());
         assertEquals(NONE, withdraw(3, "BBB"));
-        assertEquals(List.of(new ShardDesk.Debt(0, 1, ShardLoad.USD, 1_000)), await(shards().debts(0)));
+        assertEquals(List.of(new ShardDesk.Debt(0, 1, ShardLoad.USD, 1_000)), await(shards().allDebts(0)));
         load.done(load.admin().ledger().writeOffDebt(1, "USD"));
         assertEquals(NONE, withdraw(2, "BBB"));
     }
