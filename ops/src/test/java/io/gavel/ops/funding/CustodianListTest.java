@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +68,18 @@ class CustodianListTest
         final String message = assertThrows(TextException.class, () -> read(rows.replace('/', '\n'))).getMessage();
 
         assertTrue(message.contains(cause), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Total,,%d", "Total,,%d,,,,,,USD", "Total,4,%d", "Total,,%d,2 rows"})
+    void shouldCheckATotalThatIsNamedInTheStatusColumn(final String total) throws IOException
+    {
+        final String rows = "CREDITED,2,5,a,,,,,USD\nCOMPLETED,2,6,b,7,0,c,to,USD\n" + total;
+
+        assertEquals(2, read(rows.formatted(-1)).size());
+        assertEquals(2, read(rows.formatted(11)).size());
+        final String message = assertThrows(TextException.class, () -> read(rows.formatted(12))).getMessage();
+        assertTrue(message.contains("the total does not fit"), message);
     }
 
     @Test

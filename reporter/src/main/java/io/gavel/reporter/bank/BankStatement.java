@@ -206,6 +206,8 @@ public final class BankStatement
     {
         final Set<Word> words = EnumSet.noneOf(Word.class);
         cells.texts(Column.KIND).forEach(text -> words.add(Word.of(text)));
+        // No payment has such a status, whatever else the row holds.
+        cells.texts(Column.STATUS).stream().map(Word::of).filter(Word.TOTAL::equals).forEach(words::add);
         if (!Collections.disjoint(words, KINDS) || !cells.texts(Column.PAYMENT_ID, Column.ACCOUNT).isEmpty())
         {
             return words;

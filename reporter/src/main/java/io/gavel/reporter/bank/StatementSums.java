@@ -32,14 +32,15 @@ public final class StatementSums
     private BigDecimal charges;
     private BigDecimal closing;
 
-    private record Turnover(BigDecimal debits, BigDecimal credits, BigDecimal charges)
+    /** @param written the sum of the column of amounts, which may have no signs. */
+    private record Turnover(BigDecimal debits, BigDecimal credits, BigDecimal charges, BigDecimal written)
     {
-        static final Turnover NONE = new Turnover(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);
+        static final Turnover NONE = new Turnover(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);
 
-        Turnover plus(final BigDecimal amount, final BigDecimal charge)
+        Turnover plus(final BigDecimal amount, final BigDecimal charge, final BigDecimal cell)
         {
             return new Turnover(debits.subtract(amount.min(BigDecimal.ZERO)), credits.add(amount.max(BigDecimal.ZERO)),
-                charges.add(charge));
+                charges.add(charge), written.add(cell));
         }
 
         BigDecimal net()
@@ -113,8 +114,8 @@ public final class StatementSums
         }
         addCharge(charge.negate());
         final BigDecimal above = whole.net();
-        whole = whole.plus(amount, charge);
-        section = (isSectionOver ? Turnover.NONE : section).plus(amount, charge);
+        whole = whole.plus(amount, charge, cells.amountOrZero(Column.AMOUNT));
+        section = (isSectionOver ? Turnover.NONE : section).plus(amount, charge, cells.amountOrZero(Column.AMOUNT));
         isSectionOver = false;
         first = null == first ? cells : first;
         last = cells;
@@ -207,7 +208,8 @@ public final class StatementSums
         {
             case TOTAL_DEBITS -> hasSize(amount, rows.debits);
             case TOTAL_CREDITS -> hasSize(amount, rows.credits);
-            default -> null == amount || 0 == signed(cells).compareTo(rows.credits.subtract(rows.debits));
+            default -> null == amount || 0 == signed(cells).compareTo(rows.written) ||
+                0 == signed(cells).compareTo(rows.credits.subtract(rows.debits));
         };
         return fitsAmount && hasSize(cells.amount(Column.DEBIT), rows.debits) &&
             hasSize(cells.amount(Column.CREDIT), rows.credits) && hasSize(cells.amount(Column.CHARGE), rows.charges) &&
