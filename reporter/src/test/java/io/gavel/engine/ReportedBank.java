@@ -74,6 +74,14 @@ public final class ReportedBank
         return venue.venue().custody().payments().deposits(assetId, reference).get(0).paymentId();
     }
 
+    /** Credits a deposit that was made at an earlier version of the asset's symbol. */
+    public void depositLate(
+        final String reference, final int accountId, final int assetId, final long minor, final int version)
+    {
+        must(custodianId, message(new ReportDepositEncoder()).reference(reference).accountId(accountId).assetId(assetId)
+            .amountMinor(minor).status(PaymentStatus.CREDITED).assetVersion(version).why(WHY));
+    }
+
     public void place(final long paymentId, final int assetId, final long beforeActionId)
     {
         must(0, message(new PlacePaymentEncoder()).paymentId(paymentId).assetId(assetId).beforeActionId(beforeActionId)

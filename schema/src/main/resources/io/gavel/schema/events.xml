@@ -393,8 +393,10 @@
         <field name="fromBalanceMinor" id="6" type="int64" description="after"/>
         <field name="toBalanceMinor" id="7" type="int64" description="after"/>
         <field name="assetId" id="8" type="int32"/>
-        <field name="dividendId" id="9" type="int64" sinceVersion="14" description="the dividend that this pays for a payment from before it; negated where it takes that back; else 0"/>
-        <field name="dividendAssetId" id="10" type="int32" sinceVersion="14" description="whose dividend it is; else 0"/>
+        <field name="actionId" id="9" type="int64" sinceVersion="14" description="the dividend or split whose cash this pays for a payment from before it; negated where it takes that back; else 0"/>
+        <field name="actionAssetId" id="10" type="int32" sinceVersion="14" description="whose action it is; else 0"/>
+        <field name="oldShares" id="11" type="int32" sinceVersion="14" description="of that split; else 0"/>
+        <field name="fractionParts" id="12" type="int64" sinceVersion="14" description="the fraction that the cash is for, of which oldShares make a minor unit; below 0 where it is taken back"/>
     </sbe:message>
 
     <sbe:message name="TradeReversed" id="65" description="Private: what a bust or correction moved; above 0 from the seller to the buyer">
@@ -664,6 +666,7 @@
         <field name="tag" id="18" type="AddressTag"/>
         <field name="previousStatus" id="19" type="PaymentStatus" description="the null value where it is new"/>
         <field name="assetCustodianId" id="20" type="int32" description="whom the asset&apos;s funding terms name; -1 for none"/>
+        <field name="madeAfterSeq" id="21" type="int64" sinceVersion="14" description="where it is new but was made under an earlier symbol of its asset, an event of that time; else 0"/>
     </sbe:message>
 
     <sbe:message name="ReconciliationEnded" id="98" sinceVersion="11" description="Private: after a restore, an asset&apos;s withdrawals go on">

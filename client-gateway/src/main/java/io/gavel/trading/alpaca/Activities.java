@@ -165,16 +165,16 @@ final class Activities
     private Stream<Activity> ofMovement(final Movement movement)
     {
         final boolean isCash = currency.equals(movement.asset().symbol());
-        final boolean isSplit = CorporateActionType.SPLIT == movement.corporateAction();
+        final boolean isSplit = CorporateActionType.SPLIT == movement.entitlement();
         final String ofAction = !isSplit ? "DIV" : isCash ? "CIL" : "SPLIT";
-        final String type = null != movement.corporateAction() ? ofAction : !isCash ? "JNLS" : switch (movement.kind())
+        final String type = null != movement.entitlement() ? ofAction : !isCash ? "JNLS" : switch (movement.kind())
         {
             case DEPOSIT -> "CSD";
             case WITHDRAWAL -> "CSW";
             case TRANSFER -> "JNLC";
         };
         final ObjectNode json = object()
-            .put("description", name(null != movement.corporateAction() ? movement.corporateAction() : movement.kind()))
+            .put("description", name(null != movement.entitlement() ? movement.entitlement() : movement.kind()))
             .put("currency", currency)
             .put("net_amount", isCash ? decimal(movement.amount()) : "0");
         if (!isCash)

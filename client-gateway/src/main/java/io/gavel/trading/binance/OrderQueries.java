@@ -212,7 +212,7 @@ final class OrderQueries
                     throw Refusal.error(-1127, "The history is too long: give a later startTime.");
                 }
                 final Movement each = all.next();
-                if (CorporateActionType.CASH_DIVIDEND == each.corporateAction() && each.amount().signum() > 0 &&
+                if (CorporateActionType.CASH_DIVIDEND == each.entitlement() && each.amount().signum() > 0 &&
                     (null == asset || asset.equals(each.asset().symbol())))
                 {
                     found.add(TradingAnswers.dividend(each));

@@ -172,6 +172,18 @@ final class Notices
                     default -> "A corporate action ";
                 } + movements.stream().map(Notices::change).collect(Collectors.joining(" and ")), data));
         }
+        if (null != first.carried())
+        {
+            final String action = switch (first.carried())
+            {
+                case SHARES -> "a corporate action";
+                case DIVIDEND -> "a dividend";
+                case CASH_IN_LIEU -> "a split's fraction";
+            };
+            return Optional.of(of(first, first.timeNs(), Topic.FUNDS, "funds.corrected",
+                "A payment was corrected for " + action + ", which " +
+                movements.stream().map(Notices::change).collect(Collectors.joining(" and ")), data));
+        }
         if (first.changesDebt())
         {
             final String amount = number(first.amount().abs()) + " " + first.asset().symbol();

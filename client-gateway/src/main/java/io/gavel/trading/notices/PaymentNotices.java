@@ -92,7 +92,12 @@ final class PaymentNotices
         usual.forEach(each -> byEvent.put(each.eventId(), each));
         for (final Update update : updates)
         {
-            if (update instanceof Movement movement && isCaused(movement))
+            if (update instanceof Movement movement && null != movement.carried())
+            {
+                // It keeps its own words, and what follows it may still have come of the payment.
+                lastSeq += movement.eventSeq() == lastSeq + 1 ? 1 : 0;
+            }
+            else if (update instanceof Movement movement && isCaused(movement))
             {
                 byEvent.put(movement.eventId(), of(movement));
                 lastSeq = movement.eventSeq();

@@ -536,16 +536,22 @@ final class RecordsWriter implements ProjectionWriter
 
     private void onAdjusted(final BalanceAdjustedDecoder event)
     {
+        final Movement.Carried carried = event.placedPaymentId() > 0 ? Movement.Carried.SHARES : null;
         move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
-            event.deltaMinor(), event.balanceMinor(), 0, epoch));
+            event.deltaMinor(), event.balanceMinor(), 0, epoch).as(carried, 0));
     }
 
     private void onTransferred(final TransferredDecoder event)
     {
+        final Movement.Carried carried = event.actionAssetId() <= 0 ? null :
+            event.oldShares() > 0 ? Movement.Carried.CASH_IN_LIEU : Movement.Carried.DIVIDEND;
+        final boolean isToHolder = event.actionId() > 0;
         move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.fromAccountId(), event.assetId(),
-            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch));
+            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch)
+            .as(carried, isToHolder ? 0 : event.actionAssetId()));
         move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.toAccountId(), event.assetId(),
-            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch));
+            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch)
+            .as(carried, isToHolder ? event.actionAssetId() : 0));
     }
 
     // One row for the trader, and one for the asset's custodian.

@@ -58,7 +58,13 @@ public final class CorporateAction
         /** The cash for a balance, rounded down to minor units: its dividend, or what its fraction is worth. */
         public BigDecimal cashMinor(final long balanceMinor, final Assets assets)
         {
-            return worthMinor(isSplit() ? balanceMinor % oldShares * newShares % oldShares : balanceMinor, assets);
+            return worthMinor(isSplit() ? fractionParts(balanceMinor) : balanceMinor, assets);
+        }
+
+        /** What a split leaves over of a balance, in parts of which oldShares make a minor unit. */
+        public long fractionParts(final long balanceMinor)
+        {
+            return balanceMinor % oldShares * newShares % oldShares;
         }
 
         /** What so many parts are worth, of which oldShares make a minor unit of the asset. Rounded down. */

@@ -1,5 +1,6 @@
 package io.gavel.engine.funding;
 
+import io.gavel.engine.Lists;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
@@ -13,6 +14,7 @@ import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.FundsMoves;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.BalanceAdjustedEncoder;
+import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.PaymentChangedEncoder;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
@@ -88,9 +90,21 @@ public final class Bookings
         final Payment after = new Payment(before.paymentId(), before.createdNs(), before.instruction(), status,
             venue.lineage().events().id(venue.eventSeq()), venue.timeNs(), custodianId, reference, before.place());
         after.encode(event.buffer(), event.offset() + PaymentChangedEncoder.paymentIdEncodingOffset());
+        if (PaymentStatus.NULL_VAL == before.status() && isFromBeforeRename(after))
+        {
+            event.madeAfterSeq(after.place().afterSeq());
+        }
         custody.payments().put(after);
 
         return after;
+    }
+
+    private boolean isFromBeforeRename(final Payment payment)
+    {
+        final long afterSeq = payment.place().afterSeq();
+
+        return afterSeq > 0 && !Lists.all(venue.assets().actionLog().after(payment.instruction().assetId(), afterSeq),
+            (each) -> CorporateActionType.SYMBOL_CHANGE == each.actionType()).isEmpty();
     }
 
     /** Pays an amount in or out, and emits BalanceAdjusted. */

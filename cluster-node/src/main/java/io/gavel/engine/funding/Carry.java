@@ -11,7 +11,6 @@ import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
-import io.gavel.schema.TransferredEncoder;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -44,8 +43,11 @@ final class Carry
         }
     }
 
-    /** @param minor what the holder gets; below zero for what he gives back. */
-    private record Move(Route route, BigDecimal minor)
+    /**
+     * @param minor         what the holder gets; below zero for what he gives back.
+     * @param fractionParts what a split's cash is for, with the same sign.
+     */
+    private record Move(Route route, BigDecimal minor, long fractionParts)
     {
         int fromId()
         {
@@ -81,13 +83,14 @@ final class Carry
                 if (terms.paysCash() && terms.payerAccountId() != part.route.holderId)
                 {
                     merge(new Route(part.route.holderId, terms.cashAssetId(), action.actionId(), terms),
-                        terms.cashMinor(minor, venue.assets()).multiply(direction));
+                        terms.cashMinor(minor, venue.assets()).multiply(direction),
+                        terms.fractionParts(minor) * part.minor.signum());
                 }
                 minor = terms.quantity(minor, RoundingMode.DOWN);
             }
             if (hasMoved(status))
             {
-                merge(part.route, BigDecimal.valueOf(minor).multiply(direction).subtract(part.minor));
+                merge(part.route, BigDecimal.valueOf(minor).multiply(direction).subtract(part.minor), 0);
             }
         }
 
@@ -99,7 +102,7 @@ final class Carry
     {
         if (hasMoved(payment.status()))
         {
-            parts(payment.instruction(), -1).forEach((part) -> merge(part.route, part.minor));
+            parts(payment.instruction(), -1).forEach((part) -> merge(part.route, part.minor, 0));
         }
     }
 
@@ -118,16 +121,17 @@ final class Carry
 
     private static Move shares(final int holderId, final int assetId, final long minor)
     {
-        return new Move(new Route(holderId, assetId, 0, null), BigDecimal.valueOf(minor));
+        return new Move(new Route(holderId, assetId, 0, null), BigDecimal.valueOf(minor), 0);
     }
 
-    private void merge(final Route route, final BigDecimal minor)
+    private void merge(final Route route, final BigDecimal minor, final long fractionParts)
     {
-        final Move known = Lists.first(moves, (each) -> each.route.equals(route), new Move(route, BigDecimal.ZERO));
+        final Move known =
+            Lists.first(moves, (each) -> each.route.equals(route), new Move(route, BigDecimal.ZERO, 0));
         moves.remove(known);
         if (0 != known.minor.add(minor).signum())
         {
-            moves.add(new Move(route, known.minor.add(minor)));
+            moves.add(new Move(route, known.minor.add(minor), known.fractionParts + fractionParts));
         }
     }
 
@@ -212,11 +216,9 @@ final class Carry
         else
         {
             final int toId = minor > 0 ? route.holderId : route.payerId();
-            final TransferredEncoder event = bookings.move(move.fromId(), toId, route.assetId, Math.abs(minor));
-            if (!route.terms.isSplit())
-            {
-                event.dividendId(Long.signum(minor) * route.actionId).dividendAssetId(route.terms.assetId());
-            }
+            bookings.move(move.fromId(), toId, route.assetId, Math.abs(minor))
+                .actionId(Long.signum(minor) * route.actionId).actionAssetId(route.terms.assetId())
+                .oldShares(route.terms.isSplit() ? route.terms.oldShares() : 0).fractionParts(move.fractionParts);
         }
         if (hasDebt)
         {

@@ -242,13 +242,16 @@ final class Bookkeeper
             Party.of(isIn ? Entry.OUTSIDE : event.accountId(), 0));
     }
 
-    private void onLateDividend(final TransferredDecoder event)
+    private void onLateCash(final TransferredDecoder event)
     {
-        final boolean isPaid = event.dividendId() > 0;
+        final boolean isPaid = event.actionId() > 0;
+        final boolean isSplit = event.oldShares() > 0;
+        final long id = Math.abs(event.actionId());
         final Party to = Party.of(event.toAccountId(), 0);
         final Party from = Party.of(event.fromAccountId(), 0);
-        book.add(Kind.DIVIDEND, new Terms(Math.abs(event.dividendId()), 0, 0, 1, 1),
-            new Amount(event.dividendAssetId(), 0),
+        book.add(isSplit ? Kind.CASH_IN_LIEU : Kind.DIVIDEND,
+            isSplit ? new Terms(id, 0, event.fractionParts(), 0, event.oldShares()) : new Terms(id, 0, 0, 1, 1),
+            new Amount(event.actionAssetId(), 0),
             new Amount(event.assetId(), isPaid ? -event.amountMinor() : event.amountMinor()),
             isPaid ? to : from, isPaid ? from : to);
     }
@@ -256,9 +259,9 @@ final class Bookkeeper
     // Behind a payment it is the withdrawal's fee, unless it comes from another account to pay a debt.
     private void onTransferred(final TransferredDecoder event)
     {
-        if (event.dividendAssetId() > 0)
+        if (event.actionAssetId() > 0)
         {
-            onLateDividend(event);
+            onLateCash(event);
         }
         else if (!isHalf(PaymentChangedDecoder.TEMPLATE_ID) ||
             payment(new UnsafeBuffer(half)).accountId() != event.fromAccountId())

@@ -73,6 +73,7 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
      * What a trade or a corporate action says beyond its amounts; 0 where it does not apply.
      *
      * @param matchId the trade's id, the action's, the payment's, or for funds the other shard's.
+     * @param priceTicks for a {@link Entry#isLateFraction late fraction} its size, in 1/oldShares of a minor unit.
      */
     public record Terms(long matchId, int instrumentId, long priceTicks, int newShares, int oldShares)
     {
@@ -148,6 +149,12 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
     public boolean splitsDebt()
     {
         return (Kind.DEBT_SPLIT == kind || Kind.DEBT == kind || Kind.DEBT_PAID == kind) && 0 != terms.newShares;
+    }
+
+    /** Whether it is the cash for the fraction of a payment that was carried across a split. No SPLIT follows it. */
+    public boolean isLateFraction()
+    {
+        return Kind.CASH_IN_LIEU == kind && 0 == terms.newShares;
     }
 
     /** Whether it counts still: a restore has neither made it nor taken it back. */

@@ -7,12 +7,21 @@ import io.gavel.schema.PaymentStatus;
  *
  * @param dayId         of its newest change.
  * @param earlierStatus before the days; null where it is newer.
+ * @param firstEventSeq when it began, which for a late report may be before its first change.
  * @param custodianId   who has reported the deposit or taken the withdrawal; -1 before that.
+ * @param firstAssetId  what it was reported in, before staff placed it in another asset.
  */
 public record PaymentHistory(
     PaymentState state, int dayId, PaymentStatus earlierStatus, long firstEventSeq, int custodianId,
-    Instruction instruction)
+    Instruction instruction, int firstAssetId)
 {
+    /** One that has stayed in its asset. */
+    public PaymentHistory(final PaymentState state, final int dayId, final PaymentStatus earlierStatus,
+        final long firstEventSeq, final int custodianId, final Instruction instruction)
+    {
+        this(state, dayId, earlierStatus, firstEventSeq, custodianId, instruction, state.assetId());
+    }
+
     /** What the custodian is told of a withdrawal. A deposit's is empty. */
     public record Instruction(long feeMinor, String clientId, String address, String tag)
     {

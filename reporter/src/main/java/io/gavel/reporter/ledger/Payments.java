@@ -74,9 +74,11 @@ final class Payments
         final PaymentChangedDecoder first = decode(row.getBytes(5));
         // A ledger that began with a snapshot has only the status from before its first change.
         final PaymentStatus before = null == earlier ? first.previousStatus() : decode(earlier).status();
+        final long beganSeq = first.madeAfterSeq() > 0 ? first.madeAfterSeq() : first.eventSeq();
         return new Change(row.getLong(1), new PaymentHistory(PaymentState.of(event), row.getInt(2),
-            PaymentStatus.NULL_VAL == before ? null : before, first.eventSeq(), event.custodianId(),
-            new PaymentHistory.Instruction(event.feeMinor(), event.clientId(), event.address(), event.tag())));
+            PaymentStatus.NULL_VAL == before ? null : before, beganSeq, event.custodianId(),
+            new PaymentHistory.Instruction(event.feeMinor(), event.clientId(), event.address(), event.tag()),
+            first.assetId()));
     }
 
     private static PaymentChangedDecoder decode(final byte[] body)

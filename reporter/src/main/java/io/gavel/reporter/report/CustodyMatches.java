@@ -97,7 +97,9 @@ final class CustodyMatches
     /** Whether a file may call a payment's asset by a symbol. */
     boolean isIn(final Match match, final String symbol)
     {
-        return hasMeant(symbol, match.asset.assetId(), match.history.firstEventSeq());
+        final long beganSeq = match.history.firstEventSeq();
+        final boolean wasReportedSo = hasMeant(symbol, match.history.firstAssetId(), beganSeq);
+        return hasMeant(symbol, match.asset.assetId(), wasReportedSo ? 0 : beganSeq);
     }
 
     boolean hasMeant(final String symbol, final int assetId, final long sinceEventSeq)

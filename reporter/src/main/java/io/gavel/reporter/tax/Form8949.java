@@ -152,7 +152,7 @@ public final class Form8949 implements Report
         {
             return "provisional through " + sale.sold.plusDays(WashSales.WINDOW_DAYS);
         }
-        return Entry.Kind.SPLIT == sale.entry.kind() ? "fraction of a split" : null;
+        return Entry.Kind.SPLIT == sale.entry.kind() || sale.entry.isLateFraction() ? "fraction of a split" : null;
     }
 
     private Object orUnknown(final BigDecimal minor)

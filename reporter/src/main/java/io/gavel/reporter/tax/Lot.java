@@ -20,6 +20,8 @@ final class Lot
     final LocalDate arrived;
     /** That bought it; 0 where none did. */
     final long orderId;
+    /** That brought it; 0 where none did. */
+    long paymentId;
     /** Rises with each lot that an account gets. */
     long number;
     /** The pieces that were cut off a lot come before its rest. */
@@ -73,6 +75,7 @@ final class Lot
     {
         final Lot part = new Lot(arrived, orderId, partMinor, partBasisMinor);
         part.number = number;
+        part.paymentId = paymentId;
         part.piece = 0;
         part.acquired = acquired;
         return part;

@@ -5,6 +5,7 @@ import io.gavel.reporter.ledger.Entry;
 import io.gavel.reporter.report.ReportException;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -159,7 +160,20 @@ final class Lots
 
     private void onCashInLieu()
     {
-        cashInLieuMinor = accountIds.contains(entry.to().accountId()) ? -entry.quote().minor() : 0;
+        final Balance balance = new Balance(entry.to().accountId(), entry.base().assetId());
+        if (!entry.isLateFraction())
+        {
+            cashInLieuMinor = accountIds.contains(balance.accountId()) ? -entry.quote().minor() : 0;
+        }
+        else if (isFollowed(balance))
+        {
+            // The shares move by an entry of their own. Cash that is taken back makes a sale below zero.
+            final Sale sale = new Sale(balance, entry, date, new Lot(date, 0, 0, null));
+            sale.quantityMinor = BigDecimal.valueOf(entry.terms().priceTicks())
+                .divide(BigDecimal.valueOf(entry.terms().oldShares()), MathContext.DECIMAL64);
+            sale.proceedsMinor = money(entry.quote(), -entry.quote().minor());
+            change.sales.add(sale);
+        }
         post(entry.postings());
     }
 
@@ -235,20 +249,36 @@ final class Lots
         else
         {
             onMove();
+            change.added.forEach(each -> each.getValue().paymentId = entry.paymentId());
         }
     }
 
-    // It may be what a deposit has lost by being placed among the splits.
+    // It may be what a deposit has lost by being placed among the splits. That has no custodian's reference.
     private void onWithdrawal()
     {
+        final Balance balance = new Balance(entry.from().accountId(), entry.base().assetId());
         if (books.isReversed(entry))
         {
             onDepositReversed();
+        }
+        else if (0 != entry.paymentId() && entry.from().clOrdId().isEmpty() && isFollowed(balance))
+        {
+            takeOwnLotsFirst(balance);
         }
         else
         {
             post(entry.postings());
         }
+    }
+
+    // A journal can take only the oldest lots. So it is told that all go, and that the rest come back.
+    private void takeOwnLotsFirst(final Balance balance)
+    {
+        final Position position = position(balance);
+        final long heldMinor = position.lots.stream().mapToLong(lot -> lot.quantityMinor).sum();
+        take(balance, entry.base().minor() - position.takeOfPayment(entry.paymentId(), entry.base().minor()));
+        change.taken.put(balance, heldMinor);
+        position.lots.forEach(lot -> change.added.add(Map.entry(balance, lot)));
     }
 
     // It takes back the deposit itself, and lots only for what of it was spent.

@@ -57,6 +57,21 @@ final class Position
         shortMinor -= quantityMinor;
     }
 
+    /** Takes up to so much out of the lots that a payment has brought. Gives how much that was. */
+    long takeOfPayment(final long paymentId, final long quantityMinor)
+    {
+        long restMinor = quantityMinor;
+        for (final Lot lot : lots.stream().filter(each -> each.paymentId == paymentId).toList())
+        {
+            restMinor -= lot.cut(Math.min(restMinor, lot.quantityMinor)).quantityMinor;
+            if (0 == lot.quantityMinor)
+            {
+                lots.remove(lot);
+            }
+        }
+        return quantityMinor - restMinor;
+    }
+
     /** Takes the oldest lots out. Those that it gives have less where there was less. */
     List<Lot> take(final long quantityMinor)
     {

@@ -2,9 +2,11 @@ package io.gavel.trading.notices;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
+import io.gavel.client.LedgerDesk;
 import io.gavel.client.NewOrder;
 import io.gavel.client.Withdrawal;
 import io.gavel.notifier.NotifierApi;
@@ -14,6 +16,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.DialectClient;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.SigningClient;
 import io.gavel.trading.SigningClient.Answer;
@@ -27,8 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -44,6 +45,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 import static io.gavel.trading.TradedVenue.done;
 import static org.awaitility.Awaitility.await;
@@ -175,13 +178,7 @@ class FundingNoticesTest
     @Test
     void shouldTellATraderOfEachPaymentAndDestinationOnce() throws Exception
     {
-        launch(ParticipantSet.ALL);
-        setWebhook(tradersKey);
-        ok(tradersKey, "PUT", "/v1/notifier/email", "{\"address\":\"alice@example.com\"}");
-        final String link = nextLetter().get("text").asText().lines().filter(line -> line.contains("/confirm"))
-            .findAny().orElseThrow();
-        gateways.get(0).notifier().orElseThrow().api()
-            .answer(null, "POST", "/v1/notifier/confirm", link.substring(link.indexOf('?') + 1), new byte[0]).join();
+        launchWithMailAndWebhook();
         ok(tradersKey, "PUT", "/v1/notifier/choices", "{\"FUNDS\":[\"EMAIL\",\"WEBHOOK\"],\"API_KEY\":[\"EMAIL\"]}");
         final String account = "your account " + trader.accountId();
         final String asked =
@@ -228,6 +225,52 @@ class FundingNoticesTest
             "funds.reversed: A deposit was reversed, which took 25 USD from " + account + ".");
         done(venue.operator().ledger().payDebt(trader.accountId(), "USD", venue.trader().accountId()));
         expect("debt.paid: You have paid 19 USD of your debt from " + account + ".");
+    }
+
+    @Test
+    void shouldTellWhatALatePaymentGetsOfCorporateActions() throws Exception
+    {
+        final CorporateActionDesk actions = venue.operator().corporateActions();
+        final var cash = new CorporateActionDesk.Payment(venue.trader().accountId(), BigDecimal.TEN, "USD");
+        done(venue.operator().addAsset("FB", 0));
+        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        custodian("vault", "FB");
+        done(actions.split("FB", 1, 10, cash, LedgerDesk.NO_KEY));
+        done(actions.payDividend("FB", cash, LedgerDesk.NO_KEY));
+        launchWithMailAndWebhook();
+        ok(tradersKey, "PUT", "/v1/notifier/choices", "{\"FUNDS\":[\"EMAIL\"]}");
+        final String account = " your account " + trader.accountId() + ".";
+        final String corrected = "funds.corrected: A payment was corrected for a ";
+
+        final long late = done(staff.atAssetVersion(1)
+            .reportDeposit("in-1", trader.accountId(), "FB", new BigDecimal(105), PaymentStatus.CREDITED));
+        expect(corrected + "corporate action, which took 95 FB from" + account,
+            corrected + "dividend, which added 100 USD to" + account,
+            corrected + "split's fraction, which added 5 USD to" + account,
+            "funds.deposited: A deposit added 105 FB to" + account);
+        final DialectClient client = new DialectClient(gateways.get(0).url(), trader);
+        assertEquals(List.of("FB dividend"),
+            client.binance("GET", "/sapi/v1/asset/assetDividend", "").body().findValuesAsText("enInfo"));
+        assertEquals(List.of("DIV", "CIL"), client.alpaca("GET", "account/activities?activity_types=DIV,CIL", "")
+            .body().findValuesAsText("activity_type"));
+        // A broker would book the action again for a row that names one.
+        assertEquals(List.of(), ok(tradersKey, "GET", "/v1/transfers", "").findValuesAsText("corporateAction"));
+
+        done(staff.place(late, "FB", 0));
+        expect(corrected + "corporate action, which added 95 FB to" + account,
+            corrected + "dividend, which took 100 USD from" + account,
+            corrected + "split's fraction, which took 5 USD from" + account);
+    }
+
+    private void launchWithMailAndWebhook() throws Exception
+    {
+        launch(ParticipantSet.ALL);
+        setWebhook(tradersKey);
+        ok(tradersKey, "PUT", "/v1/notifier/email", "{\"address\":\"alice@example.com\"}");
+        final String link = nextLetter().get("text").asText().lines().filter(line -> line.contains("/confirm"))
+            .findAny().orElseThrow();
+        gateways.get(0).notifier().orElseThrow().api()
+            .answer(null, "POST", "/v1/notifier/confirm", link.substring(link.indexOf('?') + 1), new byte[0]).join();
     }
 
     private static NewKey key(final int participantId, final KeyRights rights)
