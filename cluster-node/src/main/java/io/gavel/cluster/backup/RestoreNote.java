@@ -5,7 +5,6 @@ import io.gavel.engine.Lineage;
 import io.gavel.format.VersionFile;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -24,17 +23,25 @@ public final class RestoreNote
         return Math.max(file(copy).check(), DataDirectory.restoreNumberFile(copy).check());
     }
 
-    /** Raises the noted number. A copy that is read-only must still be restorable, so it is left as it is. */
-    public static void raise(final Path copy, final int number) throws IOException
+    /** Raises the noted number. A copy on a full or read-only disk must still be restorable, so that only warns. */
+    public static void raise(final Path copy, final int number)
     {
-        if (Files.isWritable(copy))
+        try
         {
             file(copy).raiseTo(number);
         }
+        catch (final IOException e)
+        {
+            System.getLogger(RestoreNote.class.getName())
+                .log(System.Logger.Level.WARNING, "can't note the restore in " + copy + ": " + e);
+        }
     }
 
+    // A backup has one note, also for the copies that it has set aside.
     private static VersionFile file(final Path copy)
     {
-        return new VersionFile("number of the last restore", copy.resolve("last-restore"), Lineage.RESTORES_MAX);
+        final Path parent = copy.toAbsolutePath().normalize().resolveSibling("");
+        final Path dir = parent.endsWith(SetAsideCopies.FOLDER) ? parent.getParent() : copy;
+        return new VersionFile("number of the last restore", dir.resolve("last-restore"), Lineage.RESTORES_MAX);
     }
 }

@@ -22,6 +22,7 @@ final class SetAsideCopies
 {
     /** With so many, a backup ends instead of setting another one aside. */
     static final int COPIES_MAX = 8;
+    static final String FOLDER = "set-aside";
 
     private static final String UNFINISHED = ".moving";
     private static final List<String> MARKS = List.of("format", "new-venue", "origin-open", "clock");
@@ -35,7 +36,7 @@ final class SetAsideCopies
     SetAsideCopies(final Path dir)
     {
         files = NodeFiles.ofLocked(dir);
-        folder = dir.resolve("set-aside");
+        folder = dir.resolve(FOLDER);
         unfinished = folder.resolve(UNFINISHED);
     }
 

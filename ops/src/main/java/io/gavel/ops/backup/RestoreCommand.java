@@ -116,8 +116,8 @@ public final class RestoreCommand extends GavelCommand
 
     private String unnoted(final Path target) throws IOException
     {
-        return RestoreNote.read(from) >= RestoreNote.read(target) ? "" : "\n" + from + " is read-only, so this " +
-            "restore is not noted there: a second restore from it could give out the same ids";
+        return RestoreNote.read(from) >= RestoreNote.read(target) ? "" : "\n" + from + " can't be written, so " +
+            "this restore is not noted there: a second restore from it could give out the same ids";
     }
 
     /** What shard 1 has left beside a copy or a target, which only a venue with shards has. */
