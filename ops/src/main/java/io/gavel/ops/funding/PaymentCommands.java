@@ -23,7 +23,7 @@ final class PaymentCommands
 {
     static final String ID = "Its id, as 'funding list' shows it.";
 
-    private static final String VERSION = "The asset's when the money moved, as 'funding terms' showed it.";
+    private static final String VERSION = "The asset's version when the money moved: see 'funding terms'.";
 
     private PaymentCommands()
     {
