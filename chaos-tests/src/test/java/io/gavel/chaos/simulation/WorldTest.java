@@ -92,6 +92,13 @@ class WorldTest
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1206", "1220", "1838"})
+    void shouldKeepAFormerCustodiansLostDepositOutOfTheSymbolsNewAsset(final long seed)
+    {
+        assertEquals("", failure(seed, 2, NodeBuild.newestBehaviour(), ingredients(seed)));
+    }
+
     private void assertSeedsHold(final int shardCount, final int seeds)
     {
         final long first = null == TRACED_SEED ? 1 : TRACED_SEED;

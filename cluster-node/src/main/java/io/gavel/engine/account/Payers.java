@@ -218,8 +218,10 @@ public final class Payers
         put(find(asset.terms.custodianId()));
         for (final Payer each : Lists.all(rows, (row) -> STAFF != row.id))
         {
-            final boolean mayHaveMore = isRename && !isDue(each.id, epoch) && (mayBook(each.id) || hasRoomForChange());
-            if (cameBack && mayBook(each.id))
+            // A former custodian counts too, as staff may have booked a late payment for it.
+            final boolean canBeAwaited = mayBook(each.id) || hasRoomForChange();
+            final boolean mayHaveMore = isRename && !isDue(each.id, epoch) && canBeAwaited;
+            if (cameBack && canBeAwaited)
             {
                 put(each.with(ListState.RENAMED));
             }
