@@ -55,13 +55,14 @@ logged_maven()
 }
 
 # The same for tests that are compiled already. It goes on after a module has failed. Maven's status is then 0, so the
-# summary has to find the failure in the log.
+# summary has to find the failure in the log. Incremental compiling is off, as each lane would rewrite Maven's list of
+# sources. A lane that read half of that list would delete the classes that another is about to test.
 test_compiled()
 {
     local log=$1
     shift
     logged_maven "$log" test --fail-never -Dcheckstyle.skip -Denforcer.skip -Dmaven.main.skip -Dmaven.resources.skip \
-        -Dcodecs.skip "$@"
+        -Dcodecs.skip -Dmaven.compiler.useIncrementalCompilation=false "$@"
 }
 
 # Tests one lane's modules, each in one JVM. The poms say which lane a module is in.
