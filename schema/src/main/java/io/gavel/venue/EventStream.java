@@ -16,6 +16,9 @@ public final class EventStream
     /** Alias in the channel by which a node's recording is found. */
     public static final String ALIAS = "events";
 
+    /** Alias in the channel of a replay whose reader prefers batches, about 50 ms apart. Older nodes ignore it. */
+    public static final String UNHURRIED_ALIAS = "unhurried";
+
     /** The last byte of every message of the stream. */
     public static final byte BATCH_END = (byte)0xE7;
 

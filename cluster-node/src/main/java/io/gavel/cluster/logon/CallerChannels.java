@@ -2,6 +2,7 @@ package io.gavel.cluster.logon;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
+import io.gavel.venue.EventStream;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,6 +27,7 @@ final class CallerChannels
     private static final Map<String, Predicate<String>> REPLAY_PARAMETERS = Map.of(
         CommonContext.SESSION_ID_PARAM_NAME, CallerChannels::isInt,
         CommonContext.EOS_PARAM_NAME, "false"::equals,
+        CommonContext.ALIAS_PARAM_NAME, EventStream.UNHURRIED_ALIAS::equals,
         CommonContext.LINGER_PARAM_NAME, "0"::equals);
 
     private CallerChannels()
