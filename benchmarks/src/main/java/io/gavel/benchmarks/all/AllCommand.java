@@ -37,7 +37,7 @@ public final class AllCommand extends Benchmark
     private final List<Build> builds = new ArrayList<>();
     private List<Step> steps;
 
-    @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Benchmarks to run: cluster, " +
+    @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Benchmarks to run: venue, cluster, " +
         "durability, ipc, idle, failover, recovery, gateway-restart, rest, fix, fanout, itch, feeds, alerts, " +
         "reports, broker, maker, engine, or curve for more rates in the plot (default: all but curve).")
     private List<String> only;
@@ -227,7 +227,7 @@ public final class AllCommand extends Benchmark
             (1 == runs ? "Each figure is of one run." :
                 "Each figure is the median of " + runs + " runs, with the least and the most in brackets.") +
             " Each run had a JVM of its own. Where the engine has several flows, the worst counts." +
-            (null == against ? "" : " The builds ran in turns. The ratio is this build's figure to the other's.");
+            (null == against ? "" : " The builds ran in turns. " + FigureTable.RATIO);
     }
 
     private String commands()

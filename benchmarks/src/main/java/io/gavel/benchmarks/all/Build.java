@@ -12,13 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Runs the benchmarks of one build by its own launcher, and keeps what they print. */
@@ -27,7 +27,7 @@ final class Build
     private static final int STEP_MINUTES_MAX = 60;
     private static final Pattern UNKNOWN = Pattern.compile(": (Unmatched argument|Unknown option)");
 
-    private final Map<String, List<JsonNode>> documents = new HashMap<>();
+    private final Map<String, Map<Integer, JsonNode>> documents = new HashMap<>();
     private final Set<String> failed = new HashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final boolean isOwn;
@@ -52,7 +52,13 @@ final class Build
     /** Of the runs that succeeded. */
     List<JsonNode> documents(final String benchmark)
     {
-        return documents.getOrDefault(benchmark, List.of());
+        return List.copyOf(runs(benchmark).values());
+    }
+
+    /** The same by the runs' numbers. */
+    Map<Integer, JsonNode> runs(final String benchmark)
+    {
+        return documents.getOrDefault(benchmark, Map.of());
     }
 
     /** The benchmarks of which a run failed. */
@@ -82,7 +88,7 @@ final class Build
                 {
                     throw new CommandFailure("expected the JSON document of a benchmark in " + file);
                 }
-                documents.computeIfAbsent(step.benchmark(), benchmark -> new ArrayList<>()).add(document);
+                documents.computeIfAbsent(step.benchmark(), benchmark -> new TreeMap<>()).put(run, document);
             }
         }
         catch (final CommandFailure | IOException e)

@@ -2,7 +2,11 @@ package io.gavel.benchmarks.all;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
+
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -20,6 +24,13 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     private static final String PEER = "exchange-core";
     private static final double MIB = 1 << 20;
 
+    static final Topic VENUE = new Topic("The venue with all its services", Stream.of(
+        venueStep("held", "/held"),
+        List.of(new Figure("venue", "held: sustained, and no lag grows", run -> number(run, "/carried"), true),
+            of("venue", "held: cores, with the clients'",
+                run -> each(run.path("processes")).mapToDouble(process -> number(process, "/cores")).sum())),
+        venueStep("flat out", "/flatOut")).flatMap(List::stream).toList());
+
     private static final List<Figure> NODES = List.of(
         at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
         at("cluster", "the same to an echo", "/throughputToEcho"),
@@ -27,6 +38,8 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         of("cluster", "median answer at that rate, ms", run -> answerMs(run.at("/gavel/closed"), "p50")),
         of("cluster", "p99 at that rate, ms", run -> answerMs(run.at("/gavel/closed"), "p99")),
         new Figure("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"), true),
+        of("cluster", "median answer at 215,000 a second, ms", run -> answerMs(open(run, 215_000), "p50")),
+        of("cluster", "p99 at 215,000 a second, ms", run -> answerMs(open(run, 215_000), "p99")),
         of("cluster", "median answer at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p50")),
         of("cluster", "p99 at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p99")),
         of("cluster", "median answer at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p50")),
@@ -58,11 +71,14 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     private static final List<Figure> GATEWAYS = List.of(
         at("rest", "orders a second over REST", "/gateway/ordersPerSecond"),
         at("rest", "the same to an echo", "/ofEcho"),
+        at("rest", "median answer at that rate, ms", "/gateway/latencyMs/p50"),
         at("rest", "p99 of an answer at that rate, ms", "/gateway/latencyMs/p99"),
         at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50"),
         of("fix", "orders a second over FIX",
             run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/ordersPerSecond")),
         at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock"),
+        of("fix", "median answer at that rate, ms",
+            run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/latencyMs/p50")),
         of("fix", "p99 of an answer at that rate, ms",
             run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/latencyMs/p99")),
         of("fix", "median answer to one FIX order alone, ms", run -> number(find(run.path("rows"),
@@ -92,6 +108,7 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     private static final List<Figure> MEMBERS = List.of(
         at("broker", "orders a second through the retail broker, until booked", "/ordersPerSecond"),
         at("broker", "its median answer at that rate, ms", "/latencyMs/p50"),
+        at("broker", "its p99 at that rate, ms", "/latencyMs/p99"),
         of("maker", "the market maker's median from a packet to an order, to a bare loop's",
             run -> Math.max(number(run, "/sleeps/ratio"), number(run, "/spins/ratio"))));
 
@@ -109,7 +126,8 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
             .mapToDouble(flow -> number(flow, "/sides/" + PATH + "/bytesPerCommand")).max().orElse(Double.NaN)));
 
     /** Each is a table. */
-    static final List<Topic> TOPICS = List.of(new Topic("The nodes", NODES), new Topic("Recovery times", RECOVERY),
+    static final List<Topic> TOPICS = List.of(VENUE,
+        new Topic("The nodes", NODES), new Topic("Recovery times", RECOVERY),
         new Topic("The gateways", GATEWAYS), new Topic("The reporter", REPORTS),
         new Topic("Members' programs", MEMBERS), new Topic("The engine", ENGINE));
 
@@ -127,15 +145,37 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         return build.documents(benchmark).stream().mapToDouble(reader).filter(Double::isFinite).sorted().toArray();
     }
 
+    /** Of each pair of runs that have it. A pair ran close in time, so a slow hour of the machine cancels out. */
+    double[] ratios(final Build build, final Build other)
+    {
+        final Map<Integer, JsonNode> others = other.runs(benchmark);
+        return build.runs(benchmark).entrySet().stream().filter(run -> others.containsKey(run.getKey()))
+            .mapToDouble(run -> reader.applyAsDouble(run.getValue()) / reader.applyAsDouble(others.get(run.getKey())))
+            .filter(Double::isFinite).sorted().toArray();
+    }
+
     static Stream<JsonNode> each(final JsonNode array)
     {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    /** Of a step of {@code cluster}. */
+    /** Of a step of {@code cluster} or {@code venue}. */
     static double answerMs(final JsonNode step, final String percentile)
     {
         return number(step, "/latencyUs/" + percentile) / 1e3;
+    }
+
+    private static List<Figure> venueStep(final String step, final String pointer)
+    {
+        final List<Figure> figures = new ArrayList<>();
+        figures.add(at("venue", step + ": commands a second", pointer + "/commandsPerSecond"));
+        for (final String way : List.of("SDK", "REST", "FIX"))
+        {
+            final String clients = pointer + "/" + way.toLowerCase(Locale.ROOT);
+            figures.add(of("venue", step + ": " + way + " p50, ms", run -> answerMs(run.at(clients), "p50")));
+            figures.add(of("venue", step + ": " + way + " p99, ms", run -> answerMs(run.at(clients), "p99")));
+        }
+        return figures;
     }
 
     private static Figure of(final String benchmark, final String what, final ToDoubleFunction<JsonNode> reader)

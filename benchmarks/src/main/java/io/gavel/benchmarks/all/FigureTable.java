@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  */
 record FigureTable(List<Figure.Topic> topics, List<Build> builds, int runs)
 {
+    static final String RATIO = "The ratio is this build's figure to the other's, as the median of the pairs of runs.";
+
     private static final MathContext DIGITS = new MathContext(3);
 
     String markdown()
@@ -96,7 +98,8 @@ record FigureTable(List<Figure.Topic> topics, List<Build> builds, int runs)
 
     private double ratio(final Figure figure)
     {
-        return figure.isYesOrNo() ? Double.NaN : median(figure, 0) / median(figure, 1);
+        final double[] ratios = figure.ratios(builds.get(0), builds.get(1));
+        return figure.isYesOrNo() || 0 == ratios.length ? Double.NaN : Rounds.median(ratios);
     }
 
     private static String row(final List<String> cells)

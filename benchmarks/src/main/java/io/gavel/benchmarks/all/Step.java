@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  */
 record Step(String benchmark, List<String> arguments, List<String> optional)
 {
-    /** With sizes at which one run of all takes about three quarters of an hour on two slow cores. */
+    /** With sizes at which one run of all takes about fifty minutes on two slow cores. */
     static final List<Step> USUAL = List.of(
+        of("venue", "--seconds=120", "--flat-out=20"),
         new Step("cluster", List.of("cluster", "--rates=1000,10000,43000,100000,215000", "--rounds=1"),
             List.of("--batches", "--tls")),
         of("durability", "--rounds=1"), of("ipc"), of("idle", "--rounds=1"),
@@ -30,7 +31,7 @@ record Step(String benchmark, List<String> arguments, List<String> optional)
 
     static final List<Step> ALL = Stream.concat(USUAL.stream(), Stream.of(CURVE)).toList();
 
-    private static Step of(final String... arguments)
+    static Step of(final String... arguments)
     {
         return new Step(arguments[0], List.of(arguments), List.of());
     }

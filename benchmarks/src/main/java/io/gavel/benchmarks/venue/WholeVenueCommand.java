@@ -2,18 +2,22 @@ package io.gavel.benchmarks.venue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.all.VenuePairs;
 import io.gavel.benchmarks.cluster.OrderLoad;
 import io.gavel.benchmarks.load.StepStats;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import java.util.StringJoiner;
 
 /** Measures whether a venue with all its services carries a day's average, and recovers from a peak. */
 @Command(name = "venue", description = "A day's load on the whole venue: three nodes, both gateways and the reporter.")
@@ -21,8 +25,10 @@ public final class WholeVenueCommand extends Benchmark
 {
     private static final int SDK_CONNECTIONS = 10;
     private static final Duration CATCH_UP_BOUND = Duration.ofMinutes(10);
+    // A compared run is ended after an hour, and also has to start and to catch up twice.
+    private static final int COMPARED_SECONDS_MAX = 1_800;
 
-    private final List<String> launcher;
+    private List<String> launcher;
 
     @Option(names = "--rate", defaultValue = "43000", paramLabel = "COUNT",
         description = "Commands a second, of all clients together (default: ${DEFAULT-VALUE}).")
@@ -55,6 +61,14 @@ public final class WholeVenueCommand extends Benchmark
     @Option(names = "--dir", paramLabel = "DIR", description = "Where the venue writes (default: a temporary one).")
     private Path directory;
 
+    @Option(names = "--against", paramLabel = "DIR",
+        description = "A checkout or an unpacked release, which runs in turns with this build.")
+    private Path against;
+
+    @Option(names = "--pairs", defaultValue = "3", paramLabel = "COUNT",
+        description = "Runs of each build, with --against (default: ${DEFAULT-VALUE}).")
+    private int pairs;
+
     /** Starts the venue by the launcher that has started this process. */
     public WholeVenueCommand()
     {
@@ -64,6 +78,13 @@ public final class WholeVenueCommand extends Benchmark
     WholeVenueCommand(final List<String> launcher)
     {
         this.launcher = launcher;
+    }
+
+    // For VenuePairs, which has this build load the venue of a release.
+    @Option(names = "--launcher", hidden = true, paramLabel = "FILE", description = "Starts the venue.")
+    private void launcher(final String file)
+    {
+        launcher = List.of(file);
     }
 
     @Override
@@ -77,11 +98,28 @@ public final class WholeVenueCommand extends Benchmark
         output.checkRange("--flat-out", flatOutSeconds, 1, 600);
         output.checkRange("--groups", groups, 1, 12);
         directory = writable("--dir", directory);
+        output.checkRange("--pairs", pairs, 1, 100);
+        output.refuseIf(null == against && output.spec().commandLine().getParseResult().hasMatchedOption("--pairs"),
+            "--pairs needs --against");
+        if (null != against)
+        {
+            output.checkRange("--seconds", seconds, 1, COMPARED_SECONDS_MAX - warmUpSeconds - flatOutSeconds);
+            output.refuseIf(!Files.isRegularFile(against.resolve("gavel")),
+                "--against " + against + ": expected a checkout or a release with the launcher gavel");
+        }
     }
 
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
+        if (null != against)
+        {
+            final List<String> load = List.of("--rate=" + rate, "--gateway-rate=" + gatewayRate, "--streams=" + streams,
+                "--warm-up=" + warmUpSeconds, "--seconds=" + seconds, "--flat-out=" + flatOutSeconds,
+                "--groups=" + groups, "--dir=" + directory);
+            return new VenuePairs(Path.of(launcher.get(0)), against.resolve("gavel").toAbsolutePath(),
+                Files.createTempDirectory(directory, "gavel-pairs-"), output).measure(load, pairs);
+        }
         progress.onProgress("starting the venue", 0, 1);
         final Duration life =
             CATCH_UP_BOUND.multipliedBy(4).plusSeconds(2L * (warmUpSeconds + seconds + flatOutSeconds));
@@ -133,10 +171,19 @@ public final class WholeVenueCommand extends Benchmark
         document.put("carried", isSustained && growing.isEmpty()).put("caughtUpSeconds", allSeconds);
         return new Report(document, String.format(Locale.ROOT, "%n%s%n%n%s%n%n" +
             "each answer was right, and the nodes have one state; %d streams got %,d updates, with %d gaps%n" +
-            "venue: %,.0f of %,d commands/s for %d s, %s; %,.0f flat out, and all caught up after %d s",
+            "venue: %,.0f of %,d commands/s for %d s (%s), %s; %,.0f flat out (%s), and all caught up after %d s",
             clients, parts, streams, listeners.updates(), listeners.gaps(), held.perSecond(), rate, seconds,
+            latencies(held),
             growing.isEmpty() ? "no lag grows" : "the lag of " + String.join(" and ", growing) + " grows",
-            flatOut.perSecond(), allSeconds), null);
+            flatOut.perSecond(), latencies(flatOut), allSeconds), null);
+    }
+
+    static String latencies(final VenueDay.Step step)
+    {
+        final StringJoiner ways = new StringJoiner(", ", "p50/p99 ms: ", "");
+        step.clients().forEach((kind, stats) ->
+            ways.add(kind + " " + text(stats.microsAt(50) / 1e3, 1) + "/" + text(stats.microsAt(99) / 1e3, 1)));
+        return ways.toString();
     }
 
     private static void add(final Table table, final ObjectNode document, final String name, final VenueDay.Step step)

@@ -146,7 +146,7 @@ class AllCommandTest
         assertEquals(2, run("--only", "fix", "--with", "rest=--seconds 1"));
         assertEquals(2, run("--against", directory.toString()));
         assertEquals(2, run("--page", Files.writeString(page, "no marks").toString()));
-        assertHas(err.toString(), "--only day: expected one of cluster, ", "--with rest: expected one of fix ",
+        assertHas(err.toString(), "--only day: expected one of venue, cluster, ", "--with rest: expected one of fix ",
             "expected a checkout with the launcher", "expected a file with <!-- bench all -->");
         assertFalse(Files.exists(directory.resolve("calls")));
     }

@@ -1,0 +1,157 @@
+package io.gavel.benchmarks.venue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.benchmarks.load.StepStats;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Output;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The launchers are stand-ins: each call prints the document that was laid out under its number. */
+@Tag("slow")
+class VenuePairsTest
+{
+    private static final String LAUNCHER = """
+        #!/bin/sh
+        cd "${0%/*}"
+        echo "${PWD##*/} $*" >>../calls
+        cat "../$(grep -c . ../calls).json"
+        """;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @TempDir
+    private Path directory;
+    private String against;
+
+    @BeforeEach
+    void makeBuilds() throws IOException
+    {
+        for (final String build : List.of("new", "old"))
+        {
+            final Path launcher = Files.createDirectory(directory.resolve(build)).resolve("gavel");
+            assertTrue(Files.writeString(launcher, LAUNCHER).toFile().setExecutable(true));
+        }
+        Files.createFile(directory.resolve("old/pom.xml"));
+        against = "--against=" + directory.resolve("old");
+    }
+
+    @Test
+    void shouldGiveBothMediansAndTheMedianOfThePairsRatios() throws IOException
+    {
+        documents(10, 1, 8, 20, 40, 4);
+        assertEquals(0, run(against, "--rate=10000"), err::toString);
+
+        assertHas(out, "| held: SDK p50, ms | 4 (1 to 8) | 20 (10 to 40) | 0.10 |",
+            "| flat out: FIX p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |", "clients' | 1.5 (1.5 to 1.5) |");
+        assertFalse(out.toString().contains("not measured"), out::toString);
+        final String load = " bench venue --rate=10000 --gateway-rate=500 --streams=100 --warm-up=120 --seconds=600 " +
+            "--flat-out=60 --groups=1 --dir=" + directory + " --json";
+        assertEquals(Stream.of("old", "new", "new", "old", "old", "new").map(build -> build + load).toList(), calls());
+    }
+
+    @Test
+    void shouldFailAndKeepTheWholePairsWhenARunFails() throws IOException
+    {
+        documents(10, 1, 8, 20);
+        Files.delete(directory.resolve("1.json"));
+        assertEquals(1, run(against, "--pairs=2", "--json"));
+
+        final JsonNode median = Output.JSON.readTree(out.toString()).at("/figures/1");
+        assertEquals(4.5, median.path("median").asDouble(), 0.01);
+        assertEquals(20, median.path("otherMedian").asDouble(), 0.01);
+        assertEquals(0.4, median.path("ratio").asDouble(), 0.01);
+        assertHas(err, "FAILED: run 1 of `venue`, other build");
+    }
+
+    @Test
+    void shouldLoadAReleaseWithThisBuildsClients() throws IOException
+    {
+        Files.delete(directory.resolve("old/pom.xml"));
+        documents(10, 1);
+        final String release = "--launcher=" + directory.resolve("old/gavel");
+        assertEquals(0, run(against, "--pairs=1"), err::toString);
+        assertEquals(calls().get(1).replace("--json", release + " --json"), calls().get(0));
+
+        assertEquals(1, run(release));
+        assertTrue(calls().get(2).startsWith("old init "));
+    }
+
+    @Test
+    void shouldRefuseWrongArgumentsBeforeAnythingRuns()
+    {
+        assertEquals(2, run("--pairs=2"));
+        assertEquals(2, run(against, "--pairs=0"));
+        assertEquals(2, run(against, "--seconds=3600"));
+        assertEquals(2, run("--against=" + directory));
+        assertFalse(Files.exists(directory.resolve("calls")));
+    }
+
+    @Test
+    void shouldNameTheLatencyOfEachWay()
+    {
+        assertEquals("p50/p99 ms: FIX 3.0/6.0, SDK 1.0/2.0", WholeVenueCommand.latencies(
+            new VenueDay.Step(new TreeMap<>(Map.of("SDK", stats(1), "FIX", stats(3))), Map.of(), Map.of())));
+    }
+
+    private void documents(final int... mediansMs) throws IOException
+    {
+        for (int i = 0; i < mediansMs.length; i++)
+        {
+            final ObjectNode step = Output.object().put("commandsPerSecond", 10_000);
+            for (final String way : List.of("sdk", "rest", "fix"))
+            {
+                step.set(way, stats(mediansMs[i]).json());
+            }
+            Files.writeString(directory.resolve(i + 1 + ".json"), """
+                {"environment":{},"held":%s,"flatOut":%1$s,"carried":true,
+                "processes":{"node0":{"cores":1},"reporter":{"cores":0.5}}}""".formatted(step));
+        }
+    }
+
+    private static StepStats stats(final int medianMs)
+    {
+        final Histogram latencyNs = new Histogram(4);
+        latencyNs.recordValue(medianMs * 1_000_000L);
+        latencyNs.recordValue(medianMs * 2_000_000L);
+        return new StepStats(2, 2, 0, 1_000_000_000, latencyNs);
+    }
+
+    private List<String> calls() throws IOException
+    {
+        return Files.readAllLines(directory.resolve("calls"));
+    }
+
+    private static void assertHas(final StringWriter text, final String... parts)
+    {
+        Stream.of(parts).forEach(part -> assertTrue(text.toString().contains(part), () -> part + " in " + text));
+    }
+
+    private int run(final String... arguments)
+    {
+        return new CommandLine(new WholeVenueCommand(List.of(directory.resolve("new/gavel").toString())))
+            .setExecutionExceptionHandler(Errors::onFailure).setParameterExceptionHandler(Errors::onWrongArgument)
+            .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
+            .execute(Stream.concat(Stream.of("--dir=" + directory), Stream.of(arguments)).toArray(String[]::new));
+    }
+}
