@@ -1,5 +1,6 @@
 # Reads Maven's logs of one run, and prints every fault in them. Any output fails the run, whatever Maven's status was.
-# It also writes three files: "totals", "classes" with each class's time, and "skipped" for classes that ran no test.
+# It also writes four files: "totals", "classes" with each class's time, "skipped" for classes that ran no test, and
+# "modules" with those that Maven reached and those that it tested.
 
 function fault(text)
 {
@@ -18,12 +19,12 @@ function count(label)
 }
 
 FNR == 1 {
-    part = ""
+    part = module = ""
     log_name = FILENAME
     gsub(/^\.\/|\.log$/, "", log_name)
 }
 
-/--- .*\(default-test\) @ / { module = $(NF - 1) }
+/--- .*\(default-test\) @ / { module = $(NF - 1); print "reached " module >"modules" }
 
 /\] Running io\./ { running[$NF]; reason = "it ended before its first test" }
 
@@ -46,6 +47,7 @@ FNR == 1 {
 
 # A module's totals. Flakes are tests that failed, and passed when Maven was told to run them again.
 /\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+(, Flakes: [0-9]+)?$/ {
+    print "tested " module >"modules"
     tests += count("Tests run")
     failures += count("Failures")
     errors += count("Errors")

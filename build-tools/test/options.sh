@@ -99,6 +99,23 @@ read_options()
     choose_tier "${tier:-$default_tier}"
     # Last, as the last value of a property wins.
     ARGUMENTS+=(${for_maven[@]+"${for_maven[@]}"})
+    EXPECTED_MODULES=$(expected_modules)
+}
+
+# Which modules must have their totals in the logs: all, those that Maven reached, or none.
+expected_modules()
+{
+    local arguments=" ${ARGUMENTS[*]} "
+    local chooses_classes=' -D(test=|surefire\.(in|ex)cludes|(skipTests|maven\.test\.skip)(=true)? )'
+    local hides_totals=' (-q|--quiet|-l |--log-file|-T|--threads)'
+    local chooses_modules=' (-pl|--projects|-rf|--resume-from|-N|--non-recursive|-f |--file)'
+    if [[ $arguments =~ $chooses_classes || $arguments =~ $hides_totals ]]; then
+        echo none
+    elif [[ $arguments =~ $chooses_modules ]]; then
+        echo reached
+    else
+        echo all
+    fi
 }
 
 choose_tier()

@@ -84,12 +84,27 @@ list_skipped()
     done
 }
 
+# Surefire prints a module's totals even if the tier has none of its tests. If it finds no test class, it prints nothing.
+list_untested_modules()
+{
+    local folder name
+    [ "$EXPECTED_MODULES" != none ] || return 0
+    for folder in "$ROOT"/{*,ops/*}; do
+        name=${folder##*/}
+        [ -d "$folder/src/test/java" ] || continue
+        [ -n "$(find "$folder/src/test/java" -name '*Test.java' -print -quit)" ] || continue
+        [ "$EXPECTED_MODULES" = all ] || grep -qxF "reached $name" "$RUN/modules" || continue
+        grep -qxF "tested $name" "$RUN/modules" ||
+            echo "the module $name was not tested: Maven skipped it, or found none of its test classes"
+    done
+}
+
 # Usage: summarize STATUS. Ends with the totals, and returns 1 if that status or the logs show any fault.
 summarize()
 {
     local status=$1 log tests=0 failures=0 errors=0 skipped=0 flakes=0
     [ ! -t 3 ] || printf %s "$CLEAR_LINE" >&3
-    touch "$RUN/faults" "$RUN/classes" "$RUN/skipped"
+    touch "$RUN/faults" "$RUN/classes" "$RUN/skipped" "$RUN/modules"
     (cd "$RUN" && find . -name '*.log' -exec awk -f "$ROOT/build-tools/test/logs.awk" {} +) >>"$RUN/faults" || status=1
     [ ! -f "$RUN/totals" ] || read -r tests failures errors skipped flakes <"$RUN/totals"
     if [ "$status" -ne 0 ] && [ ! -s "$RUN/faults" ]; then
@@ -98,6 +113,8 @@ summarize()
             tail -n 10 "$log"
         done >"$RUN/faults"
     fi
+    # After another fault, such as the compiler's, this list would only hide the cause.
+    [ -s "$RUN/faults" ] || list_untested_modules >"$RUN/faults"
     if [ -s "$RUN/faults" ] || [ $((failures + errors)) -gt 0 ]; then
         status=1
     fi

@@ -194,6 +194,38 @@ class TestRunnerTest
         ended.assertSays(cause, "flaky: FAILED");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        ""                  | reached schema; tested admin 3                              | schema
+        --system            | tested schema 3; reached admin; echo Tests are skipped.     | admin
+        --long              | tested admin 3                                              | schema
+        -Dgroups=docs -fae  | tested admin 3                                              | schema
+        -pl schema          | reached schema; echo No tests to run.                       | schema
+        --system            | tested schema 0; tested admin 3; reached console            | ""
+        ""                  | [[ $* = *fork=2* ]] && tested schema 3; tested admin 3      | ""
+        -pl schema          | tested schema 3                                             | ""
+        -Dtest=SomeTest     | reached schema; tested admin 3                              | ""
+        --only leader-kill  | reached schema; tested admin 3                              | ""
+        --only next-schemas | true                                                        | ""
+        -DskipTests         | reached schema; reached admin                               | ""
+        -q                  | true                                                        | ""
+        """)
+    void shouldFailIfAModuleIsLeftOutUnasked(final String arguments, final String commands, final String untested)
+        throws Exception
+    {
+        script(root.resolve("schema/src/test/java/io/SomeTest.java"), "");
+        script(root.resolve("ops/admin/src/test/java/io/SomeTest.java"), "");
+        script(root.resolve("ops/console/src/test/java/io/Fixture.java"), "");
+        mavenDoes("""
+            reached() { echo "[INFO] --- maven-surefire-plugin:3.5.3:test (default-test) @ $1 ---"; }
+            tested() { reached $1; echo "[INFO] Tests run: $2, Failures: 0, Errors: 0, Skipped: 0"; }
+            """ + commands);
+        final Ended ended = test(arguments);
+
+        assertEquals(untested.isEmpty() ? 0 : 1, ended.status, ended::toString);
+        ended.assertSays(untested.isEmpty() ? "flaky: passed" : "Failures:\n  the module " + untested + " was not");
+    }
+
     @Test
     void shouldShowWhatTheCompilerAndCheckstyleFoundAndRunNoTest() throws Exception
     {
