@@ -13,7 +13,6 @@
   <properties>
     <!-- Its tests often wait for servers. -->
     <forkCount>3</forkCount>
-    <skipTests>${tests.skip.lane2}</skipTests>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 
