@@ -1081,7 +1081,7 @@ public final class GavelClient implements AutoCloseable
          * ends then, as the application would trade on what has not happened.
          *
          * @param restoreListener called on the client's thread, before the reports of the new epoch. A process that
-         *                        dies during the call is told again if it has a journal.
+         *                        dies during the call, or just after it, is told again if it has a journal.
          */
         public Context restoreListener(final Consumer<VenueRestore> restoreListener)
         {

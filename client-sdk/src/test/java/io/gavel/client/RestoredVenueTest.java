@@ -5,6 +5,7 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -132,8 +134,159 @@ class RestoredVenueTest
         client.transport().loseOut(message -> false);
         reconnect(client);
 
-        assertEquals(RejectReason.UNKNOWN_INSTRUMENT, client.now(unanswered).rejectReason());
+        assertEquals(RejectReason.UNKNOWN_INSTRUMENT, refusal(unanswered));
         assertEquals(List.of(SYMBOL, "OTHER"), client.core().cache().known().stream().map(Listing::symbol).toList());
+    }
+
+    private static RejectReason refusal(final CompletableFuture<?> command)
+    {
+        return assertInstanceOf(
+            CommandRejectedException.class, command.handle((report, failure) -> failure).getNow(null)).reason();
+    }
+
+    private Listing list(final String symbol)
+    {
+        final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
+        operator.list(symbol, "0.01", 1);
+        return new SimulatedClient(venue, 0).connected().client().instrument(symbol);
+    }
+
+    /** Lists more instruments than a restore skips. What it returns restores, and gives the id of LOST to OTHER. */
+    private Runnable listTooMany()
+    {
+        final Runnable restore = venue.backUp();
+        final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
+        for (int i = 0; i < 256; i++)
+        {
+            venue.letPass(1_000_000_000);
+            operator.list("S" + i, "0.01", 1);
+        }
+        final Listing lost = list("LOST");
+        return () ->
+        {
+            restore.run();
+            assertEquals(lost.instrumentId(), list("OTHER").instrumentId());
+        };
+    }
+
+    /** Restores, and returns a second restore of the same copy, which gets the same number. */
+    private Runnable beginEpochToLose()
+    {
+        final Runnable again = venue.backUp();
+        venue.backUp().run();
+        return again;
+    }
+
+    private CompletableFuture<ExecutionReport> buyLost(final SimulatedClient client)
+    {
+        return client.client().placeOrder(NewOrder.limit("LOST", Side.BUY, 1, "1.00").account(account));
+    }
+
+    @Test
+    void shouldRefuseOnlyTheCommandsWhoseInstrumentIdHasComeAgain()
+    {
+        final Runnable restore = listTooMany();
+        final SimulatedClient client = process(true);
+        final SimulatedClient staff = new SimulatedClient(venue, 0, new GavelClient.Context().connectionId(1),
+            settings -> null).connected();
+        client.transport().loseOut(message -> true);
+        final CompletableFuture<?> sent = buyLost(client);
+        final CompletableFuture<ExecutionReport> kept = buy(client, "kept");
+        client.run();
+        client.transport().disconnect();
+        staff.transport().disconnect();
+        final CompletableFuture<?> queued = client.client().massCancel(MassCancel.all().symbol("LOST"));
+        final CompletableFuture<?> halt = staff.client().operator().day().halt("LOST");
+        final CompletableFuture<AdminReport> keptHalt = staff.client().operator().day().halt(SYMBOL);
+        restore.run();
+        client.transport().loseOut(message -> false);
+        client.connected();
+        staff.connected();
+
+        List.of(sent, queued, halt).forEach(each -> assertEquals(RejectReason.UNKNOWN_INSTRUMENT, refusal(each)));
+        assertEquals(1, client.now(kept).clientSeq());
+        assertEquals(RejectReason.NONE, staff.now(keptHalt).rejectReason());
+        assertEquals(List.of("kept"), open(client));
+    }
+
+    @Test
+    void shouldNotSendAJournalledOrderWhoseInstrumentIdHasComeAgainThoughAProcessDiesOnTheWay()
+    {
+        final Runnable restore = listTooMany();
+        final SimulatedClient first = process(true);
+        first.transport().disconnect();
+        buyLost(first);
+        buy(first, "kept");
+        restore.run();
+        first.transport().loseOut(message -> !restores.isEmpty());
+        first.connected().die();
+
+        assertEquals(List.of("kept"), open(process(true)));
+        assertEquals(List.of(RejectReason.UNKNOWN_INSTRUMENT, RejectReason.NONE),
+            recovered.stream().map(RecoveredCommand::rejectReason).toList());
+    }
+
+    @Test
+    void shouldRefuseAListingOfALostEpochThoughItsAssetIdHasComeAgainToo()
+    {
+        final Runnable restore = beginEpochToLose();
+        final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
+        List.of("A", "B").forEach(symbol -> operator.now(operator.client().operator().addAsset(symbol, 0)));
+        final Listing lost = list("LOST");
+        final List<Long> failed = new ArrayList<>();
+        final SimulatedClient client = new SimulatedClient(venue, alice, new GavelClient.Context().rawListener(
+            new RawListener()
+            {
+                public void onReport(final RawReport report)
+                {
+                }
+
+                public void onFailure(final CommandKind kind, final long clOrdId, final Throwable cause)
+                {
+                    failed.add(clOrdId);
+                }
+            }), settings -> null).connected();
+        restore.run();
+        final Listing other = list("OTHER");
+        assertEquals(lost.instrumentId(), other.instrumentId());
+        assertEquals(lost.base().assetId(), other.base().assetId());
+        reconnect(client);
+        client.client().rawOrders().place(1, account, lost, Side.BUY, 100, 1, TimeInForce.GTC);
+        client.client().rawOrders().place(2, account, other, Side.BUY, 100, 1, TimeInForce.GTC);
+        client.run();
+
+        assertEquals(List.of("2"), open(client));
+        assertEquals(List.of(1L), failed);
+    }
+
+    @Test
+    void shouldSendNothingThatNamesAnAccountOrAnOrderOfALostEpoch()
+    {
+        final Runnable restore = beginEpochToLose();
+        final SimulatedClient staff = new SimulatedClient(venue, 0,
+            new GavelClient.Context().connectionId(1).restoreListener(restores::add), settings -> null).connected();
+        final GavelOperator calls = staff.client().operator();
+        calls.addAccount(alice);
+        calls.addAccount(alice);
+        final long lost = staff.now(calls.addAccount(alice)).resultId();
+        final SimulatedClient client = process(true);
+        final long orderId = client.now(buy(client, "lost")).orderId();
+        staff.transport().disconnect();
+        client.transport().disconnect();
+        final List<CompletableFuture<?>> unanswered = List.of(calls.deposit(lost, "USD", BigDecimal.TEN),
+            client.client().placeOrder(NewOrder.limit(SYMBOL, Side.BUY, 1, "1.00").account(lost)),
+            client.client().cancelOrder(orderId));
+        restore.run();
+        final SimulatedClient other = new SimulatedClient(venue, 0).connected();
+        assertEquals(lost, other.now(other.client().operator().addAccount(alice)).resultId());
+        staff.connected();
+        client.connected();
+
+        unanswered.forEach(each -> assertEquals(RejectReason.DEADLINE_PASSED, refusal(each)));
+        assertEquals(RejectReason.NONE, staff.now(calls.deposit(lost, "USD", BigDecimal.TEN)).rejectReason());
+        client.die();
+        assertEquals(List.of(), open(process(true)));
+        assertEquals(List.of(), recovered);
     }
 
     @Test

@@ -106,7 +106,7 @@ public abstract class Command
         };
     }
 
-    private long longAt(final int fieldOffset)
+    final long longAt(final int fieldOffset)
     {
         return message.getLong(HEADER + fieldOffset, ByteOrder.LITTLE_ENDIAN);
     }

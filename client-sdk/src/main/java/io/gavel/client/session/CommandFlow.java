@@ -55,7 +55,7 @@ public final class CommandFlow
     }
 
     /**
-     * A restore has lost the commands from this one on.
+     * A restore has lost the commands from this one on. The restored venue's instruments must be known.
      *
      * @param isEpochLost whether it has lost all since the restore before. A better copy may then have other commands
      *                    under the numbers of those that were first sent since.
@@ -63,7 +63,7 @@ public final class CommandFlow
     void goBack(final long nextClientSeq, final boolean isEpochLost)
     {
         recovery.goBack(pending, isEpochLost ? Math.min(nextClientSeq, firstSeqOfEpoch) : nextClientSeq);
-        firstSeqOfEpoch = nextClientSeq + recovery.waitingCount();
+        firstSeqOfEpoch = nextClientSeq + recovery.screen(queue, isEpochLost);
     }
 
     /** The venue has executed the commands before this one. Those that have a sequence keep it. */
@@ -150,6 +150,10 @@ public final class CommandFlow
             if (command == null)
             {
                 break;
+            }
+            if (recovery.refuse(command, false))
+            {
+                continue;
             }
             if (journal != null)
             {

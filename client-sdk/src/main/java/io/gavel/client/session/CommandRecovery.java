@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 
 /** What an earlier process left open, on its way to being resolved. */
 public final class CommandRecovery
@@ -21,6 +22,7 @@ public final class CommandRecovery
     private final Recovery policy;
     private final Listeners listeners;
     private final InstrumentCache instruments;
+    private final RestoreGuard guard;
     private final ArrayDeque<Command> waiting = new ArrayDeque<>();
     private final List<JournalledCommand> withdrawn = new ArrayList<>();
     private long answeredTo;
@@ -40,6 +42,7 @@ public final class CommandRecovery
         this.policy = policy;
         this.listeners = listeners;
         this.instruments = instruments;
+        guard = new RestoreGuard(instruments);
         isAligned = journal == null;
         answeredTo = journal == null || journal.answeredTo() == JournalWord.NONE ? 0 : journal.answeredTo();
     }
@@ -136,6 +139,41 @@ public final class CommandRecovery
         unsequence(pending, Math.min(nextClientSeq, pending.nextSeq()));
     }
 
+    /** Fails what a restore has made unsafe, also in the queue. Gives how many commands still wait before the queue. */
+    int screen(final Queue<Command> queue, final boolean isEpochLost)
+    {
+        guard.onRestore(isEpochLost);
+        waiting.removeIf((command) -> refuse(command, true));
+        final int kept = waiting.size();
+        for (int left = isAligned ? queue.size() : 0; left > 0 && queue.peek() != null; left--)
+        {
+            waiting.add(queue.poll());
+        }
+        waiting.removeIf((command) -> refuse(command, true));
+        return kept;
+    }
+
+    /** Fails a command that has no sequence, if the guard refuses it. */
+    boolean refuse(final Command command, final boolean isOld)
+    {
+        final GavelException refusal = guard.refusalOf(command, isOld);
+        if (refusal == null)
+        {
+            return false;
+        }
+        if (journal != null)
+        {
+            journal.withdrawn(command.journalPosition());
+            journal.force();
+        }
+        command.fail(refusal);
+        if (journal != null)
+        {
+            journal.answered(command.journalPosition());
+        }
+        return true;
+    }
+
     private void unsequence(final PendingCommands pending, final long nextClientSeq)
     {
         if (journal != null && pending.isStarted())
@@ -198,11 +236,6 @@ public final class CommandRecovery
     GavelException conflict()
     {
         return conflict;
-    }
-
-    int waitingCount()
-    {
-        return waiting.size();
     }
 
     /** The next command to be sent; null where there is none. */

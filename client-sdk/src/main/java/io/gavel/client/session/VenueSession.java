@@ -69,6 +69,12 @@ public final class VenueSession implements TransportListener
     // Null unless the client uses all shards.
     private Runnable shardsListener;
     private boolean hasHeardOfShards;
+    // Null unless it waits for the instruments.
+    private Restore restore;
+
+    private record Restore(long venueId, int epoch, long afterSeq, long nextClientSeq, boolean isEpochLost)
+    {
+    }
 
     public VenueSession(
         final int connectionId,
@@ -263,6 +269,13 @@ public final class VenueSession implements TransportListener
             {
                 areInstrumentsLoaded = true;
                 instruments.retain(listed);
+                if (restore != null)
+                {
+                    // In this order: a later process trusts the commands in a journal that has the new epoch.
+                    commands.goBack(restore.nextClientSeq, restore.isEpochLost);
+                    reports.epoch(restore.venueId, restore.epoch, restore.afterSeq);
+                    restore = null;
+                }
                 beginResume(nowNs);
             }
             else if (state == SessionState.LOADING)
@@ -480,10 +493,10 @@ public final class VenueSession implements TransportListener
         {
             return;
         }
-        commands.goBack(ack.nextClientSeq(), ack.keptEventSeq() <= reports.epochAfterSeq());
         hasGoneBack = true;
         reports.goBack(ack.epoch(), ack.keptEventSeq(), ack.lastReportSeq());
-        reports.epoch(ack.venueId(), ack.epoch(), ack.epochAfterSeq());
+        restore = new Restore(ack.venueId(), ack.epoch(), ack.epochAfterSeq(), ack.nextClientSeq(),
+            ack.keptEventSeq() <= reports.epochAfterSeq());
         areInstrumentsLoaded = false;
         state = SessionState.LOADING;
         loadInstruments();

@@ -21,10 +21,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** What a command says of the shards that it is for, read from its bytes. */
-final class Routing
+public final class Routing
 {
     Reach reach;
-    int instrumentId;
+    public int instrumentId;
+    public boolean endsInstrument;
     int assetId;
     long requestKey;
     /** That of a new order, or of the one that is changed; else empty. */
@@ -44,7 +45,7 @@ final class Routing
     private final DirectBuffer message;
     private final MessageHeaderDecoder header;
 
-    Routing(final DirectBuffer message)
+    public Routing(final DirectBuffer message)
     {
         this.message = message;
         header = new MessageHeaderDecoder().wrap(message, 0);
@@ -110,6 +111,7 @@ final class Routing
         final int body = header.encodedLength();
         reach = command.reach(message, body);
         instrumentId = command.instrumentId(message, body);
+        endsInstrument = command == AdminCommand.DELIST_INSTRUMENT || command == AdminCommand.SET_TICK_AND_LOT;
         assetId = command.assetId(message, body);
         requestKey = command.requestKey(message, body);
         settlesDebt = command == AdminCommand.SETTLE_DEBT;

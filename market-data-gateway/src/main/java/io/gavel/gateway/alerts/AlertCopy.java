@@ -144,7 +144,7 @@ final class AlertCopy implements AutoCloseable
         {
             resumes.add(armed.after().timeNs(), alert.id());
         }
-        else if (!alert.isExpiredAt(seen.place().timeNs()))
+        else if (!alert.isExpiredAt(seen.place().timeNs()) && alert.condition().isFor(instrument.listing()))
         {
             final Hit hit = new Hit(armed, new Cause(instrument.listing(), seen.trade(), seen.eventSeq()));
             hits.add(hit);

@@ -343,11 +343,12 @@ final class AlertStore implements AutoCloseable
         put(alerts, ALERTS, alert.id(), ByteBuffer.wrap(bytes(alert)));
     }
 
-    /** All but its id. */
+    /** All but its id. An alert of an earlier release has no assets, and must keep its length. */
     static byte[] bytes(final Alert alert)
     {
         final Condition condition = alert.condition();
         final byte[] text = String.join(SEPARATOR, alert.user(), condition.symbol(), condition.text(), alert.webhook())
+            .concat(condition.assets().isEmpty() ? "" : SEPARATOR + condition.assets())
             .getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(3 * Long.BYTES + 2 * Integer.BYTES + 2 + text.length)
             .putLong(alert.pausedUntilNs()).putLong(alert.expiresNs()).putLong(condition.level())
@@ -378,8 +379,8 @@ final class AlertStore implements AutoCloseable
         final Kind kind = Kind.values()[buffer.get()];
         final int minutes = buffer.get();
         final String[] text = text(buffer);
-        return new Alert(id, text[0], new Condition(instrumentId, text[1], kind, minutes, text[2], level),
-            pauseSeconds, pausedUntilNs, expiresNs, text[3]);
+        return new Alert(id, text[0], new Condition(instrumentId, text[1], kind, minutes, text[2], level,
+            text.length > 4 ? text[4] : ""), pauseSeconds, pausedUntilNs, expiresNs, text[3]);
     }
 
     private static String[] text(final ByteBuffer rest)

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record AlertTables(int shardId)
 {
     static final String ALERT = "id, owner, instrument_id, symbol, kind, minutes, text, level, pause_seconds, " +
-        "paused_until_ns, expires_ns, webhook, after_ns, after_seq";
+        "paused_until_ns, expires_ns, webhook, after_ns, after_seq, assets";
 
     private static final String TRIGGER = "id, alert_id, owner, time_ns, state, attempts, webhook, json";
     private static final int CHANGES_KEPT = 1_000_000;
@@ -81,7 +81,8 @@ record AlertTables(int shardId)
             "CREATE TABLE alert_marks (shard INTEGER, minute BIGINT, event_seq BIGINT NOT NULL, " +
             "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL, " +
             "last_ticks BIGINT[] NOT NULL, PRIMARY KEY (shard, minute))"),
-            Migration.additive("ALTER TABLE alert_shards ADD server TEXT, ADD server_since TIMESTAMPTZ")));
+            Migration.additive("ALTER TABLE alert_shards ADD server TEXT, ADD server_since TIMESTAMPTZ"),
+            Migration.additive("ALTER TABLE alerts ADD assets TEXT NOT NULL DEFAULT ''")));
     }
 
     /** The shard's ids are above this one. */
@@ -181,7 +182,7 @@ record AlertTables(int shardId)
     // The ids of other venues' markets differ from gateway to gateway, so their symbols alone name them.
     static void insert(final Transaction sql, final List<Armed> alerts) throws SQLException
     {
-        sql.batch("INSERT INTO alerts (" + ALERT + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        sql.batch("INSERT INTO alerts (" + ALERT + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             alerts.stream().map(armed ->
         {
             final Alert alert = armed.alert();
@@ -191,7 +192,7 @@ record AlertTables(int shardId)
                 condition.symbol(), condition.kind().name(), condition.minutes(), condition.text(), condition.level(),
                 alert.pauseSeconds(),
                 alert.pausedUntilNs(), alert.expiresNs(), alert.webhook(), armed.after().timeNs(),
-                armed.after().eventSeq());
+                armed.after().eventSeq(), condition.assets());
         }).toList());
     }
 
@@ -199,7 +200,7 @@ record AlertTables(int shardId)
     {
         final Condition condition =
             new Condition(row.getInt(3), row.getString(4), Condition.Kind.valueOf(row.getString(5)), row.getInt(6),
-            row.getString(7), row.getLong(8));
+            row.getString(7), row.getLong(8), row.getString(15));
         return new Armed(
             new Alert(row.getLong(1), row.getString(2), condition, row.getInt(9), row.getLong(10), row.getLong(11),
             row.getString(12)), new Alerts.Place(row.getLong(13), row.getLong(14)));

@@ -1,5 +1,6 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -13,8 +14,9 @@ import java.util.List;
  * @param text    the price or the percentage, as people read it.
  * @param level   the same for {@link AlertBook}: a price in ticks, an average in 1/{@link #PARTS_OF_TICK} of a tick, a
  *                move in 1/{@link #PARTS_OF_PERCENT} of a percent.
+ * @param assets  the ids of what its instrument trades; empty where they are not known.
  */
-public record Condition(int instrumentId, String symbol, Kind kind, int minutes, String text, long level)
+public record Condition(int instrumentId, String symbol, Kind kind, int minutes, String text, long level, String assets)
 {
     /** Windows that averages and moves are over. */
     public static final List<Integer> WINDOWS_MINUTES = List.of(1, 5, 15);
@@ -25,6 +27,27 @@ public record Condition(int instrumentId, String symbol, Kind kind, int minutes,
     /** A move has four decimals. */
     public static final int PARTS_OF_PERCENT = 10_000;
 
+    /** One for whichever instrument has the id. */
+    public Condition(final int instrumentId, final String symbol, final Kind kind, final int minutes, final String text,
+        final long level)
+    {
+        this(instrumentId, symbol, kind, minutes, text, level, "");
+    }
+
+    /** What {@link #assets()} has for an instrument. */
+    public static String assetsOf(final Listing instrument)
+    {
+        return OutsideMarkets.isOutside(instrument.symbol()) ? "" :
+            instrument.base().assetId() + "/" + instrument.quote().assetId();
+    }
+
+    /** False where a restore has lost its instrument, and given the id to this one or to a predecessor of it. */
+    boolean isFor(final Listing instrument)
+    {
+        return assets.isEmpty() || assets.equals(assetsOf(instrument)) &&
+            (instrumentId != instrument.instrumentId() || level == in(instrument).level);
+    }
+
     /** The same condition in the ticks of a later instrument of its symbol, in which its price may be no whole one. */
     Condition in(final Listing successor)
     {
@@ -33,13 +56,14 @@ public record Condition(int instrumentId, String symbol, Kind kind, int minutes,
             Kind.AT_OR_BELOW == kind ? RoundingMode.DOWN : RoundingMode.HALF_UP;
         return new Condition(successor.instrumentId(), symbol, kind, minutes, text, Kind.MOVES == kind ? level :
             new BigDecimal(text).multiply(parts).divide(successor.tick(), 0, rounding)
-                .min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact());
+                .min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact(), assets);
     }
 
     /** The same condition with its instrument's symbol of today. */
     Condition named(final Listing instrument)
     {
-        return new Condition(instrumentId, instrument.symbol(), kind, minutes, text, level);
+        final String today = isFor(instrument) ? instrument.symbol() : symbol;
+        return new Condition(instrumentId, today, kind, minutes, text, level, assets);
     }
 
     /** Kinds of conditions; their order is stored. */

@@ -156,7 +156,8 @@ final class KeptAlerts
         found.clear();
         store.forEachAlert(alert ->
         {
-            if (moved.containsKey(alert.condition().instrumentId()) && !alert.isExpiredAt(timeNs))
+            final Listing instrument = moved.get(alert.condition().instrumentId());
+            if (null != instrument && alert.condition().isFor(instrument) && !alert.isExpiredAt(timeNs))
             {
                 found.addLong(alert.id());
             }
@@ -179,7 +180,7 @@ final class KeptAlerts
         for (int i = 0; i < found.size(); i++)
         {
             final Alert alert = store.alert(found.getLong(i));
-            if (!alert.isExpiredAt(trade.timeNs()))
+            if (!alert.isExpiredAt(trade.timeNs()) && alert.condition().isFor(instrument))
             {
                 trigger(alert, new Cause(instrument, trade, eventSeq));
             }

@@ -99,7 +99,7 @@ final class Matching
     private void noteIfStranded(final Alert alert)
     {
         final Cause move = moves.get(alert.condition().instrumentId());
-        if (null != move && !alert.isExpiredAt(move.timeNs()))
+        if (null != move && alert.condition().isFor(move.instrument()) && !alert.isExpiredAt(move.timeNs()))
         {
             stranded.computeIfAbsent(alert.condition().instrumentId(), id -> new TreeSet<>()).add(alert.id());
         }

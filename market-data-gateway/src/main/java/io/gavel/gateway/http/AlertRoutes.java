@@ -162,7 +162,7 @@ record AlertRoutes(Republisher republisher, AlertAccess alerts)
                 case MOVES -> value.multiply(BigDecimal.valueOf(Condition.PARTS_OF_PERCENT)).longValueExact();
                 case AVERAGE_CROSSES -> Math.multiplyExact(instrument.toTicks(value), Condition.PARTS_OF_TICK);
                 default -> instrument.toTicks(value);
-            });
+            }, Condition.assetsOf(instrument));
         }
         catch (final IllegalArgumentException e)
         {

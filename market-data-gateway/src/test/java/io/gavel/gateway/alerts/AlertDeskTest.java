@@ -190,6 +190,22 @@ class AlertDeskTest
     }
 
     @Test
+    void shouldNotTriggerOnAnotherInstrumentThatARestoreHasGivenTheId() throws IOException
+    {
+        final String assets = Condition.assetsOf(TradeTape.SHARE);
+        final List<Long> ids = List.of(
+            new Condition(1, "OTHER-SHARE", Kind.AT_OR_ABOVE, 0, "101.00", 10_100, "7/1"),
+            new Condition(1, "OTHER-TICK", Kind.AT_OR_ABOVE, 0, "505.00", 10_100, assets),
+            new Condition(1, "RENAMED", Kind.AT_OR_ABOVE, 0, "101.00", 10_100, assets))
+            .stream().map(each -> desk.add("ann", each, 0, Alert.NEVER, "").join().id()).toList();
+        close();
+        open();
+        trade(10_100);
+
+        assertEquals(List.of(ids.get(2)), triggered());
+    }
+
+    @Test
     void shouldNotHoldUpAUserByAnothersSilentServer()
     {
         webhook = (url, id, json) ->

@@ -431,6 +431,30 @@ class SharedAlertsTest
         }
     }
 
+    @Test
+    void shouldNotTriggerOnAnotherInstrumentThatHasGotTheId() throws Exception
+    {
+        final String alert = "{'symbol':'%s','condition':'AT_OR_ABOVE','price':'1.00'}";
+        final EventEncoder lost = new EventEncoder().instrument(2, "KEPT", 1).asset(7, "LOST", 0);
+        batches.add(lost.instrument(1, "LOST", 7, EventEncoder.USD.assetId(), TradeTape.SHARE.tickSize(), 1).batch());
+        try (Gateway before = launch())
+        {
+            awaitReady(before, lost.eventSeq());
+            call(before, "POST", "/v1/alerts", alert.formatted("LOST"));
+        }
+        batches.clear();
+        batches.add(events.instrument(2, "KEPT", 1).asset(8, "ELSE", 0).instrument(1, "AAPL", 1).batch());
+        final Gateway after = launch();
+        gateways.add(after);
+        awaitReady(after, events.eventSeq());
+        final JsonNode id = call(after, "POST", "/v1/alerts", alert.formatted("AAPL")).get("alertId");
+        tradeAt(100);
+        awaitLookedAt();
+
+        assertEquals(List.of(id + " at " + events.eventSeq()), triggers(after));
+        assertEquals(List.of("LOST"), call(after, "GET", "/v1/alerts", "").findValuesAsText("symbol"));
+    }
+
     /** With the events that the frozen database has had. */
     private Gateway launchWithMailbox() throws IOException
     {

@@ -1,0 +1,71 @@
+package io.gavel.client.session;
+
+import io.gavel.client.CommandKind;
+import io.gavel.client.CommandRejectedException;
+import io.gavel.client.query.InstrumentCache;
+import io.gavel.client.shard.Routing;
+import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.Listing;
+
+/** Finds the commands that name an id which a restore may have lost, and given to something else. */
+final class RestoreGuard
+{
+    // Accounts and assets below this id are from before the venue's first restore, so their ids never come again.
+    private static final int FIRST_EPOCH_IDS = 1 << 22;
+
+    private final InstrumentCache instruments;
+    private boolean isRestored;
+    // Whether a restore has ever lost the client's whole epoch. Only then can ids of every kind come again.
+    private boolean hasLostEpoch;
+
+    RestoreGuard(final InstrumentCache instruments)
+    {
+        this.instruments = instruments;
+    }
+
+    void onRestore(final boolean isEpochLost)
+    {
+        isRestored = true;
+        hasLostEpoch |= isEpochLost;
+    }
+
+    /** Why a command must not be sent, or null. An old one was handed in before the restore. */
+    CommandRejectedException refusalOf(final Command command, final boolean isOld)
+    {
+        final Listing listing = command.instrument(0);
+        if (listing != null ? !isListed(listing) : isOld && !isKept(new Routing(command.message())))
+        {
+            return new CommandRejectedException(command + " was not executed: a restore of the venue may have lost " +
+                "its instrument. Look the symbol up again", RejectReason.UNKNOWN_INSTRUMENT);
+        }
+        final boolean areIdsSafe = !hasLostEpoch || listing != null && command.commandKind() == CommandKind.NEW_ORDER &&
+            command.longAt(NewOrderSingleDecoder.accountIdEncodingOffset()) < FIRST_EPOCH_IDS;
+        return !isOld || areIdsSafe ? null : new CommandRejectedException(command + " was not executed: a restore of " +
+            "the venue may have lost what it names. Check its ids, and send it again", RejectReason.DEADLINE_PASSED);
+    }
+
+    private boolean isListed(final Listing listing)
+    {
+        final Listing known = instruments.get(listing.instrumentId());
+        if (known == null)
+        {
+            return !isRestored;
+        }
+        // A rename changes the symbols, so they count only where an asset's id may have come again.
+        if (hasLostEpoch && Math.max(known.base().assetId(), known.quote().assetId()) >= FIRST_EPOCH_IDS)
+        {
+            return known.equals(listing);
+        }
+        return known.tickSize() == listing.tickSize() && known.lotSize() == listing.lotSize() &&
+            known.base().assetId() == listing.base().assetId() && known.quote().assetId() == listing.quote().assetId();
+    }
+
+    // A bare id is certain only below the first skip: every instrument that is listed after a restore lies above.
+    private boolean isKept(final Routing routing)
+    {
+        final int id = routing.instrumentId;
+        return !routing.endsInstrument &&
+            (id <= 0 || id <= instruments.known().size() && instruments.known().get(id - 1).instrumentId() == id);
+    }
+}
