@@ -86,15 +86,7 @@ public final class Restore
         final long snapshotPositionMax,
         final ReadingProgress progress) throws IOException
     {
-        return run(from, to, positionMax, snapshotPositionMax, progress, (result) -> {});
-    }
-
-    /** The same with a last check, which refuses the result by throwing. Nothing is changed then. */
-    public static RestoreResult run(final Path from, final List<Path> to, final long positionMax,
-        final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check)
-        throws IOException
-    {
-        return run(from, to, positionMax, snapshotPositionMax, progress, check, true);
+        return run(from, to, positionMax, snapshotPositionMax, progress, (result) -> {}, List.of(from));
     }
 
     /** Makes the directory of one node that is to join a venue that goes on. That begins no epoch. */
@@ -108,12 +100,13 @@ public final class Restore
     static RestoreResult rebuild(final Path from, final Path to, final long positionMax, final ReadingProgress progress)
         throws IOException
     {
-        return run(from, List.of(to), positionMax, END, progress, (result) -> {}, false);
+        return run(from, List.of(to), positionMax, END, progress, (result) -> {}, List.of());
     }
 
-    private static RestoreResult run(final Path from, final List<Path> to, final long positionMax,
+    /** The check may refuse the result by throwing. The copies get its note; without any, no epoch begins. */
+    public static RestoreResult run(final Path from, final List<Path> to, final long positionMax,
         final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check,
-        final boolean beginsEpoch) throws IOException
+        final List<Path> copies) throws IOException
     {
         try (NodeFiles source = NodeFiles.open(from); RestoreDirectories directories = new RestoreDirectories(to))
         {
@@ -121,9 +114,9 @@ public final class Restore
             directories.prepare();
             final Restore restore =
                 new Restore(source.dir(), positionMax, snapshotPositionMax, progress);
-            final RestoreResult result = restore.make(directories, beginsEpoch);
+            final RestoreResult result = restore.make(directories, copies);
             check.accept(result);
-            RestoreNote.raise(from, restore.number);
+            copies.forEach((copy) -> RestoreNote.raise(copy, restore.number));
             directories.publish("# Restored files that no node has started on yet.\nfrom=" + from.toAbsolutePath() +
                 "\nlogPosition=" + result.logPosition() + "\nbusinessHash=" + result.businessHash() + "\n");
             return result;
@@ -140,8 +133,9 @@ public final class Restore
         }
     }
 
-    private RestoreResult make(final RestoreDirectories directories, final boolean beginsEpoch) throws IOException
+    private RestoreResult make(final RestoreDirectories directories, final List<Path> copies) throws IOException
     {
+        final boolean beginsEpoch = !copies.isEmpty();
         final Path staged = directories.staged(0);
         RestoreDirectories.copy(from, staged, progress, "copying to " + directories.targets().get(0));
         repairAfterPowerCut(NodeFiles.ofLocked(staged));
@@ -152,9 +146,10 @@ public final class Restore
             result = execute(node, NodeFiles.ofLocked(staged), directories.targets(), terms);
         }
         removeTraces(staged);
-        if (beginsEpoch && behaviourVersion >= Feature.DISTINCT_EPOCHS.behaviour())
+        for (final Path copy : behaviourVersion >= Feature.DISTINCT_EPOCHS.behaviour() ? copies : List.<Path>of())
         {
-            number = Math.min(Math.max(loggedNumber, RestoreNote.read(from)) + 1, Lineage.RESTORES_MAX);
+            final int next = Math.max(loggedNumber, RestoreNote.read(copy)) + 1;
+            number = Math.min(Math.max(number, next), Lineage.RESTORES_MAX);
         }
         for (int i = 1; i < directories.targets().size(); i++)
         {

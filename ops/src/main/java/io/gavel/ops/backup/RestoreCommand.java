@@ -88,12 +88,13 @@ public final class RestoreCommand extends GavelCommand
     {
         final List<Path> targets = targets();
         final Optional<Path> sign = forgetsShards ? Optional.empty() : signOfShards(targets);
-        final String choice = takeNewest();
+        final List<Path> copies = Stream.concat(Stream.of(from), others.stream()).toList();
+        final String choice = takeNewest(copies);
         final Witnesses witnesses = new Witnesses();
         witnesses.ask(gateways.isEmpty() ? gatewaysAround(targets.get(0)) : gateways);
         final RestoreResult result =
             restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress,
-                made -> sign.ifPresent(path -> requireShards(made, path))));
+                made -> sign.ifPresent(path -> requireShards(made, path)), copies));
         result.shardId().ifPresent(witnesses::aboutShard);
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
         output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
@@ -143,14 +144,14 @@ public final class RestoreCommand extends GavelCommand
     }
 
     /** Makes the newest copy the source, and returns lines about each. A later term counts before length. */
-    private String takeNewest() throws IOException
+    private String takeNewest(final List<Path> copies) throws IOException
     {
         if (others.isEmpty())
         {
             return "";
         }
         final Map<Path, LogEnd> ends = new LinkedHashMap<>();
-        for (final Path copy : Stream.concat(Stream.of(from), others.stream()).toList())
+        for (final Path copy : copies)
         {
             try (NodeFiles files = NodeFiles.open(copy))
             {
@@ -162,10 +163,6 @@ public final class RestoreCommand extends GavelCommand
             }
         }
         from = Collections.max(ends.entrySet(), Map.Entry.comparingByValue()).getKey();
-        for (final Path copy : ends.keySet())
-        {
-            RestoreNote.raise(from, RestoreNote.read(copy));
-        }
         return ends.entrySet().stream().map(copy -> copy.getKey() + " ends in term " + copy.getValue().term() +
             " at log position " + copy.getValue().position() + (copy.getKey().equals(from) ? ": the newest\n" : "\n"))
             .collect(Collectors.joining());

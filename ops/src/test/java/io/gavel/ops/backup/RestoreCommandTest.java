@@ -1,7 +1,11 @@
 package io.gavel.ops.backup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.cluster.FrozenNode;
+import io.gavel.cluster.backup.RestoreNote;
 import io.gavel.ops.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,5 +25,48 @@ class RestoreCommandTest
 
         assertTrue(twice.err().contains("one is named twice"), twice::toString);
         assertTrue(intoSource.err().contains("cannot hold what is made from it"), intoSource::toString);
+    }
+
+    @Test
+    void shouldCountOnFromTheNotesOfAllCopiesAndNoteTheRestoreInEach(@TempDir final Path dir) throws IOException
+    {
+        final Path source = copyIn(dir.resolve("source"));
+        final Path other = copyIn(dir.resolve("other"));
+        RestoreNote.raise(other, 7);
+
+        final String printed = restore(source, other, dir.resolve("made"));
+
+        assertFalse(printed.contains("can't be written"), printed);
+        assertEquals(8, RestoreNote.read(dir.resolve("made")));
+        assertEquals(8, RestoreNote.read(source));
+        assertEquals(8, RestoreNote.read(other));
+    }
+
+    @Test
+    void shouldWarnAndStillCountAnotherCopysNoteIfTheSourceCannotBeWritten(@TempDir final Path dir) throws IOException
+    {
+        // Permissions don't stop root. By way of this link, the note belongs into a folder that does not exist.
+        copyIn(dir.resolve("disk/backup/set-aside"));
+        final Path link = Files.createSymbolicLink(dir.resolve("link"), dir.resolve("disk/backup"));
+        final Path other = copyIn(dir.resolve("other"));
+        RestoreNote.raise(other, 7);
+
+        final String printed = restore(link.resolve("../backup/set-aside/node0"), other, dir.resolve("made"));
+
+        assertTrue(printed.contains("can't be written, so this restore is not noted there"), printed);
+        assertEquals(8, RestoreNote.read(dir.resolve("made")));
+        assertEquals(8, RestoreNote.read(other));
+    }
+
+    private static Path copyIn(final Path parent) throws IOException
+    {
+        return new FrozenNode(Files.createDirectories(parent), "d2363d87").dir();
+    }
+
+    private static String restore(final Path source, final Path other, final Path target)
+    {
+        final Run run = Run.of("restore", "--from=" + source, "--also=" + other, "--to=" + target);
+        assertEquals(0, run.status(), run::toString);
+        return run.out();
     }
 }
