@@ -25,6 +25,7 @@ import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
 /**
@@ -369,7 +370,7 @@ public final class Exchange
     {
         final Connection connection = session.connection();
         final Participant sender = venue.participants().get(session.participantId());
-        if (frame.isBareOrderCommand() && Permissions.mayTrade(sender.role()))
+        if (frame.isBareOrderCommand() && Roles.mayTrade(sender.role()))
         {
             orderCommands[frame.templateId()].execute(frame, sender, connection, answer);
         }
@@ -415,7 +416,7 @@ public final class Exchange
             shards.onNews();
             return;
         }
-        if (!Permissions.mayTrade(participant.role()) ||
+        if (!Roles.mayTrade(participant.role()) ||
             participant != sender && SetCancelOnDisconnectDecoder.TEMPLATE_ID == frame.templateId())
         {
             refuse(connection, RejectReason.NOT_PERMITTED);

@@ -16,6 +16,10 @@ public enum Feature
     SHARDS(9),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
+    /** Exits, stops and auctions wait while a shard is restored, and leave out whoever may have no orders. */
+    CONTROLLED_MATCHING(14),
+    /** A restated withdrawal must have its known terms, and a payment that changes its asset names the old one. */
+    EXACT_REPEATS(14),
     /** An order by amount knows when the book is too thin, and terms that can't hold together are refused. */
     STRICT_ORDER_TERMS(13),
     /** Payments, and the roles of custodians and sign-up services. */

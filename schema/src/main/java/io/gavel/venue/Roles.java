@@ -29,4 +29,10 @@ public final class Roles
     {
         return Role.NULL_VAL == exactRole ? role : exactRole;
     }
+
+    /** Whether a role may enter, change and cancel orders. */
+    public static boolean mayTrade(final Role role)
+    {
+        return Role.TRADER == role || Role.OPERATOR == role || Role.GATEWAY == role;
+    }
 }

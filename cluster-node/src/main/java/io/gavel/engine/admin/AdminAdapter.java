@@ -92,7 +92,7 @@ public final class AdminAdapter
         final OwedShares owedShares = new OwedShares(context, bookings);
         actionSlices = new ActionSlices(context, output, trading, phases, owedShares);
         actions = new ActionCommands(context, ledger, capacity, actionSlices, owedShares);
-        shards = new ShardCommands(context, listings, this::dispatch);
+        shards = new ShardCommands(context, listings, this::dispatch, phases::onReconciled);
     }
 
     /** Executes a command that was found whole. */

@@ -158,7 +158,7 @@ final class ParticipantCommands
             endOtherSessions(participant);
             // A key of the old role must not get the rights of the new one.
             keys.revokeAllOf(participant.participantId());
-            if (!Permissions.mayTrade(role))
+            if (!Roles.mayTrade(role))
             {
                 cancelOrders(participant);
             }

@@ -19,12 +19,6 @@ public final class Permissions
         return null == command ? Role.OPERATOR == role : command.permits(role);
     }
 
-    /** Whether a role may enter, change and cancel orders. */
-    public static boolean mayTrade(final Role role)
-    {
-        return Role.TRADER == role || Role.OPERATOR == role || Role.GATEWAY == role;
-    }
-
     /**
      * Whether the sender may act for a participant, null for one who is not there. A gateway may, for traders and
      * outside systems that are enabled.

@@ -79,7 +79,7 @@ public final class ShardAdapter
             case ShardMapQueryDecoder.TEMPLATE_ID, AwaitCopiesDecoder.TEMPLATE_ID -> true;
             case RequestKeyQueryDecoder.TEMPLATE_ID -> !Roles.isOutsideSystem(role);
             case SendFundsDecoder.TEMPLATE_ID, AwaitFundsDecoder.TEMPLATE_ID ->
-                Permissions.mayTrade(role) || Role.CUSTODIAN == role;
+                Roles.mayTrade(role) || Role.CUSTODIAN == role;
             case ShardStatusQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role) || Role.GATEWAY == role;
             case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
             case MergePointDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;

@@ -9,6 +9,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Trading;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,7 +68,8 @@ public final class Phases implements Trading.Pauses
         }
         final TradingPhase before = state.phase();
         final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
-            venue.corporateAction().freezes(instrument);
+            venue.corporateAction().freezes(instrument) ||
+            venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
         final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
         final boolean isDayToTell = followDay(instrument, target);
         final boolean isChange = phase != before || phase == TradingPhase.VOLATILITY_AUCTION;
@@ -90,6 +92,19 @@ public final class Phases implements Trading.Pauses
         if (isChange)
         {
             begin(instrument);
+        }
+    }
+
+    /** A restored shard is reconciled. The instruments go on that were halted only for that. */
+    public void onReconciled()
+    {
+        for (int index = 1; index <= venue.instruments().count(); index++)
+        {
+            final Instrument each = venue.instruments().at(index);
+            if (TradingPhase.HALTED == each.trading().phase() && venue.behaviour().has(Feature.CONTROLLED_MATCHING))
+            {
+                resume(each, 0);
+            }
         }
     }
 
@@ -223,9 +238,9 @@ public final class Phases implements Trading.Pauses
 
     /** {@inheritDoc} */
     @Override
-    public void onPauseDue(final Instrument instrument)
+    public void onPauseDue(final Instrument instrument, final PhaseReason reason)
     {
-        enter(instrument, TradingPhase.VOLATILITY_AUCTION, PhaseReason.VOLATILITY,
+        enter(instrument, TradingPhase.VOLATILITY_AUCTION, reason,
             venue.timeNs() + instrument.trading().collar.pauseNs());
     }
 

@@ -8,7 +8,9 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.DayAllowance;
+import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import java.util.Arrays;
 
 /**
@@ -23,6 +25,7 @@ final class Matcher implements MatchListener
     private final Trades trades;
     private final FillCheck fillCheck;
     private final DayAllowance allowance;
+    private final PreTradeRisk risk;
     private final ReadAhead ahead;
     private final Order resting;
     private final Order triggered;
@@ -46,6 +49,7 @@ final class Matcher implements MatchListener
         this.trades = trades;
         this.fillCheck = fillCheck;
         allowance = new DayAllowance(venue);
+        risk = new PreTradeRisk(venue);
         ahead = new ReadAhead(venue);
         resting = new Order(venue);
         triggered = new Order(venue);
@@ -79,6 +83,11 @@ final class Matcher implements MatchListener
     void enterExit(final Order exit)
     {
         instrument = exit.instrument;
+        if (venue.shards().isRestored() && instrument.trading().isContinuous() &&
+            venue.behaviour().has(Feature.CONTROLLED_MATCHING))
+        {
+            pauses.onPauseDue(instrument, PhaseReason.OPERATOR);
+        }
         if (putAside(exit))
         {
             return;
@@ -156,8 +165,23 @@ final class Matcher implements MatchListener
             {
                 putBack(slot);
             }
-            pauses.onPauseDue(instrument);
+            pauses.onPauseDue(instrument, PhaseReason.VOLATILITY);
         }
+    }
+
+    /** Cancels an order ahead of the slices of a kill switch or an account's status. False if none applies to it. */
+    boolean cancelIfBarred(final int slot)
+    {
+        final RejectReason reason = risk.checkMayHaveOrders(venue.accountId(slot),
+            venue.participants().get(venue.orders().participantId(slot)),
+            venue.participants().connection(venue.orders().connection(slot)).participantId());
+        final boolean isBarred = RejectReason.NONE != reason && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
+        if (isBarred)
+        {
+            openOrders.end(slot, ExecType.CANCELED,
+                RejectReason.ACCOUNT_NOT_VERIFIED == reason ? CancelReason.ACCOUNT_STATUS : CancelReason.KILL_SWITCH);
+        }
+        return isBarred;
     }
 
     private void putBack(final int slot)
@@ -385,14 +409,14 @@ final class Matcher implements MatchListener
         queue[tail++] = slot;
     }
 
-    // The next triggered order that is still open; NIL where there is none.
+    // The next triggered order that is still open and may trade; NIL where there is none.
     private int poll()
     {
         while (head < tail)
         {
             final int slot = queue[head++];
             // One that rested may have filled meanwhile. No slot is given out again before the queue is empty.
-            if (venue.orders().isListed(slot))
+            if (venue.orders().isListed(slot) && !cancelIfBarred(slot))
             {
                 return slot;
             }

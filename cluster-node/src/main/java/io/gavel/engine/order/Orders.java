@@ -498,12 +498,6 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return into;
     }
 
-    /** The lower half of its id's hash. */
-    public long clOrdIdHash(final int slot)
-    {
-        return get(slot, CL_ORD_ID_HASH);
-    }
-
     /** The event by which it was accepted. */
     @Override
     public long entrySeq(final int slot)

@@ -33,10 +33,10 @@ public final class Trading
     private long[] bidTicks = new long[64];
     private long[] bidLots = new long[64];
 
-    /** Takes instruments whose trading the dynamic band has stopped. */
+    /** Takes instruments whose trading has to pause. On a restored shard the pause is a halt. */
     public interface Pauses
     {
-        void onPauseDue(Instrument instrument);
+        void onPauseDue(Instrument instrument, PhaseReason reason);
     }
 
     /** Trading over a venue; the indicatives learn which auctions' prices may have changed. */
@@ -131,6 +131,17 @@ public final class Trading
      */
     public void uncross(final Instrument instrument, final TradingPhase phase)
     {
+        // Before the price is found, so that they don't move it.
+        for (final Side side : Orders.SIDES)
+        {
+            int slot = massCancels.queue.isEmpty() ? Orders.NIL : instrument.book().first(side);
+            while (Orders.NIL != slot && instrument.book().wouldMatch(side, venue.pool().priceTicks(slot)))
+            {
+                final int next = instrument.book().next(slot);
+                matcher.cancelIfBarred(slot);
+                slot = next;
+            }
+        }
         do
         {
             // Each round of a crossed book trades, or takes an order out.

@@ -7,6 +7,8 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
+import io.gavel.venue.Roles;
 
 import static io.gavel.engine.risk.Exposures.sum;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_LOTS;
@@ -43,7 +45,8 @@ public final class PreTradeRisk
     /** The same, but only for what cancels open orders too. */
     public RejectReason checkMayHaveOrders(final int accountId, final Participant participant, final int senderId)
     {
-        return orStatus(accountId, checkSwitches(accountId, participant, senderId));
+        return !Roles.mayTrade(participant.role()) && venue.behaviour().has(Feature.CONTROLLED_MATCHING) ?
+            RejectReason.NOT_PERMITTED : orStatus(accountId, checkSwitches(accountId, participant, senderId));
     }
 
     private RejectReason orStatus(final int accountId, final RejectReason reason)

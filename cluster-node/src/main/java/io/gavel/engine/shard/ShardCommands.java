@@ -48,6 +48,7 @@ public final class ShardCommands
     private final Shards shards;
     private final Listings listings;
     private final Function<InboundMessage, RejectReason> dispatch;
+    private final Runnable onReconciled;
     private final DirectStops stops;
     private final InboundMessage copy = new InboundMessage();
     private RejectReason refusal;
@@ -69,10 +70,11 @@ public final class ShardCommands
     }
 
     /** @param dispatch has a command's handler execute it, and gives the reason that it has answered with. */
-    public ShardCommands(
-        final CommandContext context, final Listings listings, final Function<InboundMessage, RejectReason> dispatch)
+    public ShardCommands(final CommandContext context, final Listings listings,
+        final Function<InboundMessage, RejectReason> dispatch, final Runnable onReconciled)
     {
         this.context = context;
+        this.onReconciled = onReconciled;
         this.listings = listings;
         this.dispatch = dispatch;
         venue = context.venue;
@@ -402,6 +404,7 @@ public final class ShardCommands
             SharedDebts.onChange(venue);
             shards.askForDebtsAgain();
             tellMap();
+            onReconciled.run();
         }
     }
 

@@ -1,0 +1,232 @@
+package io.gavel.engine;
+
+import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.order.MassCancels;
+import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** What stops a trader's new orders also stops what the venue does for him: exits, triggered stops and auctions. */
+class ControlsTest
+{
+    private static final long EXPIRY_NS = 1_000;
+
+    private final int behaviour = Integer.getInteger("controls.behaviour", NodeBuild.newestBehaviour());
+    private final SmallVenue small = new SmallVenue(behaviour);
+    private final AdminEncoder admin = new AdminEncoder(small.encoder);
+    private final int trader = small.addTrader();
+    private final int maker = small.addTrader();
+    // Of the trader's orders, since the control came.
+    private final List<ExecType> told = new ArrayList<>();
+
+    enum Control
+    {
+        RESTORE, HALT, MARKET_HALT, MARKET_KILL, PARTICIPANT_KILL, ACCOUNT_KILL, SUSPENSION, DISABLING, ROLE
+    }
+
+    @BeforeEach
+    void setUp()
+    {
+        small.operate((seq) -> small.encoder.adjustBalance(seq, maker, 2, 100));
+        // The first slice of a mass cancel ends before the order under test.
+        for (int i = 0; i < MassCancels.CANCELS_PER_SLICE; i++)
+        {
+            accept(trader, order(Side.BUY, 1, 1));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepOrRejectAnExitButNotTradeIt(final Control control)
+    {
+        enterBracketWhoseExitWouldTrade();
+        apply(control);
+
+        expire();
+
+        final boolean keepsOrders = List.of(Control.RESTORE, Control.HALT, Control.MARKET_HALT).contains(control);
+        assertEquals(List.of(ExecType.EXPIRED, keepsOrders ? ExecType.NEW : ExecType.REJECTED), told);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotTriggerAStop(final Control control)
+    {
+        accept(maker, order(Side.SELL, 2, 100));
+        accept(maker, order(Side.BUY, 1, 100));
+        phase(TradingPhase.PRE_OPEN);
+        final OrderSpec stop = order(Side.BUY, 1, 0);
+        stop.type = OrdType.STOP;
+        stop.stop = 100;
+        accept(trader, stop);
+        apply(control);
+
+        phase(TradingPhase.CONTINUOUS);
+
+        assertAtMostCancelled();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotTradeInAnOpeningAuction(final Control control)
+    {
+        crossIn(TradingPhase.OPENING_AUCTION);
+        apply(control);
+        phase(TradingPhase.CONTINUOUS);
+        assertAtMostCancelled();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotTradeInAClosingAuction(final Control control)
+    {
+        crossIn(TradingPhase.CLOSING_AUCTION);
+        apply(control);
+        phase(TradingPhase.POST_CLOSE);
+        assertAtMostCancelled();
+    }
+
+    @Test
+    void shouldTradeAnExitOnceItsShardIsReconciled()
+    {
+        enterBracketWhoseExitWouldTrade();
+        apply(Control.RESTORE);
+        expire();
+        small.restart();
+        told.clear();
+
+        step(ShardStepType.END_RESTORE, small.venue().lineage().epoch());
+
+        assertEquals(List.of(ExecType.TRADE), told);
+        accept(trader, order(Side.BUY, 1, 1));
+    }
+
+    @Test
+    void shouldKeepAnOperatorsHaltWhenTheShardIsReconciled()
+    {
+        crossIn(TradingPhase.OPENING_AUCTION);
+        apply(Control.HALT);
+        apply(Control.RESTORE);
+        phase(TradingPhase.CONTINUOUS);
+
+        step(ShardStepType.END_RESTORE, small.venue().lineage().epoch());
+        assertEquals(List.of(), told);
+
+        small.operate((seq) -> admin.resumeTrading(seq, 1, 0));
+        assertEquals(List.of(ExecType.TRADE), told);
+    }
+
+    private void apply(final Control control)
+    {
+        small.operate((seq) -> switch (control)
+        {
+            case RESTORE -> length(new AddShardEncoder()
+                .wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder())
+                .clientSeq(seq).venueId(7).slotRanges(1).why("test").members("127.0.0.1:20100"));
+            case HALT -> admin.halt(seq, 1);
+            case MARKET_HALT -> admin.halt(seq, 0);
+            case MARKET_KILL -> admin.kill(seq, Scope.MARKET, 0);
+            case PARTICIPANT_KILL -> admin.kill(seq, Scope.PARTICIPANT, trader);
+            case ACCOUNT_KILL -> admin.kill(seq, Scope.ACCOUNT, trader);
+            case SUSPENSION -> admin.setAccountStatus(seq, trader, AccountStatus.SUSPENDED);
+            case DISABLING -> admin.disable(seq, trader);
+            case ROLE -> admin.setRole(seq, trader, Role.RISK_OFFICER, 0);
+        });
+        if (Control.RESTORE == control)
+        {
+            step(ShardStepType.CONFIRM_COPIES, 1);
+            small.exchange.onNewLeadershipTerm(2, behaviour, 1);
+        }
+        small.reports = (report) ->
+        {
+            if (trader == report.accountId())
+            {
+                told.add(report.execType());
+            }
+        };
+    }
+
+    private void step(final ShardStepType type, final long value)
+    {
+        small.send(SmallVenue.OPERATOR, length(new ShardStepEncoder()
+            .wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder()).step(type).shardId(1).value(value)));
+    }
+
+    private int length(final MessageEncoderFlyweight message)
+    {
+        return SchemaVersion.under(behaviour)
+            .rewrite(small.encoder.buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
+    }
+
+    private MutableDirectBuffer blank()
+    {
+        small.encoder.buffer.setMemory(0, small.encoder.buffer.capacity(), (byte)0);
+        return small.encoder.buffer;
+    }
+
+    private void enterBracketWhoseExitWouldTrade()
+    {
+        final OrderSpec entry = order(Side.BUY, 2, 100);
+        entry.tif = TimeInForce.GTD;
+        entry.expire = EXPIRY_NS;
+        entry.takeProfit = 110;
+        accept(trader, entry);
+        accept(maker, order(Side.SELL, 1, 100));
+        accept(maker, order(Side.BUY, 1, 110));
+    }
+
+    private void expire()
+    {
+        small.exchange.onTimer(small.venue().timers().id(Timers.EXPIRY), EXPIRY_NS);
+    }
+
+    private void crossIn(final TradingPhase auction)
+    {
+        phase(auction);
+        accept(trader, order(Side.BUY, 1, 100));
+        accept(maker, order(Side.SELL, 1, 100));
+    }
+
+    // By a calendar, as a restored shard 0 takes no such command.
+    private void phase(final TradingPhase phase)
+    {
+        if (null == small.venue().markets().group(0).calendar())
+        {
+            small.operate((seq) -> admin.setCalendar(seq, 0, new int[]{0, 60, 120, 180, 240, 300}));
+        }
+        while (phase != small.venue().markets().group(0).phase())
+        {
+            final Timers timers = small.venue().timers();
+            small.exchange.onTimer(timers.id(Timers.CALENDAR), timers.deadlineNs(Timers.CALENDAR));
+        }
+    }
+
+    private void assertAtMostCancelled()
+    {
+        assertEquals(List.of(), told.stream().filter((type) -> ExecType.CANCELED != type).toList());
+        // Loading a snapshot checks the holds and the books.
+        small.restart();
+    }
+
+    private static OrderSpec order(final Side side, final int lots, final long price)
+    {
+        final OrderSpec order = OrderSpec.limit(side, lots, price);
+        order.tif = TimeInForce.GTC;
+        return order;
+    }
+
+    private void accept(final int participant, final OrderSpec order)
+    {
+        assertEquals(RejectReason.NONE, small.enter(participant, order));
+    }
+}
