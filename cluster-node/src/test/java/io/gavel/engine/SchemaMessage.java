@@ -158,7 +158,8 @@ record SchemaMessage(
         final MessageDecoderFlyweight decoder = (MessageDecoderFlyweight)create("Decoder");
         decoder.wrap(buffer, offset + header.encodedLength(), header.blockLength(), header.version());
         // A field that the message's version lacks reads as this value.
-        final String text = decoder.toString().replace("=" + Long.MIN_VALUE, "=0");
+        final String text =
+            decoder.toString().replace("=" + Long.MIN_VALUE, "=0").replace("=" + Integer.MIN_VALUE, "=0");
 
         return (name + " " + text.substring(text.indexOf("):") + 2).replace('|', ' '))
             .replaceAll(" (correlationId|timeNs|createdNs|changedNs)=\\d+| \\w+=(0|NULL_VAL|)(?=[ )]|$)", "")

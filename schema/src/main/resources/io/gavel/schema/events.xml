@@ -667,6 +667,7 @@
         <field name="previousStatus" id="19" type="PaymentStatus" description="the null value where it is new"/>
         <field name="assetCustodianId" id="20" type="int32" description="whom the asset&apos;s funding terms name; -1 for none"/>
         <field name="madeAfterSeq" id="21" type="int64" sinceVersion="14" description="where it is new but was made under an earlier symbol of its asset, an event of that time; else 0"/>
+        <field name="formerAssetId" id="22" type="int32" sinceVersion="15" description="where it is told as new because it was placed in another asset, the asset that it had; else 0"/>
     </sbe:message>
 
     <sbe:message name="ReconciliationEnded" id="98" sinceVersion="11" description="Private: after a restore, an asset&apos;s withdrawals go on">

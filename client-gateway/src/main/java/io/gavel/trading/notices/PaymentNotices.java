@@ -29,6 +29,7 @@ final class PaymentNotices
     // The newest change of a payment, and the last of the events that have come of it. Null before the first.
     private Payment cause;
     private long lastSeq;
+    private boolean isMoved;
     // Whether it has made a debt, and whether its own amount has left the account.
     private boolean hasLent;
     private boolean hasTaken;
@@ -52,11 +53,12 @@ final class PaymentNotices
     {
         cause = update.payment();
         lastSeq = update.eventSeq();
+        isMoved = update.isMoved();
         hasLent = false;
         hasTaken = false;
         final String withdrawal =
             "withdrawal of " + amount(cause.amount()) + " to " + place(cause.address(), cause.tag());
-        return switch (cause.status())
+        return isMoved ? List.of() : switch (cause.status())
         {
             case AWAITING_APPROVAL, REQUESTED -> null != update.previousStatus() ? List.of() :
                 of(update, "withdrawal.requested", "You have asked for a " + withdrawal + ": if that was not you, " +
@@ -135,7 +137,7 @@ final class PaymentNotices
         if (movement.amount().signum() > 0)
         {
             return PaymentStatus.CREDITED == cause.status() ?
-                of(movement, "funds.deposited", "A deposit added " + amount + " to " + account) :
+                ofOwn(movement, "funds.deposited", "A deposit", " added " + amount + " to " + account) :
                 of(movement, "debt.incurred", "You owe " + amount + ", which " + account + " no longer had");
         }
         if (!hasTaken && PaymentStatus.REVERSED == cause.status())
@@ -144,10 +146,16 @@ final class PaymentNotices
         }
         if (!hasTaken && PaymentStatus.COMPLETED == cause.status())
         {
-            return of(movement, "funds.withdrawn", "A withdrawal took " + amount +
+            return ofOwn(movement, "funds.withdrawn", "A withdrawal", " took " + amount +
                 (0 == cause.fee().signum() ? "" : " and a fee of " + amount(cause.fee())) + " from " + account);
         }
         return of(movement, "debt.paid", "You have paid " + amount + " of your debt from " + account);
+    }
+
+    private Notices.OfEvent ofOwn(final Movement movement, final String type, final String subject, final String change)
+    {
+        return !isMoved ? of(movement, type, subject + change) :
+            of(movement, "funds.corrected", "A payment was corrected for a corporate action, which" + change);
     }
 
     private Notices.OfEvent of(final Movement movement, final String type, final String text)

@@ -73,6 +73,6 @@ final class PaymentRows
             WireEnum.PAYMENT_STATUS.get(event.statusRaw()), event.participantId(), event.accountId(), asset,
             asset.toDecimal(event.amountMinor()), asset.toDecimal(event.feeMinor()), event.custodianId(),
             event.reference(), event.clientId(), event.address(), event.tag()),
-            PaymentStatus.NULL_VAL == previous ? null : previous);
+            PaymentStatus.NULL_VAL == previous ? null : previous, event.formerAssetId() > 0);
     }
 }

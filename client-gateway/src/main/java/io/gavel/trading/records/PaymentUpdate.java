@@ -10,8 +10,9 @@ import io.gavel.venue.Epochs;
  * @param epoch          of the venue at that time.
  * @param payment        as it stood after the event.
  * @param previousStatus null where it is new.
+ * @param isMoved        whether it is new only to its asset, as it was booked in another before.
  */
-public record PaymentUpdate(long eventSeq, int epoch, Payment payment, PaymentStatus previousStatus)
+public record PaymentUpdate(long eventSeq, int epoch, Payment payment, PaymentStatus previousStatus, boolean isMoved)
 {
     /** As {@link Update#eventId()}. */
     public long eventId()

@@ -20,6 +20,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetAccountStatusEncoder;
 import io.gavel.schema.TransferredEncoder;
+import io.gavel.venue.Feature;
 
 import java.util.function.IntConsumer;
 
@@ -93,6 +94,11 @@ public final class Bookings
         if (PaymentStatus.NULL_VAL == before.status() && isFromBeforeRename(after))
         {
             event.madeAfterSeq(after.place().afterSeq());
+        }
+        final Payment old = custody.payments().get(after.paymentId());
+        if (null != old && PaymentStatus.NULL_VAL == before.status() && venue.behaviour().has(Feature.EXACT_REPEATS))
+        {
+            event.formerAssetId(old.instruction().assetId());
         }
         custody.payments().put(after);
 

@@ -187,7 +187,7 @@ public final class Placements
         final Payment booked = custody.payments().get(paymentId);
         if (NONE != context.reason())
         {
-            onRefused(version, Fields.given(namedId));
+            onRefused(version, Fields.given(namedId), false);
         }
         else if (doubts.isUnplaced(booked))
         {
@@ -196,7 +196,7 @@ public final class Placements
     }
 
     // A program ends its part although such a payment was refused. So the venue has to remember that.
-    private void onRefused(final Version version, final int namedId)
+    void onRefused(final Version version, final int namedId, final boolean differs)
     {
         final int assetId = version.assetId();
         final int payerId = checks.isOfCustodian() ? context.participantId() : namedId;
@@ -205,7 +205,7 @@ public final class Placements
         final boolean isAmbiguous = isEarly && doubts.isAmbiguous(assetId, context.participantId());
         final boolean isStranger = RejectReason.NOT_PERMITTED == context.reason() && 0 == namedId;
         final boolean waits = null != custody.asset(assetId) && checks.isUnreconciled(assetId);
-        if (checks.arePaymentsPlaced() && waits && payerId > 0 && (isAhead || isAmbiguous || isStranger))
+        if (checks.arePaymentsPlaced() && waits && payerId > 0 && (isAhead || isAmbiguous || isStranger || differs))
         {
             custody.asset(assetId).payers.onRefused(payerId,
                 isAhead ? Payers.ListState.AHEAD : Payers.ListState.REFUSED, checks.ownsFromId(),

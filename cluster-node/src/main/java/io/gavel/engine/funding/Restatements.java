@@ -83,6 +83,11 @@ public final class Restatements
         {
             restateLost(command, outcome);
         }
+        else if (venue.behaviour().has(Feature.EXACT_REPEATS) && !hasTermsOf(known.instruction(), command))
+        {
+            context.answer(0, RejectReason.REFERENCE_REUSED);
+            placements.onRefused(version, Fields.given(command.custodianId()), true);
+        }
         else if (COMPLETED == status && status != known.status() && versions.awaitsAction(known, version))
         {
             context.answer(0, RejectReason.NOT_RECONCILED);
@@ -96,6 +101,14 @@ public final class Restatements
             restateEnded(known, outcome);
         }
         placements.afterReport(command.paymentId(), version, command.custodianId());
+    }
+
+    // A list need not have the tag.
+    private boolean hasTermsOf(final Payment.Instruction known, final RestateWithdrawalDecoder command)
+    {
+        return known.address().equals(command.address()) && known.clientId().equals(command.clientId()) &&
+            (command.tag().isEmpty() || known.tag().equals(command.tag())) &&
+            checks.meansAmount(known.assetId(), known.feeMinor(), command.assetId(), command.feeMinor());
     }
 
     private void restateOpen(final Payment known, final Outcome outcome, final int namedId)

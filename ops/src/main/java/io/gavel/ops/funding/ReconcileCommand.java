@@ -127,6 +127,10 @@ final class ReconcileCommand extends OperatorCommand
             }
         }
         print(client, rows.size() - left.size(), left, unpaid);
+        if (!left.isEmpty())
+        {
+            throw new CommandFailure(file + " is not booked in full: give it again once the lost action is repeated");
+        }
     }
 
     private void requireBehaviour(

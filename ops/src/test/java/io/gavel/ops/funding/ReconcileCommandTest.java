@@ -98,6 +98,8 @@ class ReconcileCommandTest extends FundingFixture
 
             says("funding terms", "wait after a restore for a custodian and staff");
             says("funding decline " + stolen + " --why again", "is DECLINED");
+            refused(reconcile("USD", "TAKEN,2,30,," + taken + ",1,taken,token-2") + " --custodian bank --end",
+                "another address");
             says(reconcile("USD", "TAKEN,2,30,," + taken + ",1,taken,token-1") + " --custodian bank --end",
                 "still wait for staff");
             await().atMost(Duration.ofMinutes(1)).until(() -> run("status").out(),
@@ -139,14 +141,14 @@ class ReconcileCommandTest extends FundingFixture
             restore(cluster, position);
 
             final String own = reconcile("AAPL", "CREDITED,2,10,in-2,,,,,1", "CREDITED,2,7,in-3,,,,,2") + " --own";
-            says(own, "1 payment of the list\nline 3 follows a corporate action");
+            leavesRows(own, "1 payment of the list\nline 3 follows a corporate action");
             refused(own + " --end", "the wait was not ended");
             refused("corporate-action split AAPL 2:1 --why early", "corporate actions for the custodian alone");
             runBank(cluster);
             final String unversioned =
                 run("funding deposit 2 5 AAPL --reference in-5 --json" + BANK).json().path("paymentId").asText();
             says("funding review", "the venue may lack payments of bank");
-            says(own.replace("--own", "--custodian bank --end"), "this part has ended for now");
+            leavesRows(own.replace("--own", "--custodian bank --end"), "this part has ended for now");
             done("corporate-action split AAPL 2:1 --why again");
             runBank(cluster);
             refused("funding review --end --why restore", "the wait was not ended");
@@ -196,6 +198,13 @@ class ReconcileCommandTest extends FundingFixture
         {
             new PretendBank(client, folder, step -> {}).work();
         }
+    }
+
+    private void leavesRows(final String line, final String words)
+    {
+        final Run run = run(line);
+        assertEquals(1, run.status(), run::toString);
+        assertTrue(run.out().contains(words), run::toString);
     }
 
     private String reconcile(final String asset, final String... rows) throws IOException

@@ -262,6 +262,36 @@ class FundingNoticesTest
             corrected + "split's fraction, which took 5 USD from" + account);
     }
 
+    @Test
+    void shouldTellAPaymentThatIsPlacedInAnotherAssetAsACorrection() throws Exception
+    {
+        done(venue.operator().addAsset("FB", 0));
+        custodian("vault", "FB");
+        done(venue.operator().corporateActions().changeSymbol("FB", "META", LedgerDesk.NO_KEY));
+        done(venue.operator().addAsset("FB", 0));
+        custodian("depot", "FB");
+        done(venue.operator().deposit(trader.accountId(), "FB", new BigDecimal(100)));
+        register("FB");
+        final long paid = withdraw("FB", 10);
+        final long failed = withdraw("FB", 11);
+        done(staff.complete(done(staff.take(paid)), "out-1"));
+        done(staff.fail(done(staff.take(failed)), ""));
+        final long deposit =
+            done(staff.reportDeposit("in-1", trader.accountId(), "FB", new BigDecimal(50), PaymentStatus.CREDITED));
+        launchWithMailAndWebhook();
+        ok(tradersKey, "PUT", "/v1/notifier/choices", "{\"FUNDS\":[\"EMAIL\"]}");
+        final String account = " your account " + trader.accountId() + ".";
+        final String corrected = "funds.corrected: A payment was corrected for a corporate action, which ";
+
+        done(staff.place(deposit, "META", 0));
+        expect(corrected + "added 50 META to" + account, corrected + "took 50 FB from" + account);
+        done(staff.place(failed, "META", 0));
+        done(staff.place(paid, "META", 0));
+        expect(corrected + "added 12 FB to" + account, corrected + "took 10 META and a fee of 2 META from" + account);
+        deposit("in-2", 5, PaymentStatus.CREDITED);
+        expect("funds.deposited: A deposit added 5 USD to" + account);
+    }
+
     private void launchWithMailAndWebhook() throws Exception
     {
         launch(ParticipantSet.ALL);
