@@ -140,7 +140,7 @@ final class VenueSession implements AutoCloseable
                 Projection.Stream.of(driver.aeron(), members, credentials,
                 wantsSnapshot ? 0 : replaysAll ? Long.MAX_VALUE : settings.replayMaxBytes)).apply(from, listener);
         });
-        driver.feeds(records.sleeper());
+        driver.feedsReader(records.sleeper());
         final String name = ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory);
         consumer = NamedConsumer.ofEvents(driver.aeron(), first, credentials, name, records::position);
         shardConsumers = new ShardConsumers(driver.aeron(), credentials, name, records);

@@ -15,6 +15,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.feed.FeedPace;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.OutsideHistory;
@@ -132,8 +133,9 @@ public final class Gateway implements Monitored, AutoCloseable
         if (null != context.members())
         {
             driver = launchDriver();
-            history = openHistory(History.Stream.of(driver.aeron(), context.members(), context.credentials()));
-            driver.feeds(history.sleeper());
+            history = openHistory(
+                History.Stream.of(driver.aeron(), context.members(), context.credentials(), FeedPace.UNHURRIED));
+            driver.feedsUnhurried(history.sleeper());
         }
         else if (null != context.events())
         {
@@ -165,7 +167,7 @@ public final class Gateway implements Monitored, AutoCloseable
         Optional.ofNullable(alerts.desk()).ifPresent(desk -> republisher.tap(desk::onEvent));
         if (null != shared() && null != driver)
         {
-            driver.feeds(shared().sleeper());
+            driver.feedsReader(shared().sleeper());
         }
         else if (null != shared() && null != context.events())
         {
@@ -216,7 +218,7 @@ public final class Gateway implements Monitored, AutoCloseable
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
             () -> Math.min(Math.min(checkpoints.position(), history.position()),
             Math.min(itch.position(), null == shared() ? Long.MAX_VALUE : shared().position())));
-        driver.feeds(republisher.sleeper());
+        driver.feedsReader(republisher.sleeper());
         return new FeedThread(feed, feeds, republisher, checkpoints, feed::checkpoint, alerts.desk());
     }
 

@@ -21,6 +21,9 @@ final class Dispatcher implements AutoCloseable
     private static final Logger LOGGER = System.getLogger(Dispatcher.class.getName());
     // For what other processes have stored. What this one stores wakes the thread.
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    // The polls get rarer while there is no work.
+    private static final long POLL_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int CALM_PER_POLL = 32;
     // Gathers answers, so that they share a commit. A large round has gathered them already.
     private static final long REST_MS = 20;
     private static final long RETRY_MS = 500;
@@ -36,6 +39,7 @@ final class Dispatcher implements AutoCloseable
     private final Thread thread = Threads.daemons("notifier").newThread(this::run);
     private volatile List<DeadLetters.Count> counts = List.of();
     private volatile boolean isClosed;
+    private volatile long wokenNs = System.nanoTime();
     private long nextCountNs = System.nanoTime();
     private String toldFailure = "";
 
@@ -55,6 +59,7 @@ final class Dispatcher implements AutoCloseable
 
     void wake()
     {
+        wokenNs = System.nanoTime();
         LockSupport.unpark(thread);
     }
 
@@ -74,7 +79,8 @@ final class Dispatcher implements AutoCloseable
             Threads.await(() -> Thread.sleep(restMs));
             if (0 == work)
             {
-                LockSupport.parkNanos(POLL_NS);
+                final long calmNs = System.nanoTime() - wokenNs;
+                LockSupport.parkNanos(Math.max(POLL_NS, Math.min(POLL_MAX_NS, calmNs / CALM_PER_POLL)));
             }
         }
         lanes.forEach(lane -> attempt(() ->

@@ -10,6 +10,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.feed.FeedPace;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
@@ -186,7 +187,7 @@ public final class Reporter implements Monitored, AutoCloseable
         ledger.refusal().thenAccept(refusal -> stopped.complete(refusal.getMessage()));
         if (null != driver)
         {
-            driver.feeds(ledger.sleeper());
+            driver.feedsUnhurried(ledger.sleeper());
             consumer = NamedConsumer.ofEvents(driver.aeron(), context.members, context.credentials,
                 ConsumerPlace.nameOf(context.consumer, "reporter", directory), ledger::position);
         }
@@ -198,7 +199,7 @@ public final class Reporter implements Monitored, AutoCloseable
     {
         final EventFeed.Context feed = new EventFeed.Context().aeron(driver.aeron()).members(context.members)
             .credentials(context.credentials).from(from).nodesMax(1).onRestore(RestorePolicy.STOP).listener(listener)
-            .stopWhenPurged();
+            .stopWhenPurged().pace(FeedPace.UNHURRIED);
         final EventFeed events =
             new EventFeed(listener.takesSnapshot() ? feed.beginWithPrivateSnapshot(Long.MAX_VALUE) : feed);
         counters = events.counters();

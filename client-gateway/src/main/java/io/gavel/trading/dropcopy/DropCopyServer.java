@@ -125,7 +125,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             this::firstPlace, shards, context.replayedEventsMax());
         records = Records.launchReports(
             directory, context.retention(), context.coverage(), venue.listings::instrument, venue);
-        driver.feeds(records.sleeper());
+        driver.feedsReader(records.sleeper());
         final String name = ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory());
         consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(), name, records::position);
         shardConsumers = new ShardConsumers(aeron, context.credentials(), name, records);

@@ -2,8 +2,8 @@ package io.gavel.cluster.logon;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
-import io.gavel.venue.EventStream;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

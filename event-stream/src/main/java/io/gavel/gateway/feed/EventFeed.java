@@ -41,7 +41,7 @@ public final class EventFeed implements Agent
     private static final Logger LOGGER = System.getLogger(EventFeed.class.getName());
     private static final int FRAGMENT_LIMIT = 64;
     private static final long STALE_NS = TimeUnit.MILLISECONDS.toNanos(300);
-    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(3);
+    static final long STALLED_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int SILENT_TIMEOUTS = 5;
 
     private Members members;
@@ -105,6 +105,7 @@ public final class EventFeed implements Agent
         private Checkpoint from = Checkpoint.BEGINNING;
         private long messageTimeoutNs = TimeUnit.SECONDS.toNanos(2);
         private int nodesMax = Integer.MAX_VALUE;
+        private FeedPace pace = FeedPace.USUAL;
         private Missing missing;
         private RestorePolicy restorePolicy = RestorePolicy.BEGIN_ANEW;
         private boolean stopsOnFailure;
@@ -243,6 +244,18 @@ public final class EventFeed implements Agent
         {
             this.nodesMax = nodes;
             return this;
+        }
+
+        /** {@link FeedPace#USUAL} by default. */
+        public Context pace(final FeedPace wanted)
+        {
+            this.pace = Objects.requireNonNull(wanted, "pace");
+            return this;
+        }
+
+        FeedPace pace()
+        {
+            return pace;
         }
 
         Aeron aeron()
@@ -470,10 +483,11 @@ public final class EventFeed implements Agent
         for (int i = sources.size() - 1; i >= 0; i--)
         {
             final ReplaySource source = sources.get(i);
-            if (source.isCurrent(position))
+            currentNs = source.isCurrent(position) ? nowNs : currentNs;
+            if (source.isCurrent(source.duePosition))
             {
                 source.currentNs = nowNs;
-                currentNs = nowNs;
+                source.duePosition = Math.max(source.duePosition, position);
             }
             if (source.isOther)
             {

@@ -1,19 +1,25 @@
 package io.gavel.gateway.feed;
 
 import io.aeron.Aeron;
+import io.aeron.Image;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.status.ReceiverPos;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.gavel.packet.Packets;
 import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
 import io.gavel.venue.DriverSignals;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.ReceiveBuffers;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.status.CountersReader;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** The media driver and its client, by which the feeds of a process reach the nodes' archives. */
 public final class FeedDriver implements AutoCloseable
@@ -23,6 +29,10 @@ public final class FeedDriver implements AutoCloseable
 
     private final DriverDirectory directory;
     private final Sleeper sleeper;
+    private final MediaDriver.Context context;
+    private final DriverSignals signals;
+    // Of the newest unhurried replay: how far it has been received.
+    volatile LongSupplier unhurriedPosition = () -> 0;
     private MediaDriver driver;
     private Aeron aeron;
     private DriverFiles files;
@@ -32,13 +42,13 @@ public final class FeedDriver implements AutoCloseable
     {
         AeronNeeds.checkForEvents();
         this.directory = directory;
-        final MediaDriver.Context context = Packets.ofReader(ReceiveBuffers.widen(new MediaDriver.Context()));
+        context = Packets.ofReader(ReceiveBuffers.widen(new MediaDriver.Context()));
         final Sleeper conductor = new Sleeper();
-        final DriverSignals signals = new DriverSignals(context);
+        signals = new DriverSignals(context);
         sleeper = signals.share().wakes(conductor.alertedBy(signals::commands), signals::commands);
         // A replay goes on only when the driver has seen that it was read, and not every reader wakes it.
-        sleeper.alertedBy(() -> signals.activity() +
-            context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED).get() / BULK_BYTES);
+        sleeper.alertedBy(() -> signals.activity() + (context.systemCounters()
+            .get(SystemCounterDescriptor.BYTES_RECEIVED).get() - unhurriedPosition.getAsLong()) / BULK_BYTES);
         try
         {
             driver = MediaDriver.launch(context
@@ -53,6 +63,7 @@ public final class FeedDriver implements AutoCloseable
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .clientName(clientName)
                 .idleStrategy(conductor)
+                .availableImageHandler(this::onImage)
                 .errorHandler((error) -> LOGGER.log(System.Logger.Level.WARNING, "aeron: " + error)));
             files = new DriverFiles(directory);
         }
@@ -68,6 +79,37 @@ public final class FeedDriver implements AutoCloseable
     {
         sleeper.wakes(follower);
         return follower.wakes(sleeper);
+    }
+
+    /** The same for a thread that sends nothing. The driver notices by itself that there is room. */
+    public Sleeper feedsReader(final Sleeper reader)
+    {
+        sleeper.wakes(reader);
+        return reader;
+    }
+
+    /** The same for this driver's one {@link FeedPace#UNHURRIED} feed. Other feeds' packets don't wake its thread. */
+    public Sleeper feedsUnhurried(final Sleeper reader)
+    {
+        // The reader gets a copy, as it may outlive the driver's memory.
+        final AtomicLong commands = new AtomicLong();
+        sleeper.wakes(reader, () ->
+        {
+            commands.set(signals.commands());
+            return commands.get() + unhurriedPosition.getAsLong();
+        });
+        return reader.alertedBy(commands::get).wakes(sleeper);
+    }
+
+    private void onImage(final Image image)
+    {
+        if (image.subscription().channel().endsWith("alias=" + EventStream.UNHURRIED_ALIAS))
+        {
+            final CountersReader counters = context.countersManager();
+            final int id =
+                counters.findByTypeIdAndRegistrationId(ReceiverPos.RECEIVER_POS_TYPE_ID, image.correlationId());
+            unhurriedPosition = () -> id < 0 ? 0 : counters.getCounterValue(id);
+        }
     }
 
     public Aeron aeron()

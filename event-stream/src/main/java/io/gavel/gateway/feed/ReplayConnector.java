@@ -170,7 +170,8 @@ final class ReplayConnector
      * @throws LostEventsException where the node ends before the place because it was restored.
      */
     ReplaySource open(final Members.Node node, final Checkpoint from, final boolean isAlone, final boolean isFarBehind,
-        final EventFeed.Missing missing, final boolean isLastResort) throws SourceUnavailableException
+        final EventFeed.Missing missing, final boolean isLastResort, final FeedPace pace)
+        throws SourceUnavailableException
     {
         final AeronArchive archive = connect(node);
         if (null == archive)
@@ -196,9 +197,10 @@ final class ReplayConnector
             final Checkpoint begin = null == snapshot ? from : snapshot.place();
             check(recording, begin, node, isFarBehind);
             final long position = Math.min(begin.position(), recording.recordedPosition());
-            subscription = subscribe(node, REPLAY_STREAM_ID);
+            final String alias = FeedPace.UNHURRIED == pace ? "|alias=" + EventStream.UNHURRIED_ALIAS : "";
+            subscription = subscribe(node, REPLAY_STREAM_ID, alias);
             final long replaySession = archive.startReplay(recording.recordingId(), position, REPLAY_ALL_AND_FOLLOW,
-                "aeron:udp?linger=0|endpoint=" + awaitEndpoint(subscription), REPLAY_STREAM_ID);
+                "aeron:udp?linger=0|endpoint=" + awaitEndpoint(subscription) + alias, REPLAY_STREAM_ID);
             final Image image = awaitImage(subscription, (int)replaySession, node.nodeId());
             final ReplaySource source = new ReplaySource(
                 node.nodeId(), archive, subscription, image, recording.recordedPosition(), begin, snapshot);
@@ -356,7 +358,7 @@ final class ReplayConnector
         final BooleanSupplier isEnough) throws SourceUnavailableException
     {
         final FragmentAssembler assembler = new FragmentAssembler(handler);
-        try (Subscription subscription = subscribe(node, PROBE_STREAM_ID))
+        try (Subscription subscription = subscribe(node, PROBE_STREAM_ID, ""))
         {
             final Image image = awaitImage(subscription, (int)archive.startReplay(recordingId, position, length,
                 "aeron:udp?linger=0|endpoint=" + awaitEndpoint(subscription), PROBE_STREAM_ID), node.nodeId());
@@ -375,10 +377,11 @@ final class ReplayConnector
         }
     }
 
-    private Subscription subscribe(final Members.Node node, final int streamId) throws SourceUnavailableException
+    private Subscription subscribe(final Members.Node node, final int streamId, final String parameters)
+        throws SourceUnavailableException
     {
         return aeron.addSubscription(
-            "aeron:udp?endpoint=" + localHost(node.host()) + ":0|rejoin=false", streamId);
+            "aeron:udp?endpoint=" + localHost(node.host()) + ":0|rejoin=false" + parameters, streamId);
     }
 
     private String awaitEndpoint(final Subscription subscription) throws SourceUnavailableException

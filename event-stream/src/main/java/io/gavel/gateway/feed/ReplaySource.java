@@ -15,7 +15,7 @@ final class ReplaySource implements AutoCloseable
 {
     /** Of the last event that came from here. */
     long eventSeq;
-    /** Since when it has not been where the feed is, or has brought nothing to prove itself by; now where it is. */
+    /** When it last reached {@link #duePosition}, or brought something to prove itself by. */
     long currentNs = System.nanoTime();
     /** Whether the next event from here is not the feed's next one, but a later one. */
     boolean isAhead;
@@ -26,6 +26,8 @@ final class ReplaySource implements AutoCloseable
     boolean isOther;
     /** Behind the last batch that came from here. */
     long position;
+    /** Where the feed was at {@link #currentNs}. A node that sends batches may never be level with a busy feed. */
+    long duePosition;
 
     private final int nodeId;
     private final AeronArchive archive;
@@ -54,6 +56,7 @@ final class ReplaySource implements AutoCloseable
         this.snapshot = snapshot;
         isProven = from.timeNs() <= 0;
         position = image.position();
+        duePosition = recordedPosition;
     }
 
     int nodeId()

@@ -42,6 +42,7 @@ final class SourceSelector implements Runnable, AutoCloseable
     // Only this thread changes it.
     private volatile Members members;
     private final int firstNode;
+    private final FeedPace pace;
     private final FeedCounters counters;
     private final ReplayConnector connector;
     private final AtomicReference<ReplaySource> ready = new AtomicReference<>();
@@ -85,6 +86,7 @@ final class SourceSelector implements Runnable, AutoCloseable
         this.members = context.members();
         this.knownMembers = new KnownMembers(members);
         this.counters = counters;
+        this.pace = context.pace();
         this.connector =
             new ReplayConnector(context.aeron(), context.credentials(), context.messageTimeoutNs(), () -> running);
         this.firstNode = Math.floorMod(NEXT_FIRST_NODE.getAndIncrement(), members.nodes().size());
@@ -339,7 +341,7 @@ final class SourceSelector implements Runnable, AutoCloseable
                 0 == wanted.followed() && System.nanoTime() - wanted.sinceNs() > EXHAUSTED_NS;
             final ReplaySource source = connector.open(
                 members.nodes().get(nodeId), counters.reached, 0 == wanted.followed(), isAnyWelcome, wanted.missing(),
-                isLastResort);
+                isLastResort, pace);
             if (null == source)
             {
                 return Attempt.UNREACHABLE;

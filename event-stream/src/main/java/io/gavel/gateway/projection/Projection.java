@@ -7,6 +7,7 @@ import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.feed.FeedPace;
 import io.gavel.gateway.feed.MergedPlace;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.monitoring.Meters;
@@ -99,9 +100,16 @@ public abstract class Projection<R> implements AutoCloseable
         static BiFunction<Checkpoint, EventListener, Stream> of(
             final Aeron aeron, final Members members, final ArchiveCredentials credentials)
         {
+            return of(aeron, members, credentials, FeedPace.USUAL);
+        }
+
+        /** The same at another pace. */
+        static BiFunction<Checkpoint, EventListener, Stream> of(
+            final Aeron aeron, final Members members, final ArchiveCredentials credentials, final FeedPace pace)
+        {
             return (from, listener) -> of(new EventFeed(new EventFeed.Context().credentials(credentials)
                 .aeron(aeron).members(members).listener(listener).from(from).skipPurged().stopWhenPurged().nodesMax(1)
-                .onRestore(RestorePolicy.STOP)));
+                .onRestore(RestorePolicy.STOP).pace(pace)));
         }
 
         /**
@@ -832,6 +840,7 @@ public abstract class Projection<R> implements AutoCloseable
     @Override
     public final void close()
     {
+        sleeper.alert();
         // A server that does not answer is not waited for.
         runner.close(CLOSE_TIMEOUT_MS, thread -> CloseHelper.quietClose(follower::abort));
         readers.shutdownNow();

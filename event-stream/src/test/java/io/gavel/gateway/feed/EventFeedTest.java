@@ -350,6 +350,31 @@ class EventFeedTest
     }
 
     @Test
+    void shouldKeepANodeThatIsAlwaysOneBatchBehind() throws IOException
+    {
+        // A stalled node is left only where there is another one to try.
+        members = EventNode.freeMembers(3);
+        first = new EventNode(members.nodes().get(0), directory.resolve("first")).start();
+        second = new EventNode(members.nodes().get(1), directory.resolve("second")).start();
+        publishToBoth(1);
+        followBoth();
+        byte[] late = nextBatch();
+        second.publish(late);
+
+        final long endNs = System.nanoTime() + EventFeed.STALLED_NS * 11 / 10;
+        while (System.nanoTime() - endNs < 0)
+        {
+            final byte[] batch = nextBatch();
+            second.publish(batch);
+            workUntil(() -> encoder.eventSeq() == feed.counters().eventSeq() && 0 == feed.doWork());
+            first.publish(late);
+            late = batch;
+        }
+
+        assertEquals(0, feed.counters().switches());
+    }
+
+    @Test
     void shouldFillWhatANodeLeavesOutWithoutAPause()
     {
         first.start();

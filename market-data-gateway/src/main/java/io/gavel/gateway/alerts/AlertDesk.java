@@ -62,7 +62,8 @@ public final class AlertDesk implements Alerts, TradeListener
     // Null where the notifier is the caller's.
     private final Notifier ownNotifier;
     private final AgentRunner runner;
-    private final Sleeper sleeper = new Sleeper();
+    // The thread has no deadlines, so its work does not shorten its sleeps.
+    private final Sleeper sleeper = new Sleeper().alertedBy(() -> 0);
     private final AlertStore store;
     private final TriggerRelay relay;
     private final KeptTriggers triggers;
@@ -450,6 +451,7 @@ public final class AlertDesk implements Alerts, TradeListener
         {
             LockSupport.parkNanos(IDLE_MAX_NS);
         }
+        sleeper.wake();
     }
 
     /** Stops looking at trades. What was stored stays, and the next start goes on behind the last trade. */
@@ -457,6 +459,7 @@ public final class AlertDesk implements Alerts, TradeListener
     public void close()
     {
         isClosed = true;
+        sleeper.alert();
         CloseHelper.quietCloseAll(runner, relay, ownNotifier, store);
     }
 }
