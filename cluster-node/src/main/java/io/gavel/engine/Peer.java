@@ -26,6 +26,10 @@ public final class Peer
     /** The changes of reference data that its first filling includes. */
     public long filledAtCopy;
     public long confirmedCopies;
+    /** The version of shard 0's debts with the newest announced one, until it has confirmed that; else 0. */
+    public long dueDebtsVersion;
+    /** Only for shard 0 itself: when it last announced a debt. */
+    public long announcedNs;
     /** Its events up to this one have a place in the one sequence. */
     public long mergedSeq;
     public int mergedEpoch;

@@ -34,6 +34,8 @@ public enum Feature
     TRADER_DEBTS(12),
     /** A debt binds its trader on all shards, his money on any of them pays it, and the capacity counts it. */
     SHARED_DEBTS(13),
+    /** Shard 0 makes a debt only once all other shards hold its trader back. */
+    ANNOUNCED_DEBTS(14),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
     /** Staff can ask what a participant pays, and remove its own rates. */

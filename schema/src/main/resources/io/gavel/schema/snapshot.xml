@@ -467,6 +467,8 @@
         <field name="firstDebtPageVersion" id="19" type="int64" sinceVersion="14"/>
         <field name="lastDebtPageVersion" id="20" type="int64" sinceVersion="14"/>
         <field name="afterDebtKey" id="21" type="int64" sinceVersion="14"/>
+        <field name="dueDebtsVersion" id="40" type="int64" sinceVersion="15" description="on shard 0: of its debts, which that shard has yet to confirm; else 0"/>
+        <field name="announcedNs" id="41" type="int64" sinceVersion="15" description="for shard 0 itself: when it last announced a debt"/>
     </sbe:message>
 
     <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">
@@ -477,7 +479,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="SnapshotPeerDebts" id="58" sinceVersion="14" description="What traders owe on another shard">
+    <sbe:message name="SnapshotPeerDebts" id="58" sinceVersion="14" description="What traders owe on another shard; for the own shard, the debts that it has announced">
         <field name="shardId" id="1" type="int32"/>
         <group name="debts" id="10" dimensionType="groupSizeEncoding" description="by ascending key">
             <field name="debtKey" id="11" type="int64" description="the trader&apos;s id in the upper half, and the asset&apos;s in the lower"/>

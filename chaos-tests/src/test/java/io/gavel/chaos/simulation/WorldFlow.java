@@ -44,7 +44,8 @@ final class WorldFlow
     /** What a flow may have besides deposits, withdrawals and trades. One that is given twice is twice as likely. */
     enum Ingredient
     {
-        RESTORES, PAYMENTS_BY_HAND, OBJECTIONS, SIGN_UPS, REVERSALS, WRITE_OFFS, RENAMES, ACTIONS, CUSTODIANS, CLOSINGS
+        RESTORES, PAYMENTS_BY_HAND, OBJECTIONS, SIGN_UPS, REVERSALS, WRITE_OFFS, RENAMES, ACTIONS, CUSTODIANS, CLOSINGS,
+        LATE_COURIERS
     }
 
     WorldFlow(final World world, final Collection<Ingredient> ingredients)
@@ -113,6 +114,7 @@ final class WorldFlow
             }
             case CUSTODIANS -> add(4, listings::changeCustodian);
             case CLOSINGS -> add(1, () -> staff.close(anyCustomer()));
+            case LATE_COURIERS -> add(venue.isSharded() ? 8 : 0, this::payOutAheadOfCourier);
         }
     }
 
@@ -190,6 +192,23 @@ final class WorldFlow
     private void endDebts(final WorldCustomer customer, final int shardId)
     {
         customer.accounts.stream().filter((each) -> !each.isLost).forEach((each) -> staff.endDebts(each, shardId));
+    }
+
+    private void payOutAheadOfCourier()
+    {
+        final Runnable steps = () ->
+        {
+            world.any(payers).reverse();
+            world.customers.forEach(staff::payOutOnSecond);
+        };
+        if (world.oneIn(2))
+        {
+            venue.withoutCourier(steps);
+        }
+        else
+        {
+            steps.run();
+        }
     }
 
     private void restore()

@@ -10,6 +10,7 @@ import io.gavel.client.Payment;
 import io.gavel.schema.AccountStatus;
 import io.gavel.venue.Feature;
 
+import java.math.BigDecimal;
 import java.util.List;
 
 import static io.gavel.schema.PaymentStatus.AWAITING_APPROVAL;
@@ -156,6 +157,23 @@ final class WorldStaff
                 }
             }
         }
+    }
+
+    /** Takes one share out by hand, with a client that knows nothing of shard 0. */
+    void payOutOnSecond(final WorldCustomer customer)
+    {
+        final WorldAccount account = world.any(customer.accounts);
+        world.any(world.assets, (each) -> 1 == each.shardId && each.isListed() && !account.isLost).ifPresent((share) ->
+        {
+            final AdminReport report = world.call("pay out", account,
+                venue.operatorOfSecond().operator().withdraw(account.id, share.symbol(), BigDecimal.ONE));
+            if (!report.isRejected())
+            {
+                SimulationFailure.require(!world.isDebtor(customer), () -> share + " is handed to a debtor");
+                world.books.add(report, customer, share, -1);
+                venue.ifLost(1, report, () -> world.books.takeBack(report));
+            }
+        });
     }
 
     private GavelClient operatorOn(final int shardId)

@@ -2,6 +2,7 @@ package io.gavel.chaos.simulation;
 
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Behaviour;
+import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,19 @@ class WorldTest
     }
 
     @Test
+    void shouldPayADebtorAheadOfTheCourierOnlyUnderTheEarlierRules()
+    {
+        final int behaviour = Feature.ANNOUNCED_DEBTS.behaviour();
+        final var ingredients = List.of(WorldFlow.Ingredient.LATE_COURIERS);
+
+        final long seed = LongStream.rangeClosed(1, OLD_RULES_SEEDS_MAX)
+            .filter((each) -> failure(each, 2, behaviour - 1, ingredients).contains("is handed to a debtor"))
+            .findFirst().orElseThrow();
+
+        assertEquals("", failure(seed, 2, behaviour, ingredients));
+    }
+
+    @Test
     void shouldHoldOnTheRulesOfBehaviour11WithOnlyEverydaySteps()
     {
         for (int seed = 1; seed <= 3; seed++)
@@ -108,13 +122,14 @@ class WorldTest
             .filter((each) -> !each.isEmpty()).limit(FAILURES_MAX).toList());
     }
 
-    // Every third seed has more restores and actions, so that they often meet.
+    // Every third seed has more restores and actions, so that they often meet. Every second has late couriers.
     private static List<WorldFlow.Ingredient> ingredients(final long seed)
     {
         final Stream<WorldFlow.Ingredient> more =
             0 == seed % 3 ? Stream.of(RESTORES, RENAMES, RENAMES, ACTIONS) : Stream.empty();
 
-        return Stream.concat(EVERYTHING.stream(), more).toList();
+        return Stream.concat(EVERYTHING.stream(), more)
+            .filter((each) -> WorldFlow.Ingredient.LATE_COURIERS != each || 1 == seed % 2).toList();
     }
 
     private List<World.Sight> rarerThan(final int seeds)

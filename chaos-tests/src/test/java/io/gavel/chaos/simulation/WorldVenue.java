@@ -42,6 +42,7 @@ final class WorldVenue
     // By shard: the length of its log in the oldest backup.
     private final int[] oldestBackups;
     private List<Asset> assets = List.of();
+    private ShardClient secondsOperator;
 
     private record Losable(int shardId, long eventSeq, Runnable onLoss)
     {
@@ -100,6 +101,26 @@ final class WorldVenue
     GavelOperator admin()
     {
         return load.admin();
+    }
+
+    /** An operator who connects to shard 1 alone. */
+    GavelClient operatorOfSecond()
+    {
+        if (null == secondsOperator)
+        {
+            secondsOperator = new ShardClient(scene, scene.shards.get(1), 0, 15, false);
+            await(secondsOperator.driven.connected());
+        }
+        await(secondsOperator.api().assets());
+
+        return secondsOperator.api();
+    }
+
+    void withoutCourier(final Runnable steps)
+    {
+        couriers.killCourier(0);
+        steps.run();
+        couriers.startCourier(0);
     }
 
     GavelClient onBehalfOf(final int participantId)

@@ -12,6 +12,7 @@ import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.ShardMap;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,13 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** The work behind a {@link io.gavel.client.Courier}. */
 public final class CourierTasks implements Shards.Tasks
 {
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration MOVE_PAUSE = Duration.ofMillis(20);
 
     private final ShardLinks links;
@@ -169,6 +171,15 @@ public final class CourierTasks implements Shards.Tasks
                 () -> (lacksDebts(sourceId, targetId) ? deliveries.debts(sourceId, targetId) : completedFuture(null))
                 .thenCompose((done) -> links.after(PAUSE)));
         }
+        final List<Long> versions = statuses.containsKey(0) ? statuses.get(0).debtVersions() : List.of();
+        if (sourceId == 0 && !versions.isEmpty() && versions.get(0) > 0)
+        {
+            // Before behaviour 14, shard 0 refuses the question.
+            run("announced debts to shard " + targetId, targetId,
+                () -> links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_DEBTS, targetId, 0))
+                .handle((news, refusal) -> refusal == null ? deliveries.confirmDebts(targetId) : links.after(PAUSE))
+                .thenCompose((next) -> next));
+        }
     }
 
     private boolean lacksDebts(final int sourceId, final int targetId)
@@ -273,8 +284,12 @@ public final class CourierTasks implements Shards.Tasks
         // Also where nothing is new, as shard 0 may have been restored to before it was told.
         private CompletableFuture<Void> goOn(final ShardStatus target, final long reached)
         {
+            // A new shard must know all debtors before it gets funds.
+            final IntStream sources = IntStream.range(0, targetId < filledCount ? 0 : targetId);
+
             return (reached < 0 ? completedFuture(null) :
-                links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_COPIES, targetId, reached))).thenAccept((told) ->
+                Futures.all(sources.mapToObj((id) -> deliveries.debts(id, targetId)).toList()).thenCompose((done) ->
+                links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_COPIES, targetId, reached)))).thenAccept((told) ->
                 {
                     cursor = reached;
                     known = target;

@@ -72,6 +72,15 @@ public final class Deliveries
             target.lacksDebtsOf(source) ? debtPages(source, targetId) : completedFuture(null)));
     }
 
+    /** Brings shard 0's debts to a shard and confirms that, so that shard 0 may make those that it has announced. */
+    CompletableFuture<?> confirmDebts(final int targetId)
+    {
+        return debts(0, targetId).thenCompose((told) -> links.ask(targetId, ShardQueries.status()))
+            .thenCompose((target) -> target.debtVersions().isEmpty() || target.debtVersions().get(0) == 0 ?
+            links.after(CourierTasks.PAUSE).thenApply((over) -> null) :
+            links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_DEBTS, targetId, target.debtVersions().get(0))));
+    }
+
     // Another caller may have begun with an older first page. The pages then go once more.
     private CompletableFuture<Void> debtPages(final ShardStatus source, final int targetId)
     {

@@ -321,6 +321,11 @@ final class Trip<T extends Report> implements Lanes.Step
         final int shardId, final T report, final int round, final Funding.Search search)
     {
         onQueued();
+        if (routing.mayLend())
+        {
+            // So an operator needs no courier for a debt. If this fails, as a custodian's does, the search waits.
+            cores.filled().filter((id) -> id > 0 && cores.isConnected(id)).forEach(new Deliveries(cores)::confirmDebts);
+        }
         final Funding.Need need = need(shardId, report);
         final long worthMinor =
             need != null && round == 1 && report instanceof ExecutionReport order ? worthMinor(order) : Funding.ALL;

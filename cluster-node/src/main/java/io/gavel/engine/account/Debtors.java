@@ -8,15 +8,18 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.Arrays;
 
-/** Finds debts by trader. It follows from {@link Funds} and from the other shards' debts, and is in no snapshot. */
+/** Finds debts by trader. It follows from {@link Funds}, the other shards' debts and the announced ones. */
 public final class Debtors
 {
     private static final int ALL_TRADERS = -1;
 
+    /** The keys of debts that are about to be made, to read only. Invariant: none of them is owed here. */
+    public final SortedKeys announced = new SortedKeys();
+
     private final Accounts accounts;
     // By trader and asset, and once more under ALL_TRADERS. Each list ascends, and none is empty.
     private final Long2ObjectHashMap<SortedKeys> accountIds = new Long2ObjectHashMap<>();
-    // The traders' keys of that map.
+    // The traders' keys of that map, and the announced ones.
     private final SortedKeys keys = new SortedKeys();
     // By the same keys as that map: how many debts the other shards have.
     private final Long2LongCounterMap elsewhere = new Long2LongCounterMap(0);
@@ -38,7 +41,13 @@ public final class Debtors
         final long key = Ledger.key(traderId, assetId);
         add(traderId, list(key, accountId, owes));
         list(Ledger.key(ALL_TRADERS, assetId), accountId, owes);
-        keys.set(key, accountIds.containsKey(key));
+        setAnnounced(key, false);
+    }
+
+    public void setAnnounced(final long key, final boolean isAnnounced)
+    {
+        announced.set(key, isAnnounced);
+        keys.set(key, isAnnounced || accountIds.containsKey(key));
     }
 
     /** Counts a debt of another shard in, by 1, or out, by -1. */
@@ -65,7 +74,7 @@ public final class Debtors
         return (int)key;
     }
 
-    /** Each trader and asset with a debt on this shard, to read only. */
+    /** Each trader and asset with a debt on this shard, made or announced, to read only. */
     public SortedKeys keys()
     {
         return keys;

@@ -12,6 +12,7 @@ import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.FundsMoves;
+import io.gavel.engine.shard.SharedDebts;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.BalanceAdjustedEncoder;
 import io.gavel.schema.CorporateActionType;
@@ -166,18 +167,20 @@ public final class Bookings
         return Math.max(0, amountMinor - ledger.available(ledger.find(accountId, assetId)));
     }
 
-    /** Why an amount that has left the venue can't be taken from an account now, by {@link #lend}; else NONE. */
+    /** Why an amount that has left the venue can't be taken by {@link #lend} now; else NONE. Announces the debt. */
     RejectReason checkLend(final int accountId, final int assetId, final long amountMinor)
     {
         final long lentMinor = lackingMinor(accountId, assetId, amountMinor);
         final Shards shards = venue.shards();
 
-        // Nobody gets a debt for money that only lies on another shard.
-        return 0 == lentMinor ? NONE :
-            context.mayAskForFunds() ? context.lacks(accountId, assetId) :
+        // Nobody gets a debt for money that only lies on another shard. The report names the balance on each try.
+        final RejectReason reason = 0 == lentMinor ? NONE :
+            RejectReason.NEEDS_FUNDS == context.lacks(accountId, assetId) ? RejectReason.NEEDS_FUNDS :
             shards.isSharded() && !shards.usesAllShards(context.connection()) ? RejectReason.WRONG_SHARD :
             shards.isSharded() && (shards.isAnyJoining() || !shards.mayLogCopy()) ? RejectReason.SHARD_NOT_READY :
             moves.checkLend(accountId, assetId, lentMinor);
+
+        return 0 == lentMinor || NONE != reason ? reason : new SharedDebts(venue).announce(accountId, assetId);
     }
 
     /**

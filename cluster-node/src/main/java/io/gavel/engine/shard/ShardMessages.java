@@ -89,6 +89,7 @@ public final class ShardMessages
     {
         asker = new Asker(sessionId, frame.firstField());
         sender = from;
+        debts.expireAnnounced();
 
         return execute(frame);
     }
@@ -297,6 +298,15 @@ public final class ShardMessages
         {
             commands.confirmCopies(shards.get(step.shardId()), value);
         }
+        else if (0 == shards.ownId && ShardStepType.CONFIRM_DEBTS.value() == type && shards.isOther(step.shardId()) &&
+            venue.behaviour().has(Feature.ANNOUNCED_DEBTS))
+        {
+            final Peer peer = shards.get(step.shardId());
+            peer.dueDebtsVersion = value >= peer.dueDebtsVersion ? 0 : peer.dueDebtsVersion;
+            await(() -> 0 != value || 0 != peer.dueDebtsVersion, (to) -> replies.result(to, 0, NONE));
+
+            return NONE;
+        }
         else if (0 == shards.ownId && ShardStepType.END_MOVE.value() == type && shards.mayLogCopy())
         {
             commands.endMove(value);
@@ -368,7 +378,10 @@ public final class ShardMessages
             shards.isOther(sourceId) ? checkBalance(query.accountId(), assetId, shards.ownId) : INVALID_SHARD;
         if (NONE == reason)
         {
-            await(() -> 0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
+            // Every SDK asks this between two tries of a command, so here it waits for an announced debt too.
+            final boolean mayLend = Role.TRADER != sender.role();
+            await(() -> (!mayLend || debts.areConfirmed()) &&
+                0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
                 (to) -> replies.totalsOf(to, accountId, assetId, 0));
         }
 

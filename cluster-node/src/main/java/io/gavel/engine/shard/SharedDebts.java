@@ -1,5 +1,6 @@
 package io.gavel.engine.shard;
 
+import io.gavel.engine.Ints;
 import io.gavel.engine.Peer;
 import io.gavel.engine.PeerDebts;
 import io.gavel.engine.Shards;
@@ -17,15 +18,19 @@ import io.gavel.venue.Feature;
 import org.agrona.collections.LongArrayList;
 
 /** Tells the other shards of this one's debts, and takes in theirs. Each page sets off the payment of its debts. */
-final class SharedDebts
+public final class SharedDebts
 {
+    private static final int ANNOUNCED_MAX = 1_024;
+    private static final long RETRY_NS = 5_000_000_000L;
+    private static final long ANNOUNCED_NS = 2 * RETRY_NS;
+
     private final Venue venue;
     private final Shards shards;
     private final Ledger ledger;
     private final Debtors debtors;
     private final Admission admission;
 
-    SharedDebts(final Venue venue)
+    public SharedDebts(final Venue venue)
     {
         this.venue = venue;
         shards = venue.shards();
@@ -56,6 +61,51 @@ final class SharedDebts
         final boolean hasHadDebts = peer.debtChanges > 0 || debtors.keys().count() > 0;
 
         return PeerDebts.firstVersionOf(venue.lineage().epoch()) + (hasHadDebts ? 1 + peer.debtChanges : 0);
+    }
+
+    /** Lists a debt before shard 0 makes it. Gives NONE once all shards have it, and NEEDS_FUNDS for another try. */
+    public RejectReason announce(final int accountId, final int assetId)
+    {
+        final int traderId = venue.accounts().participantId(accountId);
+        if (!shards.isSharded() || !venue.behaviour().has(Feature.ANNOUNCED_DEBTS) ||
+            debtors.accountsOf(traderId, assetId).length > 0)
+        {
+            return RejectReason.NONE;
+        }
+        final int countBefore = debtors.announced.count();
+        if (ANNOUNCED_MAX == countBefore)
+        {
+            return RejectReason.SHARD_NOT_READY;
+        }
+        debtors.setAnnounced(Ledger.key(traderId, assetId), true);
+        if (debtors.announced.count() > countBefore)
+        {
+            onChange(venue);
+            shards.get(0).announcedNs = venue.timeNs();
+            for (int id = 1; id < shards.count(); id++)
+            {
+                shards.get(id).dueDebtsVersion = version(0);
+            }
+        }
+
+        return areConfirmed() ? RejectReason.NONE : venue.timeNs() - shards.get(0).announcedNs < RETRY_NS ?
+            RejectReason.NEEDS_FUNDS : RejectReason.SHARD_NOT_READY;
+    }
+
+    boolean areConfirmed()
+    {
+        return 0 == debtors.announced.count() ||
+            0 == Ints.all(1, shards.count(), (id) -> 0 != shards.get(id).dueDebtsVersion).length;
+    }
+
+    /** Frees the traders whose announced debts were not made in time. */
+    void expireAnnounced()
+    {
+        while (debtors.announced.count() > 0 && venue.timeNs() - shards.get(0).announcedNs >= ANNOUNCED_NS)
+        {
+            debtors.setAnnounced(debtors.announced.at(0), false);
+            onChange(venue);
+        }
     }
 
     DebtReplyEncoder page(final long afterKey)

@@ -67,7 +67,7 @@ final class ShardRecords
         }
     }
 
-    private static void write(final RecordWriter writer, final Peer peer)
+    private void write(final RecordWriter writer, final Peer peer)
     {
         writer.send(writer.begin(new SnapshotShardEncoder()).shardId(peer.shardId).venueId(peer.venueId)
             .members(peer.members).firstSlot(peer.firstSlot).fencedEpoch(peer.fencedEpoch).sentSeq(peer.sentSeq)
@@ -76,8 +76,9 @@ final class ShardRecords
             .exactFromSeq(peer.runs.exactFromSeq).keptSeq(peer.keptSeq).keptEpoch(peer.keptEpoch)
             .debtChanges(peer.debtChanges).wholeDebtsVersion(peer.debts.wholeVersion)
             .awaitedDebtsVersion(peer.debts.awaitedVersion).firstDebtPageVersion(peer.debts.firstPageVersion)
-            .lastDebtPageVersion(peer.debts.lastPageVersion).afterDebtKey(peer.debts.afterKey));
-        final SortedKeys keys = peer.debts.keys;
+            .lastDebtPageVersion(peer.debts.lastPageVersion).afterDebtKey(peer.debts.afterKey)
+            .dueDebtsVersion(peer.dueDebtsVersion).announcedNs(peer.announcedNs));
+        final SortedKeys keys = peer.shardId == shards.ownId ? venue.accounts().debtors().announced : peer.debts.keys;
         writer.writeRows(new SnapshotPeerDebtsEncoder(),
             (record, count) -> record.shardId(peer.shardId).debtsCount(count), keys.count(),
             (rows, i) -> rows.next().debtKey(keys.at(i)).wantedMinor(peer.debts.wantedMinor.get(keys.at(i))));
@@ -113,6 +114,8 @@ final class ShardRecords
         peer.keptSeq = from.keptSeq();
         peer.keptEpoch = from.keptEpoch();
         peer.runs.exactFromSeq = from.exactFromSeq();
+        peer.dueDebtsVersion = Math.max(0, from.dueDebtsVersion());
+        peer.announcedNs = Math.max(0, from.announcedNs());
         if (from.actingVersion() >= SnapshotShardDecoder.debtChangesSinceVersion())
         {
             peer.debtChanges = from.debtChanges();
@@ -126,6 +129,11 @@ final class ShardRecords
 
     void load(final SnapshotPeerDebtsDecoder from)
     {
+        if (from.shardId() == shards.ownId)
+        {
+            from.debts().forEach((row) -> venue.accounts().debtors().setAnnounced(row.debtKey(), true));
+            return;
+        }
         final PeerDebts debts = shards.get(from.shardId()).debts;
         for (final SnapshotPeerDebtsDecoder.DebtsDecoder row : from.debts())
         {
