@@ -4,8 +4,8 @@ import io.gavel.benchmarks.load.HttpLoad;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.benchmarks.load.StepStats;
 import io.gavel.benchmarks.load.Wires;
-import io.gavel.chaos.load.SignedHttp;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.ops.venue.SignedHttp;
 import org.HdrHistogram.Histogram;
 import org.agrona.collections.Long2ObjectHashMap;
 

@@ -2,9 +2,9 @@ package io.gavel.benchmarks.rest;
 
 import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.benchmarks.load.Wires;
-import io.gavel.chaos.load.SignedHttp;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.trading.http.WebServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

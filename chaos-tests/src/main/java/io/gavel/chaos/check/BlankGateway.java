@@ -6,9 +6,9 @@ import static io.gavel.chaos.check.Violations.Kind.LOST;
 
 import io.gavel.chaos.load.HttpJournal;
 import io.gavel.chaos.load.PrivateStreams;
-import io.gavel.chaos.load.SignedHttp;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.LocalClientGateway;
+import io.gavel.ops.venue.SignedHttp;
 import org.agrona.IoUtil;
 
 import java.io.IOException;

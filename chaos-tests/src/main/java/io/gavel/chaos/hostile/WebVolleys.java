@@ -1,8 +1,8 @@
 package io.gavel.chaos.hostile;
 
-import io.gavel.chaos.load.SignedHttp;
 import io.gavel.mutation.RawCaller;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.ScramSha256;
 

@@ -9,6 +9,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 

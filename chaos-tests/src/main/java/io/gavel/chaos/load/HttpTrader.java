@@ -3,9 +3,10 @@ package io.gavel.chaos.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.load.HttpJournal.Claim;
 import io.gavel.chaos.load.HttpJournal.Entry;
-import io.gavel.chaos.load.SignedHttp.Reply;
+import io.gavel.ops.venue.SignedHttp.Reply;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.Patience;
+import io.gavel.ops.venue.SignedHttp;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

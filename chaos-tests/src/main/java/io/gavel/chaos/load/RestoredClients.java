@@ -12,6 +12,7 @@ import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;

@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.process.Threads;
 import io.gavel.text.TextListener;
 

@@ -1,10 +1,11 @@
 package io.gavel.chaos.load;
 
-import io.gavel.chaos.load.SignedHttp.Reply;
+import io.gavel.ops.venue.SignedHttp.Reply;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.schema.Side;
 import quickfix.Message;
 import quickfix.field.ClOrdID;

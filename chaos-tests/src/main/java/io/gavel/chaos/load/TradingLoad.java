@@ -9,6 +9,7 @@ import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
+import io.gavel.ops.venue.SignedHttp;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.keys.NewKey;

@@ -73,7 +73,7 @@ class ReleasedNamesTest
             scan(list, "benchmarks." + part, WRITTEN_FIELD, sources("benchmarks", "benchmarks/ServerRound.java"));
         }
         scan(list, "benchmarks.cluster", WRITTEN_FIELD, sources("benchmarks", "benchmarks/load"));
-        scan(list, "benchmarks.rest", WRITTEN_FIELD, sources("chaos-tests", "chaos/load/SignedHttp.java"));
+        scan(list, "benchmarks.rest", WRITTEN_FIELD, sources("ops/supervisor", "ops/venue/SignedHttp.java"));
         // These packages only translate, so their one-word strings are the words of a protocol.
         for (final String protocol : List.of("v1", "binance", "alpaca", "dropcopy"))
         {

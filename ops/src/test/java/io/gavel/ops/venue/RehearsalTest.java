@@ -12,7 +12,7 @@ class RehearsalTest
 {
     @Test
     @Timeout(value = 3, unit = TimeUnit.MINUTES)
-    void shouldTradeWithANodeAGatewayAndAClientInOneProcess() throws Exception
+    void shouldTradeBySdkRestAndFixWithStreamsAndAReporterInOneProcess() throws Exception
     {
         assertTrue(Rehearsal.run(200, 1) > 100);
     }

@@ -18,11 +18,17 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Commands;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.reporter.Reporter;
+import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.fix.FixAcceptor;
+import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
@@ -46,19 +52,19 @@ import java.util.concurrent.TimeUnit;
 import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
- * A node, gateways and a client in one JVM, which trade for a few seconds in a temporary directory, starts of the node
+ * A node, its services and clients in one JVM, which trade briefly in a temporary directory, starts of the node
  * from its log and from a snapshot, and large snapshots that are written and loaded. The launcher has the JVM write
  * down what it loaded and compiled meanwhile: by that ahead-of-time cache later processes start faster.
  */
 public final class Rehearsal
 {
-    private static final String HOST = "127.0.0.1";
+    static final String HOST = "127.0.0.1";
     private static final String OPERATOR = "operator";
     private static final String TRADER = "trader";
     private static final String GATEWAY = "gateway";
-    private static final String SYMBOL = "REHEARSE";
-    private static final char[] PASSWORD = "rehearsal".toCharArray();
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    static final String SYMBOL = "REHEARSE";
+    static final char[] PASSWORD = "rehearsal".toCharArray();
+    static final Duration BOUND = Duration.ofSeconds(60);
     private static final long TRADING_NS = TimeUnit.SECONDS.toNanos(6);
     static final int ORDERS_MAX = 40_000;
     static final int SNAPSHOTS = 10;
@@ -135,7 +141,7 @@ public final class Rehearsal
             {
                 final URI url = URI.create(gateway.url());
                 final long commands = trade(members, url, ordersMax);
-                serveClients(members, url, directory);
+                serveClients(members, url, directory, ordersMax);
                 if (!COMMAND_CACHE.isEmpty())
                 {
                     final Path file = directory.path().resolve(VenueFile.NAME);
@@ -149,23 +155,50 @@ public final class Rehearsal
         }
     }
 
-    /** Starts a client gateway, and waits until it has recorded the orders. */
-    private static void serveClients(final Members members, final URI marketData, final ProcessDirectory directory)
-        throws IOException, InterruptedException
+    /** Trades through a client gateway, and waits until a reporter has all events in its ledger. */
+    private static void serveClients(final Members members, final URI marketData, final ProcessDirectory directory,
+        final int ordersMax) throws IOException, InterruptedException
     {
         final ClientGateway.Settings settings = new ClientGateway.Settings();
         settings.logon = logon(members, GATEWAY);
         settings.directory = directory.path().resolve("client-gateway");
         settings.masterKey = new MasterKey(UUID.randomUUID().toString());
         settings.marketData = marketData;
-        try (ClientGateway gateway = ClientGateway.launch(settings))
+        settings.requestsPerSecond = 0;
+        settings.fix = new FixAcceptor.Settings();
+        try (Reporter reporter = Reporter.launch(new Reporter.Context().directory(directory.path().resolve("reporter"))
+            .venue(members, ArchiveCredentials.ofFollower(ArchiveCredentials.followerKey(verifier()))));
+            GavelClient operator = connect(members, OPERATOR);
+            ClientGateway gateway = ClientGateway.launch(settings))
         {
+            final GavelOperator desk = operator.operator().because("rehearsal");
+            final SessionDefinition seller = new SessionDefinition().password(new String(PASSWORD));
+            seller.compId = "seller";
+            seller.participantId = (int)done(desk.addParticipant(seller.compId, PASSWORD, Role.TRADER));
+            addFundedAccount(desk, seller.participantId);
+            new SessionRegistry(settings.fix.directory).put(seller);
+            final int buyer = (int)done(desk.addParticipant("buyer", PASSWORD, Role.TRADER));
+            addFundedAccount(desk, buyer);
+            final NewKey key = NewKey.hmac(settings.masterKey.sealingKey(), buyer, KeyRights.TRADE, null, List.of());
+            done(operator.addApiKey(key.key()));
             for (final String path : List.of("/v1/health", "/v1/status", "/api/v3/exchangeInfo"))
             {
                 new Patience(BOUND, POLL_MS).await(() -> NodeStatus.json(URI.create(gateway.url() + path)).isPresent(),
                     () -> new CommandFailure("the client gateway does not answer " + path));
             }
+            new RehearsalClients(gateway, new SignedHttp(gateway.url(), key)).trade(seller.compId, ordersMax);
+            final long eventSeq = VenueOptions.await(desk.hashState()).eventSeq();
+            new Patience(BOUND, POLL_MS).await(() -> reporter.eventSeq() >= eventSeq,
+                () -> new CommandFailure("the reporter is at event " + reporter.eventSeq() + " of " + eventSeq));
         }
+    }
+
+    private static long addFundedAccount(final GavelOperator desk, final int participant) throws InterruptedException
+    {
+        final long account = done(desk.addAccount(participant));
+        done(desk.deposit(account, Shares.CURRENCY, BigDecimal.valueOf(1_000_000_000)));
+        done(desk.deposit(account, SYMBOL, BigDecimal.valueOf(1_000_000_000)));
+        return account;
     }
 
     private static NodeContext node(final Members members, final ProcessDirectory directory)
@@ -207,10 +240,7 @@ public final class Rehearsal
         {
             final GavelOperator desk = operator.operator().because("rehearsal");
             Shares.list(desk, SYMBOL, BigDecimal.valueOf(1, 2));
-            final int participant = (int)done(desk.addParticipant(TRADER, PASSWORD, Role.TRADER));
-            final long account = done(desk.addAccount(participant));
-            done(desk.deposit(account, Shares.CURRENCY, BigDecimal.valueOf(1_000_000_000)));
-            done(desk.deposit(account, SYMBOL, BigDecimal.valueOf(1_000_000_000)));
+            final long account = addFundedAccount(desk, (int)done(desk.addParticipant(TRADER, PASSWORD, Role.TRADER)));
             done(desk.addParticipant(GATEWAY, PASSWORD, Role.GATEWAY));
             final long answered;
             try (GavelClient trader = connect(members, TRADER))

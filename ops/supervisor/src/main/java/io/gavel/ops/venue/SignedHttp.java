@@ -1,4 +1,4 @@
-package io.gavel.chaos.load;
+package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,21 +36,21 @@ public final class SignedHttp
     private final Mac mac;
 
     /** An answer; its status is 0 where the connection failed. */
-    record Reply(int status, JsonNode body)
+    public record Reply(int status, JsonNode body)
     {
-        boolean isOk()
+        public boolean isOk()
         {
             return status / 100 == 2;
         }
 
         /** Whether to ask again: it leaves open what became of the request, or says that it came too late. */
-        boolean isInDoubt()
+        public boolean isInDoubt()
         {
             return status == 0 || status == 503 || status == 504 ||
                 "TIME_OUTSIDE_WINDOW".equals(body.path("code").asText());
         }
 
-        boolean isUnknownOrder()
+        public boolean isUnknownOrder()
         {
             return "UNKNOWN_ORDER".equals(body.path("code").asText());
         }
@@ -67,7 +67,7 @@ public final class SignedHttp
     }
 
     /** Over TLS, on connections of its own. */
-    SignedHttp(final String url, final NewKey key, final SSLContext trust)
+    public SignedHttp(final String url, final NewKey key, final SSLContext trust)
     {
         this(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(trust).build(),
             url.replaceFirst("http:", "https:"), key.key().keyId(), key.secret());
@@ -82,7 +82,7 @@ public final class SignedHttp
         mac = Crypto.hmac(secret.getBytes(StandardCharsets.UTF_8));
     }
 
-    Reply send(final String method, final String path, final String query, final String body)
+    public Reply send(final String method, final String path, final String query, final String body)
         throws InterruptedException
     {
         return exchange(method, path + (query.isEmpty() ? "" : "?" + query), body, headers(method, path, query, body));
@@ -97,13 +97,13 @@ public final class SignedHttp
     }
 
     /** The query has its timestamp. */
-    Reply binance(final String method, final String path, final String query) throws InterruptedException
+    public Reply binance(final String method, final String path, final String query) throws InterruptedException
     {
         final String target = path + "?" + query + "&signature=" + sign(query);
         return exchange(method, target, "", "X-MBX-APIKEY", keyId);
     }
 
-    Reply alpaca(final String method, final String path, final String body) throws InterruptedException
+    public Reply alpaca(final String method, final String path, final String body) throws InterruptedException
     {
         return exchange(method, path, body, "APCA-API-KEY-ID", keyId, "APCA-API-SECRET-KEY", secret);
     }
@@ -126,11 +126,15 @@ public final class SignedHttp
     }
 
     /** Opens the private stream behind an event. */
-    CompletableFuture<WebSocket> follow(final long afterSeq, final WebSocket.Listener listener)
+    public CompletableFuture<WebSocket> follow(final long afterSeq, final WebSocket.Listener listener)
+    {
+        return open(STREAM, listener).thenCompose(socket -> socket.sendText(logon(afterSeq), true));
+    }
+
+    CompletableFuture<WebSocket> open(final String path, final WebSocket.Listener listener)
     {
         return http.newWebSocketBuilder().connectTimeout(TIMEOUT)
-            .buildAsync(URI.create(url.replaceFirst("http", "ws") + STREAM), listener)
-            .thenCompose(socket -> socket.sendText(logon(afterSeq), true));
+            .buildAsync(URI.create(url.replaceFirst("http", "ws") + path), listener);
     }
 
     /** The private stream's first message, signed now. */
