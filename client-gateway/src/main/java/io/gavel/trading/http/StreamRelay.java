@@ -2,6 +2,9 @@ package io.gavel.trading.http;
 
 import io.gavel.gateway.republish.ApiException;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -18,15 +21,22 @@ import org.eclipse.jetty.websocket.core.server.WebSocketNegotiator;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.util.SocketAddressResolver;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 import org.eclipse.jetty.websocket.core.Configuration;
@@ -44,13 +54,15 @@ final class StreamRelay extends ContainerLifeCycle
     private static final int BUFFER_BYTES = 16 * 1024;
     private static final int FRAMES_PER_TURN = 512;
     private static final int LOOKUPS_MAX = 4;
-    // One of them only waits for the sockets.
-    private static final int THREADS = 1 + Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    private static final int SELECTORS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     // A connection takes the size of its writes when it is made.
     private static final Configuration.Customizer WIDE_WRITES = session -> session.setOutputBufferSize(BUFFER_BYTES);
 
-    private final WebSocketCoreClient client = new WebSocketCoreClient();
+    private final ThreadLocal<Executor> ownSelector = new ThreadLocal<>();
+    private final ClientConnector connector = new DirectConnector();
+    private final WebSocketCoreClient client =
+        new WebSocketCoreClient(new HttpClient(new HttpClientTransportOverHTTP(connector)), null);
     private final QueuedThreadPool lookups = new QueuedThreadPool(LOOKUPS_MAX, 0);
     private final Handshaker handshaker = Handshaker.newInstance();
     // Both sides of each relayed stream.
@@ -58,8 +70,9 @@ final class StreamRelay extends ContainerLifeCycle
 
     StreamRelay()
     {
-        // With few threads, a flush waits until the frames that have come are read, and writes them together.
-        final QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
+        connector.setSelectors(SELECTORS);
+        // The other half of the threads go on with streams that had to wait.
+        final QueuedThreadPool threads = new QueuedThreadPool(2 * SELECTORS, 2 * SELECTORS);
         threads.setName("stream-relay");
         threads.setReservedThreads(0);
         final HttpClient http = client.getHttpClient();
@@ -146,7 +159,7 @@ final class StreamRelay extends ContainerLifeCycle
     /** Runs a task behind those that read frames now. */
     void execute(final Runnable task)
     {
-        client.getHttpClient().getExecutor().execute(task);
+        Objects.requireNonNullElse(ownSelector.get(), connector.getExecutor()).execute(task);
     }
 
     /** Jetty reads a socket for as long as it has data. A stream that never pauses has to let the others in. */
@@ -188,6 +201,26 @@ final class StreamRelay extends ContainerLifeCycle
         {
             LOGGER.log(System.Logger.Level.DEBUG, "a handshake is malformed", e);
             return false;
+        }
+    }
+
+    /** No handler of frames blocks, so the thread that finds a socket ready runs them, and wakes no other. */
+    private final class DirectConnector extends ClientConnector
+    {
+        @Override
+        protected SocketChannelEndPoint newEndPoint(
+            final SelectableChannel channel, final ManagedSelector selector, final SelectionKey key)
+        {
+            return new SocketChannelEndPoint((SocketChannel)channel, selector, key, getScheduler())
+            {
+                @Override
+                public Runnable onSelected()
+                {
+                    ownSelector.set(task -> selector.submit(sockets -> task.run()));
+                    final Runnable ready = super.onSelected();
+                    return null == ready ? null : Invocable.from(Invocable.InvocationType.NON_BLOCKING, ready::run);
+                }
+            };
         }
     }
 
