@@ -16,6 +16,7 @@ final class LiveRows
 {
     // Of committed rows, so that a reader that is a little behind needs no database.
     private static final int KEPT_ROWS = 4_096;
+    private static final int UNREAD_ROWS_MAX = 256;
 
     // Invariant: while it is open, it has each row of the events behind beginSeq, up to endSeq, in order.
     private final List<Row> rows = new ArrayList<>();
@@ -101,6 +102,13 @@ final class LiveRows
             }
         }
         return new Page(found, endSeq);
+    }
+
+    /** Whether the rows behind an event are many, or one of them is urgent. */
+    synchronized boolean isWorthReading(final long afterSeq, final Predicate<Row> isUrgent)
+    {
+        final List<Row> unread = rows.subList(indexBehind(afterSeq), rows.size());
+        return unread.size() >= UNREAD_ROWS_MAX || unread.stream().anyMatch(isUrgent);
     }
 
     /** An event's first row; null where it has none such. */

@@ -162,9 +162,14 @@ public final class SeenIds
         words = null == words ? new AtomicLongArray(wordCount) : words;
     }
 
+    boolean wants(final Row row)
+    {
+        return null != words && 0 != row.newClOrdIdOffset();
+    }
+
     void onRow(final Row row)
     {
-        if (null != words && 0 != row.newClOrdIdOffset())
+        if (wants(row))
         {
             add(key(row));
             followedIds++;

@@ -5,7 +5,6 @@ import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 
@@ -59,13 +58,13 @@ public final class Updates implements AutoCloseable
     private final IntConsumer onKeysChanged;
     private final AgentRunner runner;
     private final SeenIds seenIds = new SeenIds();
-    private final Sleeper sleeper = new Sleeper();
-    private final Queue<Held> heldNear = new ConcurrentLinkedQueue<>();
-    private final Queue<Held> heldForRows = new ConcurrentLinkedQueue<>();
+    private final Sleeper sleeper = new Sleeper().alertedBy(() -> 0);
+    private final Queue<Held> held = new ConcurrentLinkedQueue<>();
     private final Map<Integer, Pace> paces = new ConcurrentHashMap<>();
+    // Invariant: no set stays empty. Other threads read only the keys.
+    private final Map<Integer, Set<Subscriber>> subscribers = new ConcurrentHashMap<>();
     // Subscriptions that were opened or closed. The fields below it are the thread's own.
     private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
-    private final Int2ObjectHashMap<Set<Subscriber>> subscribers = new Int2ObjectHashMap<>();
     private final Queue<Subscriber> behind = new ArrayDeque<>();
     private final Set<Subscriber> caughtUp = new HashSet<>();
     private volatile Connection connection;
@@ -164,7 +163,7 @@ public final class Updates implements AutoCloseable
         live = records.live();
         this.onKeysChanged = onKeysChanged;
         tailSeq = records.eventSeq();
-        records.tailedBy(sleeper);
+        records.tailedBy(sleeper, () -> !held.isEmpty() || live.isWorthReading(tailSeq, this::isAwaited));
         runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, "updates", error), null, new TailAgent());
         AgentRunner.startOnThread(runner);
     }
@@ -203,7 +202,7 @@ public final class Updates implements AutoCloseable
     @Deprecated
     public CompletableFuture<Void> near(final long eventSeq)
     {
-        return hold(heldNear, eventSeq - (live.isOpen() ? LIVE_BEHIND_EVENTS_MAX : BEHIND_EVENTS_MAX));
+        return hold(eventSeq - (live.isOpen() ? LIVE_BEHIND_EVENTS_MAX : BEHIND_EVENTS_MAX));
     }
 
     /**
@@ -216,7 +215,7 @@ public final class Updates implements AutoCloseable
     public CompletableFuture<Void> near(final int participantId, final long eventSeq)
     {
         final int stride = live.isOpen() ? LIVE_STRIDE_ANSWERS : STRIDE_ANSWERS;
-        return hold(heldNear, paces.computeIfAbsent(participantId, id -> new Pace()).awaitedSeq(eventSeq, stride));
+        return hold(paces.computeIfAbsent(participantId, id -> new Pace()).awaitedSeq(eventSeq, stride));
     }
 
     /**
@@ -228,7 +227,7 @@ public final class Updates implements AutoCloseable
     {
         // The records' own catalog may wait for the venue, whose thread this may be.
         final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
-        return hold(heldForRows, live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
+        return hold(live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
             Optional.ofNullable(live.find(answer.eventSeq()))
                 .filter(row -> row.orderId() == answer.orderId() && null != answer.instrument())
                 .map(row -> ExecutionBody.of(row.body()).execution(catalog))
@@ -239,7 +238,7 @@ public final class Updates implements AutoCloseable
     /** Any thread: completes once the rows up to an event were read, and after 100 ms at the latest. */
     public CompletableFuture<Void> reached(final long eventSeq)
     {
-        return hold(heldForRows, eventSeq);
+        return hold(eventSeq);
     }
 
     /** Gets the client order id of each row that the thread reads. */
@@ -254,7 +253,7 @@ public final class Updates implements AutoCloseable
         return tailSeq;
     }
 
-    private CompletableFuture<Void> hold(final Queue<Held> held, final long untilSeq)
+    private CompletableFuture<Void> hold(final long untilSeq)
     {
         if (untilSeq <= tailSeq)
         {
@@ -262,17 +261,19 @@ public final class Updates implements AutoCloseable
         }
         final Held answer = new Held(untilSeq, new CompletableFuture<>());
         held.add(answer);
-        if (untilSeq <= tailSeq)
-        {
-            // The thread may have looked just before.
-            sleeper.wake();
-        }
+        sleeper.wake();
         return answer.released.completeOnTimeout(null, HOLD_MS_MAX, TimeUnit.MILLISECONDS);
     }
 
-    private void release(final Queue<Held> held)
+    private void release()
     {
         held.removeIf(each -> each.untilSeq <= tailSeq && each.released.complete(null) || each.released.isDone());
+    }
+
+    private boolean isAwaited(final Row row)
+    {
+        return subscribers.containsKey(row.participantId()) || row.isPayment() || row.isKeyChange() ||
+            seenIds.wants(row);
     }
 
     private static RuntimeException closed()
@@ -288,6 +289,7 @@ public final class Updates implements AutoCloseable
             if (next.isClosed.get())
             {
                 own.remove(next);
+                subscribers.remove(next.participantId, Set.of());
             }
             else if (own.add(next) && next.afterSeq < tailSeq)
             {
@@ -359,7 +361,7 @@ public final class Updates implements AutoCloseable
             {
                 onKeysChanged.accept(row.participantId());
             }
-            else if (!subscribers.getOrDefault(row.participantId(), Set.of()).isEmpty())
+            else if (subscribers.containsKey(row.participantId()))
             {
                 news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(reader.update(row));
             }
@@ -632,8 +634,7 @@ public final class Updates implements AutoCloseable
         public int doWork()
         {
             admit();
-            release(heldNear);
-            release(heldForRows);
+            release();
             if (System.nanoTime() - retryNs < 0)
             {
                 return 0;
@@ -642,6 +643,12 @@ public final class Updates implements AutoCloseable
             {
                 final int work = tail() + catchUp();
                 caughtUp.removeIf(each -> each.isClosed.get() || each.isBehind || each.listener.onCaughtUp(tailSeq));
+                release();
+                if (work > 0 && !(behind.isEmpty() && caughtUp.isEmpty()))
+                {
+                    // Nobody wakes it when a listener gets ready, so only then are its sleeps short.
+                    sleeper.alert();
+                }
                 isFailing = false;
                 return work;
             }

@@ -93,6 +93,23 @@ class LiveRowsTest
     }
 
     @Test
+    void shouldBeWorthReadingOnlyForAnUrgentRowOrForMany()
+    {
+        try (Records records = launch("a"))
+        {
+            orders.place(0, 0, 1, "first", 5);
+            commit(records);
+            orders.place(1, 10, 1, "followed", 5);
+            IntStream.range(0, 255).forEach(i -> orders.place(0, 0, 1, "other" + i, 5));
+            commit(records);
+
+            assertTrue(records.live().isWorthReading(1, row -> false));
+            assertFalse(records.live().isWorthReading(2, row -> 1 == row.participantId()));
+            assertTrue(records.live().isWorthReading(2, row -> 0 == row.participantId()));
+        }
+    }
+
+    @Test
     void shouldHaveAReadWaitOnlyForTheCommitOfItsOwnParticipantsRows()
     {
         try (Records records = launch("a"))

@@ -40,6 +40,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -83,6 +84,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final AtomicInteger venueEpoch = new AtomicInteger();
     private volatile boolean isForgotten;
     private volatile Sleeper tail;
+    private volatile BooleanSupplier hasNewsForTail = () -> false;
 
     /** The venue's events from a place on, delivered by the thread that polls. */
     public interface Stream extends AutoCloseable
@@ -231,7 +233,14 @@ public abstract class Projection<R> implements AutoCloseable
     /** Wakes a thread that reads all news. Where that has to wait for commits, they come early while that is cheap. */
     public void tailedBy(final Sleeper reader)
     {
+        tailedBy(reader, () -> true);
+    }
+
+    /** The same, where the writing thread asks before each wake-up between commits. */
+    public void tailedBy(final Sleeper reader, final BooleanSupplier hasNews)
+    {
         tail = reader;
+        hasNewsForTail = hasNews;
     }
 
     /** Where it would go on in the stream after a crash; -1 until the database has said so. */
@@ -634,7 +643,7 @@ public abstract class Projection<R> implements AutoCloseable
                 return 0;
             }
             final boolean isPublished = writer.publish(reached);
-            if (isPublished && !isDrained && null != tail)
+            if (isPublished && !isDrained && hasNewsForTail.getAsBoolean())
             {
                 tail.wake();
             }
