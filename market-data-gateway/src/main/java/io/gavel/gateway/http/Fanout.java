@@ -38,11 +38,16 @@ final class Fanout implements StreamLoop
     private static final long QUICK_HAND_OVER_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long QUICK_WRITE_NS = TimeUnit.MICROSECONDS.toNanos(5);
     private static final long REST_NS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+    // Steady changes are handed over this often on a machine with few cores, but for a burst after a quiet time.
+    private static final long STEADY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int BURST_HAND_OVERS = 8;
+    private static final int FEW_CORES = 4;
     // Well within what a client may have unread.
     private static final int PATIENT_ITEMS_MAX = 1_024;
 
     private final EventLoop loop;
     private final NanoClock clock;
+    private final long steadyNs;
     // Until then, the frames of channels that send every change gather. Other channels have their intervals.
     private volatile long restedNs;
     private final AtomicInteger batchesWaiting = new AtomicInteger();
@@ -50,6 +55,8 @@ final class Fanout implements StreamLoop
     private List<Item> batch = new ArrayList<>();
     // Those of the batch that can wait.
     private int patientItems;
+    // When the steady pace allows the next hand-over. Invariant: it is at most steadyNs ahead.
+    private long dueNs;
     // Of the event loop.
     private final Set<Audience> audiences = new LinkedHashSet<>();
     private final Map<Topic, Set<Audience>> byTopic = new HashMap<>();
@@ -70,11 +77,13 @@ final class Fanout implements StreamLoop
     {
     }
 
-    Fanout(final EventLoop loop, final NanoClock clock)
+    Fanout(final EventLoop loop, final NanoClock clock, final int cores)
     {
         this.loop = loop;
         this.clock = clock;
+        steadyNs = cores <= FEW_CORES ? STEADY_NS : 0;
         restedNs = clock.nanoTime();
+        dueNs = restedNs - BURST_HAND_OVERS * steadyNs;
     }
 
     @Override
@@ -177,8 +186,11 @@ final class Fanout implements StreamLoop
             return;
         }
         final long nowNs = clock.nanoTime();
-        if (patientItems < batch.size() || patientItems >= PATIENT_ITEMS_MAX || nowNs - restedNs >= 0)
+        final boolean isRested = nowNs - restedNs >= 0 && nowNs - dueNs >= 0;
+        if (patientItems < batch.size() || patientItems >= PATIENT_ITEMS_MAX || isRested)
         {
+            final long savedNs = Math.max(0, Math.min(BURST_HAND_OVERS * steadyNs, nowNs - dueNs));
+            dueNs = nowNs - savedNs + steadyNs;
             final List<Item> handedOver = batch;
             batchesWaiting.incrementAndGet();
             loop.execute(() -> deliver(handedOver, nowNs));

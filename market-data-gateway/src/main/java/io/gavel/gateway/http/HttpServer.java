@@ -118,7 +118,8 @@ public final class HttpServer implements AutoCloseable
         workers = EventLoops.start(2, "http-worker");
         for (final EventExecutor worker : workers)
         {
-            final Fanout fanout = new Fanout((EventLoop)worker, System::nanoTime);
+            final Fanout fanout =
+                new Fanout((EventLoop)worker, System::nanoTime, Runtime.getRuntime().availableProcessors());
             fanouts.put(worker, fanout);
             republisher.add(fanout);
         }

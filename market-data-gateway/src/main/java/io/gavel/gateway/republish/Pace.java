@@ -145,6 +145,11 @@ final class Pace
     /** A step's frames are published. Once they are written, a tick that goes on wakes the feed's thread. */
     void onTold(final List<StreamLoop> loops, final Sleeper sleeper)
     {
+        if (0 == intervalNs)
+        {
+            // Its ticks never wait for the loops, and one without frames must not wake them.
+            return;
+        }
         final AtomicInteger writing = new AtomicInteger(loops.size());
         final boolean isLast = !isUnderWay();
         unwrittenSteps.incrementAndGet();

@@ -35,7 +35,7 @@ class StreamFormatsTest
     private final EventEncoder events = new EventEncoder();
     private final Republisher republisher = new Republisher();
     private final EmbeddedChannel loop = new EmbeddedChannel();
-    private final Fanout fanout = new Fanout(loop.eventLoop(), () -> 0);
+    private final Fanout fanout = new Fanout(loop.eventLoop(), () -> 0, 8);
     private long nowNs = System.nanoTime();
 
     private void publish()

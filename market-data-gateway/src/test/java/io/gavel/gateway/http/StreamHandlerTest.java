@@ -43,7 +43,7 @@ class StreamHandlerTest
     private final StreamLimits limits = new StreamLimits(HttpSettings.plain("", 0).limits());
     private final EmbeddedChannel loop = new EmbeddedChannel();
     private final CachedNanoClock clock = new CachedNanoClock();
-    private final Fanout fanout = new Fanout(loop.eventLoop(), clock);
+    private Fanout fanout = new Fanout(loop.eventLoop(), clock, 8);
     private long nowNs = System.nanoTime();
 
     @BeforeEach
@@ -392,6 +392,34 @@ class StreamHandlerTest
         assertEquals(List.of(), afterTrade(client, 4, 0));
         clock.advance(TimeUnit.MILLISECONDS.toNanos(1));
         assertEquals(List.of("trade", "trade", "trade"), afterTrade(client, 5, 0));
+    }
+
+    @Test
+    void shouldGatherSteadyTradesOnFewCoresHoweverQuickTheHandOverIs()
+    {
+        fanout = new Fanout(loop.eventLoop(), clock, 2);
+        republisher.add(fanout);
+        republisher.onStateChange(FeedState.LIVE, 0);
+        final EmbeddedStream client = connect().ask(StreamClient.subscribe("trades", "AAPL"));
+        tick(client);
+        tick(client);
+        client.messages();
+        clock.advance(TimeUnit.SECONDS.toNanos(1));
+
+        for (int count = 1; count <= 9; count++)
+        {
+            assertEquals(List.of("trade"), afterTrade(client, count, 0));
+        }
+        clock.advance(TimeUnit.MILLISECONDS.toNanos(49));
+        assertEquals(List.of(), afterTrade(client, 10, 0));
+        clock.advance(TimeUnit.MILLISECONDS.toNanos(1));
+        assertEquals(List.of("trade", "trade"), afterTrade(client, 11, 0));
+
+        clock.advance(TimeUnit.SECONDS.toNanos(1));
+        events.added(7, 2, Side.BUY, 99, 1);
+        publish();
+        republisher.doWork(nowNs);
+        assertFalse(fanout.isBusy(), "an order that does not trade woke the loop");
     }
 
     private List<String> afterTrade(final EmbeddedStream client, final int count, final int handOverMs)

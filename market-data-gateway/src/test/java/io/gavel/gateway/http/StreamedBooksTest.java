@@ -42,7 +42,7 @@ class StreamedBooksTest
 
     private final EventEncoder events = new EventEncoder();
     private final EmbeddedChannel loop = new EmbeddedChannel();
-    private final Fanout fanout = new Fanout(loop.eventLoop(), () -> 0);
+    private final Fanout fanout = new Fanout(loop.eventLoop(), () -> 0, 8);
     private final StreamLimits limits = new StreamLimits(HttpSettings.plain("", 0).limits());
     private final List<Client> clients = new ArrayList<>();
     // The orders that are open: side, price, lots.
