@@ -38,7 +38,7 @@ final class FixTime
     {
         final Second known = read;
         if (text.length() == SECOND_LENGTH + MILLIS_DIGITS && text.startsWith(known.text) &&
-            text.chars().skip(SECOND_LENGTH).allMatch(digit -> digit >= '0' && digit <= '9'))
+            isDigit(text, SECOND_LENGTH) && isDigit(text, SECOND_LENGTH + 1) && isDigit(text, SECOND_LENGTH + 2))
         {
             final long millis = Long.parseLong(text, SECOND_LENGTH, text.length(), 10);
             return Instant.ofEpochSecond(known.epochSecond, millis * NANOS_PER_MILLI);
@@ -46,6 +46,11 @@ final class FixTime
         final Instant time = UtcTimestampConverter.convertToLocalDateTime(text).toInstant(ZoneOffset.UTC);
         read = known.epochSecond == time.getEpochSecond() ? known : Second.of(time.getEpochSecond());
         return time;
+    }
+
+    private static boolean isDigit(final String text, final int index)
+    {
+        return text.charAt(index) >= '0' && text.charAt(index) <= '9';
     }
 
     static String text(final Instant time)

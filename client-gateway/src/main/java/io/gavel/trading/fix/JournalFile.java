@@ -2,7 +2,6 @@ package io.gavel.trading.fix;
 
 import io.gavel.format.UnknownFormatException;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 
 import java.io.DataInputStream;
@@ -36,11 +35,14 @@ final class JournalFile implements AutoCloseable
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
     private static final int RECORD_HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
     // They are written ahead, as a sync that leaves the size alone need not wait for the file system's own journal.
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 * 1024);
+    private static final int ZEROS_AHEAD_BYTES = 256 * 1024;
+    // Linux may cache a write as one large page, and each sync then works through all of that.
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(16 * 1024);
 
     private final FileChannel channel;
-    // Guarded by this: the group that takes records, if any, and the end of the newest one.
+    // Guarded by this: the group that takes records, the one before it, and the end of the newest one.
     private ByteBuf group;
+    private ByteBuf taken;
     private CompletableFuture<Void> synced = CompletableFuture.completedFuture(null);
     // Of the thread that writes a group.
     private long position;
@@ -51,6 +53,8 @@ final class JournalFile implements AutoCloseable
     JournalFile(final Path path) throws IOException
     {
         channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        group = Unpooled.directBuffer();
+        taken = Unpooled.directBuffer();
     }
 
     /** Also after a failure: nothing may follow a record that is perhaps torn. */
@@ -69,15 +73,14 @@ final class JournalFile implements AutoCloseable
         {
             before = synced;
             // Memory comes first: a failure must leave no group without a leader, and no record without its end.
-            final int bytes = RECORD_HEAD_BYTES + record.readableBytes();
-            if (group == null)
+            group.ensureWritable(RECORD_HEAD_BYTES + record.readableBytes());
+            if (!group.isReadable())
             {
-                group = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
                 synced = new CompletableFuture<>();
             }
-            group.ensureWritable(bytes);
             own = synced;
-            group.writeLong(key).writeInt(record.readableBytes()).writeInt(checksum).writeBytes(record.duplicate());
+            group.writeLong(key).writeInt(record.readableBytes()).writeInt(checksum)
+                .writeBytes(record, record.readerIndex(), record.readableBytes());
         }
         if (own != before)
         {
@@ -109,16 +112,13 @@ final class JournalFile implements AutoCloseable
             isFull = true;
             own.completeExceptionally(e);
         }
-        finally
-        {
-            records.release();
-        }
     }
 
     private synchronized ByteBuf takeGroup()
     {
-        final ByteBuf taken = group;
-        group = null;
+        final ByteBuf written = taken;
+        taken = group;
+        group = written.clear();
         return taken;
     }
 
@@ -131,7 +131,11 @@ final class JournalFile implements AutoCloseable
         writeAll(records);
         if (position > size)
         {
-            size = position + channel.write(ZEROS.duplicate(), position);
+            size = position;
+            while (size < position + ZEROS_AHEAD_BYTES)
+            {
+                size += channel.write(ZEROS.duplicate(), size);
+            }
         }
         channel.force(false);
         isFull = position >= FULL_BYTES;
@@ -230,8 +234,10 @@ final class JournalFile implements AutoCloseable
     }
 
     @Override
-    public void close() throws IOException
+    public synchronized void close() throws IOException
     {
+        group.release();
+        taken.release();
         channel.close();
     }
 }

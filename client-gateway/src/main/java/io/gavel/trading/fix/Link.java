@@ -283,12 +283,15 @@ final class Link extends ApplicationAdapter
                     send(published.remove());
                 }
             }
-            final boolean hasRead = read();
+            final boolean hasMore = read();
             store.commit();
             final boolean isDone = desk.afterCommit();
-            transport.flush();
+            if (transport.flush())
+            {
+                store.commitAhead();
+            }
             isOpen = session.isLoggedOn() && !transport.isEnded();
-            idle(hasRead || !isOpen ? 0 : isDone ? TICK_NS : TimeUnit.MILLISECONDS.toNanos(1));
+            idle(hasMore || !isOpen ? 0 : isDone ? TICK_NS : TimeUnit.MILLISECONDS.toNanos(1));
         }
         session.disconnect("the connection has ended", false);
         // What was read before a Logout still goes to the venue.
@@ -334,6 +337,7 @@ final class Link extends ApplicationAdapter
         return store.get(Mark.RESET_MS) < definition.lastResetMs(settings.clock.millis());
     }
 
+    /** Returns whether the next cycle has to go on at once. */
     private boolean read() throws IOException
     {
         int count = 0;
@@ -347,7 +351,7 @@ final class Link extends ApplicationAdapter
             }
             receive(text);
         }
-        return count > 0;
+        return count == MESSAGES_PER_CYCLE || transport.isFull();
     }
 
     private void receive(final String text) throws IOException

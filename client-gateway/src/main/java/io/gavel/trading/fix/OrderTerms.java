@@ -268,8 +268,10 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     {
         final BigDecimal value = decimal(tag);
         final BigDecimal other = decimal(otherTag);
-        expect(value == null || other == null || value.compareTo(other) == 0,
-            "the tags " + tag + " and " + otherTag + " differ: leave one out");
+        if (value != null && other != null && value.compareTo(other) != 0)
+        {
+            throw new IllegalArgumentException("the tags " + tag + " and " + otherTag + " differ: leave one out");
+        }
         return value == null ? other : value;
     }
 

@@ -49,6 +49,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     // A broker may be back before its last connection has let go.
     private static final int LOCK_WAIT_MS = 1_000;
     private static final long UNSAVED_NS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final long EARLY_SAVE_NS = UNSAVED_NS_MAX * 9 / 10;
     private static final int UNSAVED_BYTES_MAX = 256 * 1024;
     private static final Random KEYS = new SecureRandom();
     private static final List<String> SET_UP = List.of(
@@ -343,9 +344,20 @@ final class SessionStore implements MessageStore, AutoCloseable
     /** Returns once all changes are on disk. Without any, it still saves the file when that is due. */
     void commit() throws IOException, SQLException
     {
+        commit(UNSAVED_NS_MAX);
+    }
+
+    /** The same for a moment when nobody waits: it also makes a save that would soon hold up an order. */
+    void commitAhead() throws IOException, SQLException
+    {
+        commit(EARLY_SAVE_NS);
+    }
+
+    private void commit(final long unsavedNsMax) throws IOException, SQLException
+    {
         // Whatever changes a table also moves a mark.
         final boolean hasChanged = !changed.isEmpty();
-        if (hasChanged && (mustSave || journal.isFull()) || isSaveDue())
+        if (hasChanged && (mustSave || journal.isFull()) || isSaveDue(unsavedNsMax))
         {
             marks.put(Mark.JOURNAL_KEY, KEYS.nextLong());
             save();
@@ -361,10 +373,10 @@ final class SessionStore implements MessageStore, AutoCloseable
         }
     }
 
-    private boolean isSaveDue()
+    private boolean isSaveDue(final long unsavedNsMax)
     {
         return journaledBytes + unsaved.record().readableBytes() > UNSAVED_BYTES_MAX ||
-            journaledBytes > 0 && System.nanoTime() - journaledNs > UNSAVED_NS_MAX;
+            journaledBytes > 0 && System.nanoTime() - journaledNs > unsavedNsMax;
     }
 
     private void append() throws IOException

@@ -180,10 +180,11 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         return unsent.length() > UNSENT_BYTES_MAX;
     }
 
-    /** Waits for a reader that is behind, and fails where it does not read. */
-    void flush() throws IOException
+    /** Waits for a reader that is behind, and fails where it does not read. Returns whether it sent anything. */
+    boolean flush() throws IOException
     {
-        if (!unsent.isEmpty())
+        final boolean hasUnsent = !unsent.isEmpty();
+        if (hasUnsent)
         {
             final ChannelFuture written =
                 channel.writeAndFlush(Unpooled.wrappedBuffer(unsent.toString().getBytes(ISO_8859_1)));
@@ -194,6 +195,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
                 throw new IOException("the broker has not read for " + WRITE_SECONDS_MAX + " s");
             }
         }
+        return hasUnsent;
     }
 
     @Override
