@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.handler.ssl.SslHandler;
 import quickfix.MessageUtils;
 import quickfix.Responder;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +35,8 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
 
     private static final int CHUNKS_MAX = 8;
     private static final int UNSENT_BYTES_MAX = 256 * 1024;
+    // The JDK keeps a buffer for each thread, as large as its largest write.
+    private static final int DIRECT_BYTES_MAX = 64 * 1024;
     private static final int WRITE_SECONDS_MAX = 30;
     private static final Pattern HEADER = Pattern.compile("8=FIXT?\\..\\..\0019=(\\d{1,18})\001");
     private static final Pattern TRAILER = Pattern.compile("\00110=...\001");
@@ -44,6 +49,8 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     private final Queue<String> chunks = new LinkedBlockingQueue<>();
     private final StringBuilder unsent = new StringBuilder();
     private volatile boolean isInactive;
+    // The last write that was left to the sockets' thread.
+    private ChannelFuture written;
     private String received = "";
     private int position;
     private boolean isEnded;
@@ -55,6 +62,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         this.channel = channel;
         this.wake = wake;
         this.badInput = badInput;
+        written = channel.newSucceededFuture();
         address = ((InetSocketAddress)channel.remoteAddress()).getAddress();
     }
 
@@ -186,8 +194,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         final boolean hasUnsent = !unsent.isEmpty();
         if (hasUnsent)
         {
-            final ChannelFuture written =
-                channel.writeAndFlush(Unpooled.wrappedBuffer(unsent.toString().getBytes(ISO_8859_1)));
+            write(ByteBuffer.wrap(unsent.toString().getBytes(ISO_8859_1)));
             unsent.setLength(0);
             if ((isEnded || !channel.isWritable()) &&
                 !written.awaitUninterruptibly(WRITE_SECONDS_MAX, TimeUnit.SECONDS))
@@ -196,6 +203,27 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
             }
         }
         return hasUnsent;
+    }
+
+    /** Wakes the sockets' thread only for TLS, and for what the socket does not take at once. */
+    private void write(final ByteBuffer bytes)
+    {
+        if (written.isSuccess() && channel.pipeline().first() == this && bytes.remaining() <= DIRECT_BYTES_MAX)
+        {
+            try
+            {
+                ((SocketChannel)((AbstractNioChannel)channel).unsafe().ch()).write(bytes);
+            }
+            catch (final IOException e)
+            {
+                // The write below fails too, and closes the channel.
+                SessionLog.LOGGER.log(Level.DEBUG, "FIX " + getRemoteAddress() + ": " + e);
+            }
+        }
+        if (bytes.hasRemaining())
+        {
+            written = channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+        }
     }
 
     @Override
