@@ -29,6 +29,7 @@ import java.time.Instant;
  * @param isWaiting      whether it is in no book: a stop order that was not triggered, or one for the close.
  * @param heldMinor      what it binds of {@link #heldAsset()}, fees included.
  * @param instrument     what it trades.
+ * @param exitHeldMinor  what a bracket's entry also binds for its exit, of {@link #exitHeldAsset()}.
  */
 public record OpenOrder(
     long orderId,
@@ -47,8 +48,27 @@ public record OpenOrder(
     OrdType ordType,
     boolean isWaiting,
     long heldMinor,
-    Listing instrument)
+    Listing instrument,
+    long exitHeldMinor)
 {
+    /** An order that binds nothing for an exit. */
+    @SuppressWarnings("checkstyle:ParameterNumber")
+    public OpenOrder(final long orderId, final String clOrdId, final long accountId, final long priceTicks,
+        final long orderQtyLots, final long cumQtyLots, final long leavesQtyLots, final long entryTimeNs,
+        final Side side, final TimeInForce timeInForce, final long stopPriceTicks, final long displayQtyLots,
+        final long expireTimeNs, final OrdType ordType, final boolean isWaiting, final long heldMinor,
+        final Listing instrument)
+    {
+        this(orderId, clOrdId, accountId, priceTicks, orderQtyLots, cumQtyLots, leavesQtyLots, entryTimeNs, side,
+            timeInForce, stopPriceTicks, displayQtyLots, expireTimeNs, ordType, isWaiting, heldMinor, instrument, 0);
+    }
+
+    /** The quote asset for a sell, the base asset for a buy. */
+    public Asset exitHeldAsset()
+    {
+        return side == Side.SELL ? instrument.quote() : instrument.base();
+    }
+
     /** The base asset for a sell, the quote asset for a buy. */
     public Asset heldAsset()
     {

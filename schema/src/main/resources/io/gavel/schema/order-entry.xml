@@ -292,6 +292,7 @@
             <field name="ordType" id="18" type="OrdType"/>
             <field name="waiting" id="19" type="uint8" description="1 where it is in no book: a stop that was not triggered, or at the close"/>
             <field name="heldMinor" id="20" type="int64" description="what it binds: of the base asset for a sell, else of the quote asset, fees included"/>
+            <field name="exitHeldMinor" id="21" type="int64" sinceVersion="15" description="what a bracket&apos;s entry binds for its exit, of the other asset"/>
             <data name="clOrdId" id="5" type="ClOrdId"/>
         </group>
     </sbe:message>

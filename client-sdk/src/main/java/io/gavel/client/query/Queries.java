@@ -320,7 +320,7 @@ public final class Queries
                 row.cumQtyLots(), row.leavesQtyLots(), row.entryTimeNs(), WireEnum.SIDE.get(row.sideRaw()),
                 WireEnum.TIME_IN_FORCE.get(row.timeInForceRaw()), row.stopPriceTicks(), row.displayQtyLots(),
                 row.expireTimeNs(), WireEnum.ORD_TYPE.get(row.ordTypeRaw()), row.waiting() == 1, row.heldMinor(),
-                instruments.require(row.instrumentId())));
+                instruments.require(row.instrumentId()), Math.max(0, row.exitHeldMinor())));
         }
         return reply.nextCursor();
     }

@@ -21,6 +21,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Markets;
+import io.gavel.engine.order.ExitReserve;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.ApiKeys;
@@ -749,7 +750,8 @@ public final class Queries
             .timeInForce(orders.timeInForce(slot)).stopPriceTicks(orders.stopTicks(slot))
             .displayQtyLots(orders.displayQty(slot)).expireTimeNs(orders.expireTimeNs(slot))
             .ordType(orders.ordType(slot)).waiting(flag(Orders.PLACE_BOOK != orders.place(slot)))
-            .heldMinor(OpenOrders.heldMinor(orders, slot, instrument));
+            .heldMinor(OpenOrders.heldMinor(orders, slot, instrument))
+            .exitHeldMinor(orders.reservesExit(slot) ? new ExitReserve(venue).of(slot).heldMinor() : 0);
         reply.limit(orders.clOrdId(slot, clOrdId).write(buffer, reply.limit()));
     }
 

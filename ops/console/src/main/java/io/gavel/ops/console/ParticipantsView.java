@@ -140,7 +140,9 @@ final class ParticipantsView implements View
             .forEach(order -> panel.row(Cell.link(order.orderId(), "orders", "id", order.orderId()), order.clOrdId(),
                 Instant.EPOCH.plusNanos(order.entryTimeNs()), order.symbol(), order.side(), order.ordType(),
                 order.priceTicks() == 0 ? null : order.price(), order.leavesQty(),
-                List.of(order.held(), order.heldAsset().symbol())));
+                order.exitHeldMinor() == 0 ? List.of(order.held(), order.heldAsset().symbol()) :
+                List.of(order.held(), order.heldAsset().symbol(), "and",
+                order.exitHeldAsset().toDecimal(order.exitHeldMinor()), order.exitHeldAsset().symbol())));
         if (orders.size() > ROWS)
         {
             panel.note("These are the newest of " + orders.size() + ". ./gavel order list has all.");
