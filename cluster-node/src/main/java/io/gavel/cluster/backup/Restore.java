@@ -86,7 +86,15 @@ public final class Restore
         final long snapshotPositionMax,
         final ReadingProgress progress) throws IOException
     {
-        return run(from, to, positionMax, snapshotPositionMax, progress, (result) -> {}, List.of(from));
+        return run(from, to, positionMax, snapshotPositionMax, progress, (result) -> {});
+    }
+
+    /** The same with a last check, which refuses the result by throwing. Nothing is changed then. */
+    public static RestoreResult run(final Path from, final List<Path> to, final long positionMax,
+        final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check)
+        throws IOException
+    {
+        return run(from, to, positionMax, snapshotPositionMax, progress, check, List.of(from));
     }
 
     /** Makes the directory of one node that is to join a venue that goes on. That begins no epoch. */

@@ -238,9 +238,10 @@ public final class Phases implements Trading.Pauses
 
     /** {@inheritDoc} */
     @Override
-    public void onPauseDue(final Instrument instrument, final PhaseReason reason)
+    public void onPauseDue(final Instrument instrument)
     {
-        enter(instrument, TradingPhase.VOLATILITY_AUCTION, reason,
+        final boolean isHalt = venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
+        enter(instrument, TradingPhase.VOLATILITY_AUCTION, isHalt ? PhaseReason.OPERATOR : PhaseReason.VOLATILITY,
             venue.timeNs() + instrument.trading().collar.pauseNs());
     }
 

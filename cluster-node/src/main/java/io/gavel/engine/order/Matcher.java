@@ -86,7 +86,7 @@ final class Matcher implements MatchListener
         if (venue.shards().isRestored() && instrument.trading().isContinuous() &&
             venue.behaviour().has(Feature.CONTROLLED_MATCHING))
         {
-            pauses.onPauseDue(instrument, PhaseReason.OPERATOR);
+            pauses.onPauseDue(instrument);
         }
         if (putAside(exit))
         {
@@ -165,7 +165,7 @@ final class Matcher implements MatchListener
             {
                 putBack(slot);
             }
-            pauses.onPauseDue(instrument, PhaseReason.VOLATILITY);
+            pauses.onPauseDue(instrument);
         }
     }
 

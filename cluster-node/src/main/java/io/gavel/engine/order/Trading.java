@@ -36,7 +36,7 @@ public final class Trading
     /** Takes instruments whose trading has to pause. On a restored shard the pause is a halt. */
     public interface Pauses
     {
-        void onPauseDue(Instrument instrument, PhaseReason reason);
+        void onPauseDue(Instrument instrument);
     }
 
     /** Trading over a venue; the indicatives learn which auctions' prices may have changed. */
