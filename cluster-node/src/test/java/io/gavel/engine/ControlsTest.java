@@ -9,6 +9,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
@@ -93,6 +94,72 @@ class ControlsTest
         crossIn(TradingPhase.CLOSING_AUCTION);
         apply(control);
         phase(TradingPhase.POST_CLOSE);
+        assertAtMostCancelled();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PARTICIPANT_KILL", "ACCOUNT_KILL", "SUSPENSION", "DISABLING", "ROLE"})
+    void shouldCancelARestingIcebergAndTradeWithTheNextOrder(final Control control)
+    {
+        final OrderSpec iceberg = order(Side.BUY, 10, 100);
+        iceberg.display = 2;
+        accept(trader, iceberg);
+        accept(small.addTrader(), order(Side.BUY, 3, 99));
+        apply(control);
+
+        assertEquals(3, sell(order(Side.SELL, 5, 99)));
+
+        assertEquals(List.of(ExecType.CANCELED), told);
+        small.restart();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FOK, 4, 0, 0", "FOK, 3, 0, 3", "IOC, 5, 4, 0", "IOC, 5, 3, 3"})
+    void shouldNotCountAKilledOrderTowardsAMinimum(final TimeInForce tif, final int lots, final int min, final int sold)
+    {
+        accept(trader, order(Side.BUY, 10, 100));
+        accept(small.addTrader(), order(Side.BUY, 3, 99));
+        apply(Control.ACCOUNT_KILL);
+        final OrderSpec order = order(Side.SELL, lots, 99);
+        order.tif = tif;
+        order.min = min;
+
+        assertEquals(sold, sell(order));
+        assertAtMostCancelled();
+    }
+
+    @Test
+    void shouldNotPriceAnAmountByAKilledOrder()
+    {
+        accept(trader, order(Side.BUY, 10, 100));
+        accept(small.addTrader(), order(Side.BUY, 10, 50));
+        apply(Control.ACCOUNT_KILL);
+        final OrderSpec order = order(Side.SELL, 0, 0);
+        order.type = OrdType.MARKET;
+        order.tif = TimeInForce.IOC;
+        order.amount = 200 * CommandEncoder.TICK;
+
+        assertEquals(4, sell(order));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GTC, 1000, 2, 1000", "GTC, 1001, 1, 1000", "FOK, 1000, 2, 1000", "FOK, 1001, 0, 0"})
+    void shouldCancelAtMostASliceForOneOrder(final TimeInForce tif, final int killed, final int sold, final int ended)
+    {
+        for (int i = 0; i < killed; i++)
+        {
+            accept(trader, order(Side.BUY, 1, 100));
+        }
+        accept(small.addTrader(), order(Side.BUY, 1, 101));
+        accept(small.addTrader(), order(Side.BUY, 1, 99));
+        apply(Control.ACCOUNT_KILL);
+        final OrderSpec order = order(Side.SELL, 2, 99);
+        order.tif = tif;
+
+        assertEquals(sold, sell(order));
+
+        assertEquals(ended, told.size());
+        assertEquals(0, small.venue().accounts().openOrders(maker));
         assertAtMostCancelled();
     }
 
@@ -183,6 +250,16 @@ class ControlsTest
         accept(trader, entry);
         accept(maker, order(Side.SELL, 1, 100));
         accept(maker, order(Side.BUY, 1, 110));
+    }
+
+    // Gives the lots that the maker has sold.
+    private long sell(final OrderSpec order)
+    {
+        final long[] sold = {0};
+        small.reports = small.reports.andThen((report) ->
+            sold[0] += maker == report.accountId() && ExecType.TRADE == report.execType() ? report.lastQtyLots() : 0);
+        accept(maker, order);
+        return sold[0];
     }
 
     private void expire()

@@ -16,7 +16,7 @@ public enum Feature
     SHARDS(9),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
-    /** Exits, stops and auctions wait while a shard is restored, and leave out whoever may have no orders. */
+    /** Exits, stops and auctions wait while a shard is restored, and nobody trades who may have no orders. */
     CONTROLLED_MATCHING(14),
     /** A restated withdrawal must have its known terms, and a payment that changes its asset names the old one. */
     EXACT_REPEATS(14),

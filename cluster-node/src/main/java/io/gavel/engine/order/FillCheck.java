@@ -21,6 +21,7 @@ final class FillCheck
 {
     private final Venue venue;
     private final OpenOrders openOrders;
+    private final MassCancels massCancels;
     private final DayAllowance allowance;
     // The orders of one level in their order, with peaks that come to the tail.
     private int[] slots = new int[64];
@@ -35,11 +36,13 @@ final class FillCheck
     private int left;
     private int visited;
     private int traded;
+    private int barred;
 
-    FillCheck(final Venue venue, final OpenOrders openOrders)
+    FillCheck(final Venue venue, final OpenOrders openOrders, final MassCancels massCancels)
     {
         this.venue = venue;
         this.openOrders = openOrders;
+        this.massCancels = massCancels;
         allowance = new DayAllowance(venue);
     }
 
@@ -57,12 +60,13 @@ final class FillCheck
         isOver = false;
         visited = 0;
         traded = 0;
+        barred = 0;
         left = orders.leavesQty(slot);
         lastTicks = ofOrder.trading().lastTicks;
         cashMinor = order.paysAsItTrades() ? venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
         OpenOrders.begin(allowance, order);
         if (SelfTradePrevention.NONE == orders.prevention(slot) && cashMinor < 0 && !allowance.isLimited() &&
-            0 == ofOrder.trading().collar.dynamicBandBps() &&
+            0 == ofOrder.trading().collar.dynamicBandBps() && !massCancels.mayBar() &&
             book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
         {
             return true;
@@ -107,6 +111,11 @@ final class FillCheck
         final SelfTradePrevention prevention = orders.prevention(aggressor.slot);
         for (int i = 0; i < count && !isOver && traded < lots && left > 0; i++)
         {
+            if (massCancels.isBarred(slots[i]))
+            {
+                isOver = ++barred > MassCancels.CANCELS_PER_SLICE;
+                continue;
+            }
             if (++visited > 2 * Limits.DRY_RUN_MAX ||
                 instrument.trading().collar.isBeyondDynamicBand(priceTicks, lastTicks))
             {
@@ -227,6 +236,6 @@ final class FillCheck
     {
         return SelfTradePrevention.CANCEL_RESTING == form.prevention && (SelfTradeScope.PARTICIPANT == form.scope ?
             venue.accounts().participantId(accountId) == venue.orders().participantId(resting) :
-            accountId == venue.accountId(resting));
+            accountId == venue.accountId(resting)) || massCancels.isBarred(resting);
     }
 }

@@ -3,8 +3,11 @@ package io.gavel.engine.order;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.Feature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,12 +29,38 @@ public final class MassCancels
     private final Venue venue;
     private final EngineOutput output;
     private final OpenOrders openOrders;
+    private final PreTradeRisk risk;
 
     MassCancels(final Venue venue, final EngineOutput output, final OpenOrders openOrders)
     {
         this.venue = venue;
         this.output = output;
         this.openOrders = openOrders;
+        risk = new PreTradeRisk(venue);
+    }
+
+    boolean mayBar()
+    {
+        return !queue.isEmpty() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
+    }
+
+    /** Whether an order must not trade, as its owner may have no orders and the slices have yet to reach it. */
+    boolean isBarred(final int slot)
+    {
+        return mayBar() && RejectReason.NONE != risk.checkMayHaveOrders(venue.accountId(slot),
+            venue.participants().get(venue.orders().participantId(slot)),
+            venue.participants().connection(venue.orders().connection(slot)).participantId());
+    }
+
+    boolean cancelIfBarred(final int slot)
+    {
+        final boolean isBarred = isBarred(slot);
+        if (isBarred)
+        {
+            openOrders.end(slot, ExecType.CANCELED, venue.accounts().isVerified(venue.accountId(slot)) ?
+                CancelReason.KILL_SWITCH : CancelReason.ACCOUNT_STATUS);
+        }
+        return isBarred;
     }
 
     /** Whether a participant, of which each has one at most, or {@link MassCancel#ANY} may ask for another one. */

@@ -8,7 +8,6 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.DayAllowance;
-import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 import java.util.Arrays;
@@ -25,7 +24,8 @@ final class Matcher implements MatchListener
     private final Trades trades;
     private final FillCheck fillCheck;
     private final DayAllowance allowance;
-    private final PreTradeRisk risk;
+    private final MassCancels massCancels;
+    private final PastBarred pastBarred = new PastBarred();
     private final ReadAhead ahead;
     private final Order resting;
     private final Order triggered;
@@ -42,14 +42,15 @@ final class Matcher implements MatchListener
     // Why it trades no further, or not at all, though the book has more; NONE where nothing stopped it.
     private CancelReason stop = CancelReason.NONE;
 
-    Matcher(final Venue venue, final OpenOrders openOrders, final Trades trades, final FillCheck fillCheck)
+    Matcher(final Venue venue, final OpenOrders openOrders, final Trades trades, final FillCheck fillCheck,
+        final MassCancels massCancels)
     {
         this.venue = venue;
         this.openOrders = openOrders;
         this.trades = trades;
         this.fillCheck = fillCheck;
         allowance = new DayAllowance(venue);
-        risk = new PreTradeRisk(venue);
+        this.massCancels = massCancels;
         ahead = new ReadAhead(venue);
         resting = new Order(venue);
         triggered = new Order(venue);
@@ -169,21 +170,6 @@ final class Matcher implements MatchListener
         }
     }
 
-    /** Cancels an order ahead of the slices of a kill switch or an account's status. False if none applies to it. */
-    boolean cancelIfBarred(final int slot)
-    {
-        final RejectReason reason = risk.checkMayHaveOrders(venue.accountId(slot),
-            venue.participants().get(venue.orders().participantId(slot)),
-            venue.participants().connection(venue.orders().connection(slot)).participantId());
-        final boolean isBarred = RejectReason.NONE != reason && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
-        if (isBarred)
-        {
-            openOrders.end(slot, ExecType.CANCELED,
-                RejectReason.ACCOUNT_NOT_VERIFIED == reason ? CancelReason.ACCOUNT_STATUS : CancelReason.KILL_SWITCH);
-        }
-        return isBarred;
-    }
-
     private void putBack(final int slot)
     {
         final Orders orders = venue.orders();
@@ -239,7 +225,8 @@ final class Matcher implements MatchListener
     private void match(final Order order)
     {
         OpenOrders.begin(allowance, order);
-        final int left = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
+        final MatchListener listener = massCancels.mayBar() ? pastBarred.begin() : this;
+        final int left = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), listener);
         if (left != order.leavesQty())
         {
             throw new InvariantViolation("order " + order.orderId + ": the match left " + left +
@@ -416,7 +403,7 @@ final class Matcher implements MatchListener
         {
             final int slot = queue[head++];
             // One that rested may have filled meanwhile. No slot is given out again before the queue is empty.
-            if (venue.orders().isListed(slot) && !cancelIfBarred(slot))
+            if (venue.orders().isListed(slot) && !massCancels.cancelIfBarred(slot))
             {
                 return slot;
             }
@@ -460,5 +447,39 @@ final class Matcher implements MatchListener
     private boolean isBefore(final int slot, final int other)
     {
         return venue.orders().entrySeq(slot) < venue.orders().entrySeq(other);
+    }
+
+    /** Matches during a mass cancel: cancels the barred orders in the way, at most as many as a slice. */
+    private final class PastBarred implements MatchListener
+    {
+        private int cancels;
+
+        MatchListener begin()
+        {
+            cancels = 0;
+            return this;
+        }
+
+        @Override
+        public int decide(final int restingOrder, final long priceTicks, final int lots)
+        {
+            if (CancelReason.SELF_TRADE == stop || !massCancels.isBarred(restingOrder))
+            {
+                return Matcher.this.decide(restingOrder, priceTicks, lots);
+            }
+            if (++cancels > MassCancels.CANCELS_PER_SLICE)
+            {
+                stop = CancelReason.NO_ROOM;
+                return 0;
+            }
+            massCancels.cancelIfBarred(restingOrder);
+            return TAKEN_OUT;
+        }
+
+        @Override
+        public void onExecution(final int restingOrder, final long priceTicks, final int lots)
+        {
+            Matcher.this.onExecution(restingOrder, priceTicks, lots);
+        }
     }
 }

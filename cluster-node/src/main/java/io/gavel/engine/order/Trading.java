@@ -49,8 +49,8 @@ public final class Trading
         openOrders = new OpenOrders(venue, output, events, reports, indicatives);
         massCancels = new MassCancels(venue, output, openOrders);
         trades = new Trades(venue, events, reports, openOrders);
-        final FillCheck fillCheck = new FillCheck(venue, openOrders);
-        matcher = new Matcher(venue, openOrders, trades, fillCheck);
+        final FillCheck fillCheck = new FillCheck(venue, openOrders, massCancels);
+        matcher = new Matcher(venue, openOrders, trades, fillCheck, massCancels);
         orderEntry = new OrderEntry(venue, reports, openOrders, matcher, fillCheck, massCancels);
         allowance = new DayAllowance(venue);
         buy = new Order(venue);
@@ -134,11 +134,11 @@ public final class Trading
         // Before the price is found, so that they don't move it.
         for (final Side side : Orders.SIDES)
         {
-            int slot = massCancels.queue.isEmpty() ? Orders.NIL : instrument.book().first(side);
+            int slot = massCancels.mayBar() ? instrument.book().first(side) : Orders.NIL;
             while (Orders.NIL != slot && instrument.book().wouldMatch(side, venue.pool().priceTicks(slot)))
             {
                 final int next = instrument.book().next(slot);
-                matcher.cancelIfBarred(slot);
+                massCancels.cancelIfBarred(slot);
                 slot = next;
             }
         }
