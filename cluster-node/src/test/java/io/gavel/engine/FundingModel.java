@@ -72,6 +72,7 @@ final class FundingModel
     private Payer reporter;
     private boolean isAhead;
     private boolean isStranger;
+    private boolean differs;
     private Map<Holding, Long> ownedBefore;
     // Takes the resultId; null where the command is not the model's.
     private LongConsumer effect;
@@ -174,6 +175,7 @@ final class FundingModel
         reporter = new Payer(0, 0);
         isAhead = false;
         isStranger = false;
+        differs = false;
         debtors.clear();
         debts().forEach((each) -> debtors.add(owner(each)));
         nowNs = timeNs;
@@ -558,6 +560,7 @@ final class FundingModel
         final int namedId = given(command.custodianId());
         final boolean isSame = null != known && null != known.place && known.holding.equals(holding) &&
             known.amount == command.amountMinor();
+        differs = null != known && !isSame;
         needsRightTo(isSame ? known : new Row(holding, 0, 0, "", null), namedId);
         needsAmount(command.amountMinor());
         needsOutcome(DECLINED == status && isOperator() ? FAILED : status, reference);
@@ -822,7 +825,8 @@ final class FundingModel
         final boolean isDismissed = ListState.VOUCHED == state && !isDue(reporter.assetId, reporter.id);
         if (reporter.id > 0 && terms.containsKey(reporter.assetId) && !isReconciled(reporter.assetId) &&
             ListState.AHEAD != state && ListState.REFUSED != state &&
-            (NOT_RECONCILED == reason && isAhead || NOT_PERMITTED == reason && isStranger && !isDismissed))
+            (NOT_RECONCILED == reason && isAhead || NOT_PERMITTED == reason && isStranger && !isDismissed ||
+            (UNKNOWN_PAYMENT == reason || UNKNOWN_ACCOUNT == reason) && differs && !isDismissed))
         {
             payersEpochs.putIfAbsent(reporter, 0);
             lists.put(reporter, NOT_RECONCILED == reason ? ListState.AHEAD : ListState.REFUSED);

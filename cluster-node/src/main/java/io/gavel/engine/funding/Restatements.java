@@ -78,6 +78,9 @@ public final class Restatements
         if (NONE != form || null != known && !isSame)
         {
             context.answer(0, NONE != form ? form : UNKNOWN_PAYMENT);
+            final boolean differs = null != known && venue.behaviour().has(Feature.EXACT_REPEATS) &&
+                (NONE == form || RejectReason.UNKNOWN_ACCOUNT == form || RejectReason.ACCOUNT_NOT_OWNED == form);
+            placements.onRefused(version, Fields.given(command.custodianId()), differs);
         }
         else if (null == known)
         {
