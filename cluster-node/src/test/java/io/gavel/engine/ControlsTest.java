@@ -137,7 +137,7 @@ class ControlsTest
         final OrderSpec order = order(Side.SELL, 0, 0);
         order.type = OrdType.MARKET;
         order.tif = TimeInForce.IOC;
-        order.amount = 200 * CommandEncoder.TICK;
+        order.amount = 200 * small.venue().instruments().get(1).tickLotMinor();
 
         assertEquals(4, sell(order));
     }

@@ -25,7 +25,6 @@ final class Matcher implements MatchListener
     private final FillCheck fillCheck;
     private final DayAllowance allowance;
     private final MassCancels massCancels;
-    private final PastBarred pastBarred = new PastBarred();
     private final ReadAhead ahead;
     private final Order resting;
     private final Order triggered;
@@ -35,6 +34,9 @@ final class Matcher implements MatchListener
     private Order aggressor;
     private Instrument instrument;
     private boolean isDecrement;
+    // Whether it may meet barred orders, or has met one of its own. A plain trade tests only this.
+    private boolean isHindered;
+    private int barred;
     // Stop orders whose price was reached, in the order of the trades and, for one trade, in that of their entry.
     private int[] queue = new int[64];
     private int head;
@@ -225,8 +227,9 @@ final class Matcher implements MatchListener
     private void match(final Order order)
     {
         OpenOrders.begin(allowance, order);
-        final MatchListener listener = massCancels.mayBar() ? pastBarred.begin() : this;
-        final int left = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), listener);
+        isHindered = massCancels.mayBar();
+        barred = 0;
+        final int left = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
         if (left != order.leavesQty())
         {
             throw new InvariantViolation("order " + order.orderId + ": the match left " + left +
@@ -261,9 +264,10 @@ final class Matcher implements MatchListener
         }
         resting.takeRest();
         isDecrement = false;
-        if (CancelReason.SELF_TRADE == stop)
+        if (isHindered && (CancelReason.SELF_TRADE == stop || massCancels.isBarred(restingOrder)))
         {
-            return 0;
+            stop = CancelReason.NONE == stop && ++barred > MassCancels.CANCELS_PER_SLICE ? CancelReason.NO_ROOM : stop;
+            return CancelReason.NONE == stop && massCancels.cancelIfBarred(restingOrder) ? MatchListener.TAKEN_OUT : 0;
         }
         if (instrument.trading().collar.isBeyondDynamicBand(priceTicks, instrument.trading().lastTicks))
         {
@@ -277,6 +281,7 @@ final class Matcher implements MatchListener
     private int preventSelfTrade(final int lots)
     {
         final SelfTradePrevention prevention = OrderFlags.prevention(aggressor.flags);
+        isHindered = true;
         isDecrement = SelfTradePrevention.DECREMENT_AND_CANCEL == prevention;
         stop = isDecrement || SelfTradePrevention.CANCEL_RESTING == prevention ? stop : CancelReason.SELF_TRADE;
         if (isDecrement || SelfTradePrevention.CANCEL_AGGRESSOR == prevention)
@@ -447,39 +452,5 @@ final class Matcher implements MatchListener
     private boolean isBefore(final int slot, final int other)
     {
         return venue.orders().entrySeq(slot) < venue.orders().entrySeq(other);
-    }
-
-    /** Matches during a mass cancel: cancels the barred orders in the way, at most as many as a slice. */
-    private final class PastBarred implements MatchListener
-    {
-        private int cancels;
-
-        MatchListener begin()
-        {
-            cancels = 0;
-            return this;
-        }
-
-        @Override
-        public int decide(final int restingOrder, final long priceTicks, final int lots)
-        {
-            if (CancelReason.SELF_TRADE == stop || !massCancels.isBarred(restingOrder))
-            {
-                return Matcher.this.decide(restingOrder, priceTicks, lots);
-            }
-            if (++cancels > MassCancels.CANCELS_PER_SLICE)
-            {
-                stop = CancelReason.NO_ROOM;
-                return 0;
-            }
-            massCancels.cancelIfBarred(restingOrder);
-            return TAKEN_OUT;
-        }
-
-        @Override
-        public void onExecution(final int restingOrder, final long priceTicks, final int lots)
-        {
-            Matcher.this.onExecution(restingOrder, priceTicks, lots);
-        }
     }
 }
