@@ -58,6 +58,7 @@ final class ClientCore implements ShardCore
             super(message);
             this.instrument = instrument;
             this.future = future;
+            stamp = future.stamp;
         }
 
         @Override
@@ -259,6 +260,7 @@ final class ClientCore implements ShardCore
     public <T> CommandFuture<T> newAttempt(final CommandFuture<T> answer)
     {
         final CommandFuture<T> attempt = newCommandFuture();
+        attempt.stamp = answer.stamp;
         answer.follow(attempt);
         return attempt;
     }

@@ -1,5 +1,7 @@
 package io.gavel.client;
 
+import io.gavel.client.session.RestoreGuard;
+
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -19,6 +21,7 @@ public final class CommandFuture<T> extends ClientFuture<T>
     private volatile CommandState outcome;
     // On a venue with shards: the command as it was last given to a shard.
     private volatile CommandFuture<?> attempt;
+    int stamp = RestoreGuard.stamp();
 
     CommandFuture(final Thread clientThread, final AtomicInteger interruptions)
     {

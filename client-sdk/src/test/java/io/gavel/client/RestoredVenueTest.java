@@ -2,12 +2,15 @@ package io.gavel.client;
 
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.NodeBuild;
+import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -287,6 +290,44 @@ class RestoredVenueTest
         client.die();
         assertEquals(List.of(), open(process(true)));
         assertEquals(List.of(), recovered);
+    }
+
+    @Test
+    void shouldSendControlsAfterALostEpochAndAllCommandsAfterTheNextRestore()
+    {
+        final Runnable restore = beginEpochToLose();
+        final SimulatedClient client = process(true);
+        client.transport().disconnect();
+        final var cancel = client.client().massCancel(MassCancel.all());
+        final var kill = client.client().killSwitch(account, true);
+        final var doubtful = client.client().killSwitch(1 << 22, true);
+        restore.run();
+        client.connected();
+
+        assertEquals(RejectReason.NONE, client.now(cancel).rejectReason());
+        assertEquals(RejectReason.NONE, client.now(kill).rejectReason());
+        assertEquals(RejectReason.DEADLINE_PASSED, refusal(doubtful));
+
+        client.transport().disconnect();
+        final var release = client.client().killSwitch(account, false);
+        venue.backUp().run();
+        assertEquals(RejectReason.NONE, client.connected().now(release).rejectReason());
+    }
+
+    @Test
+    void shouldKnowTheAgeOfACommandThatWaitedOutsideTheQueue()
+    {
+        final Runnable restore = beginEpochToLose();
+        final SimulatedClient client = process(true);
+        final CommandFuture<ExecutionReport> answer = client.core().newCommandFuture();
+        restore.run();
+        reconnect(client);
+        final UnsafeBuffer cancel = new UnsafeBuffer(new byte[64]);
+        new OrderCancelRequestEncoder().wrapAndApplyHeader(cancel, 0, new MessageHeaderEncoder()).orderId(1);
+        final var attempt = client.core().submit(cancel, null, client.core().newAttempt(answer));
+        client.run();
+
+        assertEquals(RejectReason.DEADLINE_PASSED, refusal(attempt));
     }
 
     @Test

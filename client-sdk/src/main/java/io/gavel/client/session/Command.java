@@ -22,6 +22,9 @@ public abstract class Command
 {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
+    /** Its age, by {@link RestoreGuard#stamp}. */
+    protected int stamp = RestoreGuard.stamp();
+
     private final UnsafeBuffer message;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private CommandKind kind;
@@ -44,6 +47,7 @@ public abstract class Command
     /** Takes the first bytes of an array as its message. It must be in no queue. */
     final void wrap(final byte[] bytes, final int length)
     {
+        stamp = RestoreGuard.stamp();
         message.wrap(bytes, 0, length);
         header.wrap(message, 0);
         kind = kind();

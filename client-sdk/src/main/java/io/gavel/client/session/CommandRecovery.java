@@ -142,7 +142,7 @@ public final class CommandRecovery
     /** Fails what a restore has made unsafe, also in the queue. Gives how many commands still wait before the queue. */
     int screen(final Queue<Command> queue, final boolean isEpochLost)
     {
-        guard.onRestore(isEpochLost);
+        guard.onRestore(isEpochLost, isAligned);
         waiting.removeIf((command) -> refuse(command, true));
         final int kept = waiting.size();
         for (int left = isAligned ? queue.size() : 0; left > 0 && queue.peek() != null; left--)

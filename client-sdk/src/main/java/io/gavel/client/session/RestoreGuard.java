@@ -8,41 +8,61 @@ import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Listing;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 /** Finds the commands that name an id which a restore may have lost, and given to something else. */
-final class RestoreGuard
+public final class RestoreGuard
 {
-    // Accounts and assets below this id are from before the venue's first restore, so their ids never come again.
+    // Accounts, participants and assets below this id are older than every restore, so their ids never come again.
     private static final int FIRST_EPOCH_IDS = 1 << 22;
+    // One count for all connections, as a command is made before its shard is known.
+    private static final AtomicInteger RESTORES = new AtomicInteger();
 
     private final InstrumentCache instruments;
     private boolean isRestored;
-    // Whether a restore has ever lost the client's whole epoch. Only then can ids of every kind come again.
-    private boolean hasLostEpoch;
+    private int restoreStamp;
+    // Of the last restore that lost the client's whole epoch, or 0. Only then can ids of every kind come again.
+    private int lostEpochStamp;
 
     RestoreGuard(final InstrumentCache instruments)
     {
         this.instruments = instruments;
     }
 
-    void onRestore(final boolean isEpochLost)
+    /** The stamp of a command that is made now. Every later restore gets a higher one. */
+    public static int stamp()
+    {
+        return RESTORES.get();
+    }
+
+    void onRestore(final boolean isEpochLost, final boolean wasConnected)
     {
         isRestored = true;
-        hasLostEpoch |= isEpochLost;
+        final int stamp = RESTORES.incrementAndGet();
+        restoreStamp = wasConnected ? stamp : restoreStamp;
+        lostEpochStamp = isEpochLost ? stamp : lostEpochStamp;
     }
 
     /** Why a command must not be sent, or null. An old one was handed in before the restore. */
-    CommandRejectedException refusalOf(final Command command, final boolean isOld)
+    CommandRejectedException refusalOf(final Command command, final boolean isKnownOld)
     {
+        final boolean isOld = isKnownOld || command.stamp < restoreStamp;
         final Listing listing = command.instrument(0);
         if (listing != null ? !isListed(listing) : isOld && !isKept(new Routing(command.message())))
         {
             return new CommandRejectedException(command + " was not executed: a restore of the venue may have lost " +
                 "its instrument. Look the symbol up again", RejectReason.UNKNOWN_INSTRUMENT);
         }
-        final boolean areIdsSafe = !hasLostEpoch || listing != null && command.commandKind() == CommandKind.NEW_ORDER &&
-            command.longAt(NewOrderSingleDecoder.accountIdEncodingOffset()) < FIRST_EPOCH_IDS;
-        return !isOld || areIdsSafe ? null : new CommandRejectedException(command + " was not executed: a restore of " +
+        final boolean areIdsSafe = !isOld || command.stamp >= lostEpochStamp || ownerId(command) < FIRST_EPOCH_IDS;
+        return areIdsSafe ? null : new CommandRejectedException(command + " was not executed: a restore of " +
             "the venue may have lost what it names. Check its ids, and send it again", RejectReason.DEADLINE_PASSED);
+    }
+
+    private static long ownerId(final Command command)
+    {
+        return command.commandKind() == CommandKind.NEW_ORDER && command.instrument(0) != null ?
+            command.longAt(NewOrderSingleDecoder.accountIdEncodingOffset()) :
+            new Routing(command.message()).stoppedOwnerId;
     }
 
     private boolean isListed(final Listing listing)
@@ -53,7 +73,7 @@ final class RestoreGuard
             return !isRestored;
         }
         // A rename changes the symbols, so they count only where an asset's id may have come again.
-        if (hasLostEpoch && Math.max(known.base().assetId(), known.quote().assetId()) >= FIRST_EPOCH_IDS)
+        if (lostEpochStamp > 0 && Math.max(known.base().assetId(), known.quote().assetId()) >= FIRST_EPOCH_IDS)
         {
             return known.equals(listing);
         }

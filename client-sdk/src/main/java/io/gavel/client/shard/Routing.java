@@ -2,6 +2,8 @@ package io.gavel.client.shard;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AdjustBalanceDecoder;
+import io.gavel.schema.CancelOrdersDecoder;
+import io.gavel.schema.KillDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
@@ -20,12 +22,16 @@ import io.gavel.venue.Reach;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 /** What a command says of the shards that it is for, read from its bytes. */
 public final class Routing
 {
     Reach reach;
     public int instrumentId;
     public boolean endsInstrument;
+    /** The highest account or participant id in a kill, a halt or a mass cancel; else above all ids. */
+    public long stoppedOwnerId = Long.MAX_VALUE;
     int assetId;
     long requestKey;
     /** That of a new order, or of the one that is changed; else empty. */
@@ -99,6 +105,10 @@ public final class Routing
             case MassCancelRequestDecoder.TEMPLATE_ID ->
             {
                 byInstrument(read(new MassCancelRequestDecoder()).instrumentId(), Reach.EACH);
+                // Behind the fields come a deadline and a gateway's trader, each only if there is one.
+                final int rest = message.capacity() - header.encodedLength() - header.blockLength();
+                stoppedOwnerId = Math.max(read(new MassCancelRequestDecoder()).accountId(),
+                    rest % Long.BYTES == 0 ? 0 : message.getInt(message.capacity() - Integer.BYTES, LITTLE_ENDIAN));
                 cancelsMany = true;
             }
             default -> reach = Reach.EACH;
@@ -112,6 +122,14 @@ public final class Routing
         reach = command.reach(message, body);
         instrumentId = command.instrumentId(message, body);
         endsInstrument = command == AdminCommand.DELIST_INSTRUMENT || command == AdminCommand.SET_TICK_AND_LOT;
+        stoppedOwnerId = switch (command)
+        {
+            case HALT -> 0;
+            case KILL -> read(new KillDecoder()).ownerId();
+            case CANCEL_ORDERS ->
+                Math.max(read(new CancelOrdersDecoder()).participantId(), read(new CancelOrdersDecoder()).accountId());
+            default -> Long.MAX_VALUE;
+        };
         assetId = command.assetId(message, body);
         requestKey = command.requestKey(message, body);
         settlesDebt = command == AdminCommand.SETTLE_DEBT;

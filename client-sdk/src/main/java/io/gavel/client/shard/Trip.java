@@ -294,9 +294,11 @@ final class Trip<T extends Report> implements Lanes.Step
         final ShardCore core = cores.core(shardId);
         final byte[] message = Arrays.copyOf(bytes, bytes.length + (isFunded ? 1 : 0));
         Arrays.fill(message, bytes.length, message.length, (byte)1);
-        if (instrument != null && core.cache().get(instrument.instrumentId()) == null)
+        // The caller's listing may be one that a restore has lost, so only shard 0's is passed on.
+        final Listing listed = instrument == null ? null : cores.core(0).cache().get(instrument.instrumentId());
+        if (listed != null && core.cache().get(listed.instrumentId()) == null)
         {
-            core.cache().update(List.of(new ListingStatus(instrument, false, 0)));
+            core.cache().update(List.of(new ListingStatus(listed, false, 0)));
         }
         final CommandFuture<T> attempt = core.newAttempt(answer);
         if (routing.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
