@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * what it writes. It does so when it runs out of work, so that they find a batch.
  *
  * <p>Nobody wakes a thread for a deadline of its own. So it sleeps for a sixteenth of the time since it was last
- * alerted: for 1 ms at least, and by default for 100 ms at most. A wake-up that nobody has thought of is late by that
+ * alerted: by default for 1 ms at least, and for 100 ms at most. A wake-up that nobody has thought of is late by that
  * much, and never lost. One thread idles by a sleeper; any thread may wake or alert it.
  */
 public final class Sleeper implements IdleStrategy
@@ -33,8 +33,8 @@ public final class Sleeper implements IdleStrategy
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int CALM_PER_SLEEP = 16;
     private static final int CYCLES_PER_WAKE_MAX = 16;
-    // Work comes often where it comes within this time of the last.
-    private static final long OFTEN_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    // For so long after an alert, a thread that watches sockets polls them.
+    private static final long NAPPING_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final int AWAKE = 0;
     private static final int WOKEN = 1;
     private static final int ASLEEP = 2;
@@ -47,12 +47,15 @@ public final class Sleeper implements IdleStrategy
     private volatile Thread thread;
     private volatile Selector selector;
     private Supplier<Selector> sockets = () -> null;
+    private volatile long sleepMinNs = SLEEP_MIN_NS;
     private long sleepMaxNs = SLEEP_MAX_NS;
     private long cycles;
     private long toldCycles;
     private LongSupplier activity = () -> cycles;
     private long seenActivity;
-    private long workedNs;
+    private LongSupplier stir = () -> 0;
+    private long seenStir;
+    private long stirredNs;
 
     public Sleeper()
     {
@@ -63,12 +66,27 @@ public final class Sleeper implements IdleStrategy
     {
         this.clock = clock;
         alertedNs = clock.nanoTime();
+        stirredNs = alertedNs;
     }
 
     /** Before its thread begins: is alerted when this number changes, rather than by its own work. */
     public Sleeper alertedBy(final LongSupplier number)
     {
         activity = number;
+        return this;
+    }
+
+    /** Before its thread begins: its sleeps are also short after this number has changed, but stay on its sockets. */
+    public Sleeper stirredBy(final LongSupplier number)
+    {
+        stir = number;
+        return this;
+    }
+
+    /** For a thread that may miss its deadlines by so much, and thus wakes less often. */
+    public Sleeper sleepMinMs(final int durationMs)
+    {
+        sleepMinNs = TimeUnit.MILLISECONDS.toNanos(durationMs);
         return this;
     }
 
@@ -146,30 +164,26 @@ public final class Sleeper implements IdleStrategy
             if (++cycles - toldCycles >= CYCLES_PER_WAKE_MAX)
             {
                 wakeReaders();
+                // Some news shows only after the next cycle, so they are told again before the sleep.
+                toldCycles--;
             }
             return;
         }
         if (cycles != toldCycles)
         {
             wakeReaders();
-            final long beforeNs = workedNs;
-            workedNs = clock.nanoTime();
-            if (workedNs - beforeNs < OFTEN_NS)
-            {
-                // More will be there once others have run, and nobody has to pay for a wake-up.
-                Thread.yield();
-                return;
-            }
         }
         thread = Thread.currentThread();
-        final long calmNs = calmNs();
+        final long nowNs = clock.nanoTime();
+        noteActivity(nowNs);
+        final long calmNs = Math.min(nowNs - alertedNs, nowNs - stirredNs);
         final Selector watched = sockets.get();
         // A sender may wait for room, and the news of it comes to a socket that is not watched.
-        final boolean isNap = null != watched && calmNs < OFTEN_NS;
+        final boolean isNap = null != watched && nowNs - alertedNs < NAPPING_NS;
         selector = isNap ? null : watched;
         if (state.compareAndSet(AWAKE, ASLEEP))
         {
-            sleep(isNap ? NAP_NS : Math.max(SLEEP_MIN_NS, Math.min(sleepMaxNs, calmNs / CALM_PER_SLEEP)));
+            sleep(isNap ? NAP_NS : Math.max(sleepMinNs, Math.min(sleepMaxNs, calmNs / CALM_PER_SLEEP)));
         }
         state.getAndSet(AWAKE);
     }
@@ -197,16 +211,20 @@ public final class Sleeper implements IdleStrategy
         }
     }
 
-    private long calmNs()
+    private void noteActivity(final long nowNs)
     {
-        final long nowNs = clock.nanoTime();
         final long now = activity.getAsLong();
         if (now != seenActivity)
         {
             seenActivity = now;
             alertedNs = nowNs;
         }
-        return nowNs - alertedNs;
+        final long stirNow = stir.getAsLong();
+        if (stirNow != seenStir)
+        {
+            seenStir = stirNow;
+            stirredNs = nowNs;
+        }
     }
 
     private void sleep(final long durationNs)

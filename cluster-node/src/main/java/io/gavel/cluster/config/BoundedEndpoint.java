@@ -5,6 +5,7 @@ import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
@@ -16,6 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
@@ -33,6 +37,7 @@ public final class BoundedEndpoint extends JoiningEndpoint
     private final Datagrams datagrams;
     private final IntSupplier termLengthMax;
     private final Runnable onRefused;
+    private BooleanSupplier isGateClosed = () -> false;
 
     private record Bounds(Datagrams datagrams, IntSupplier termLengthMax, Runnable onRefused)
     {
@@ -53,13 +58,22 @@ public final class BoundedEndpoint extends JoiningEndpoint
         return Math.max(SDK_TERM_LENGTH, context.sizes().ingressTermLength());
     }
 
-    /** The ports of a node. */
-    static ReceiveChannelEndpointSupplier supplier(
-        final NodeContext context, final Strictness strictness, final Stalls stalls)
+    /** The ports of a node. The one for commands gets a gate, and is not read while that is closed. */
+    static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final Strictness strictness,
+        final Stalls stalls, final Function<UdpChannelTransport, BooleanSupplier> gates)
     {
-        return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver, stalls,
-            new Bounds(Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context, strictness),
-            strictness::onRefusedFrame));
+        return (channel, dispatcher, status, driver) ->
+        {
+            final BoundedEndpoint port = new BoundedEndpoint(channel, dispatcher, status, driver, stalls,
+                new Bounds(Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context, strictness),
+                strictness::onRefusedFrame));
+            if ("ingress".equals(channel.channelUri().get("alias")))
+            {
+                port.isGateClosed = gates.apply(port);
+            }
+
+            return port;
+        };
     }
 
     /** The ports of a backup. */
@@ -87,6 +101,12 @@ public final class BoundedEndpoint extends JoiningEndpoint
         return context.node().consensusEndpoint().equals(endpoint) ?
             () -> Math.max(PEER_TERM_LENGTH, context.sizes().egressTermLength()) :
             () -> LogBufferDescriptor.TERM_MAX_LENGTH;
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer packet)
+    {
+        return isGateClosed.getAsBoolean() ? null : super.receive(packet);
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
@@ -19,10 +18,13 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NameResolverAgent;
+import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.security.AuthorisationService;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
+import io.gavel.cluster.duty.ArchiveThrift;
+import io.gavel.cluster.duty.SleepingThreads;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.logon.ArchiveGuard;
@@ -39,10 +41,8 @@ import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
-import io.gavel.venue.DriverSignals;
 import io.gavel.venue.Members;
 import io.gavel.venue.ReceiveBuffers;
-import io.gavel.venue.Sleeper;
 import io.gavel.venue.SteadyClock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -51,7 +51,9 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -87,6 +89,7 @@ public final class NodeContexts
     private NameResolverAgent addresses = DriverNames.INSTANCE;
     private final Aeron.Context serviceClient = new Aeron.Context().awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE);
     private Consumer<ConsensusModule.Context> moduleSetUp = Objects::requireNonNull;
+    private Function<UdpChannelTransport, BooleanSupplier> ingressGates = (port) -> () -> false;
     private Supplier<IdleStrategy> archiveIdle;
     private Supplier<IdleStrategy> consensusIdle;
     private Supplier<IdleStrategy> serviceIdle;
@@ -164,22 +167,24 @@ public final class NodeContexts
         final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions,
         final IntSupplier behaviour)
     {
-        final MediaDriver.Context driver = Packets.cutting(ReceiveBuffers.widen(driver()), sendStalls)
-            .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness, receiveStalls));
+        final MediaDriver.Context driver = Packets.cutting(ReceiveBuffers.widen(driver()), sendStalls);
         final Archive.Context archive = archive();
         final ConsensusModule.Context consensus = consensusModule(authenticator);
         consensus.logChannel(consensus.logChannel() + "|rcv-wnd=" + ReceiveBuffers.soleWindowLength(driver));
         moduleSetUp.accept(consensus);
         if (context.threads().sleeps())
         {
-            letSleep(new DriverSignals(driver), consensus);
+            letSleep(new SleepingThreads(driver, consensus));
         }
+        driver.receiveChannelEndpointSupplier(
+            BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates));
         final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
         final Runnable guard = ArchiveGuard.install(
             archive, context.operatorVerifier(), credentials, strictness, context.feedsMax(), additions);
+        final Supplier<IdleStrategy> guardedIdle = AfterWork.always(
+            ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard);
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
-            .idleStrategySupplier(AfterWork.always(
-                ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard));
+            .idleStrategySupplier(AfterWork.always(guardedIdle, new ArchiveThrift(archive, clock)::poll));
         ConsensusGuard.install(consensus, strictness);
         consensus.authorisationServiceSupplier(() -> withProofs(backupsOnly(credentials)));
         consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
@@ -192,29 +197,13 @@ public final class NodeContexts
             () -> ClusteredMediaDriver.launch(driver, archive, consensus));
     }
 
-    /** Each thread wakes the next ones on a command's path. In an election all go by the clock. */
-    private void letSleep(final DriverSignals signals, final ConsensusModule.Context module)
+    private void letSleep(final SleepingThreads threads)
     {
-        final LongSupplier progress = () -> ElectionState.CLOSED.code() == module.electionStateCounter().get() ?
-            module.commitPositionCounter().get() + signals.commands() : clock.time();
-        // The consensus module also calls driver and archive, and waits without waking them.
-        final long sleepMaxNs = context.timeouts().leaderHeartbeatIntervalNs() / 4;
-        final Sleeper driver = signals.share().sleepMaxNs(sleepMaxNs);
-        final Sleeper archive = new Sleeper().alertedBy(signals::commands).sleepMaxNs(sleepMaxNs);
-        final Sleeper consensus = new Sleeper().alertedBy(progress).sleepMaxNs(sleepMaxNs);
-        final Sleeper service = new Sleeper().alertedBy(signals::commands);
-
-        driver.wakes(archive).wakes(consensus).wakes(service, signals::commands);
-        archive.wakes(consensus).wakes(driver);
-        consensus.wakes(service, progress).wakes(driver).wakes(archive);
-        service.wakes(driver).wakes(archive);
-
-        archiveIdle = () -> archive;
-        consensusIdle = () -> consensus;
-        serviceIdle = () -> service;
-        final Sleeper conductor = new Sleeper().alertedBy(signals::commands);
-        driver.wakes(conductor, signals::commands);
-        serviceClient.idleStrategy(conductor).awaitingIdleStrategy(service);
+        ingressGates = threads::gateOf;
+        archiveIdle = threads::archive;
+        consensusIdle = threads::consensus;
+        serviceIdle = threads::service;
+        serviceClient.idleStrategy(threads.conductor()).awaitingIdleStrategy(threads.service());
     }
 
     private MediaDriver.Context driver()

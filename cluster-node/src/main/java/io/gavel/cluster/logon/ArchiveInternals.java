@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Reaches into Aeron's archive. Its authorisation service is told only the type of a request, not the recording, the
  * channel or the sender. If a version of Aeron lacks one of these members, the node does not start.
  */
-final class ArchiveInternals
+public final class ArchiveInternals
 {
     private static final String CONDUCTOR = "ArchiveConductor";
 
@@ -140,7 +140,8 @@ final class ArchiveInternals
         return reflect(() -> idOfSession.getLong(session.get(replay)));
     }
 
-    private static Field field(final String type, final String name)
+    /** A field of a class of the archive, which may then be read and set. */
+    public static Field field(final String type, final String name)
     {
         final Field field = reflect(() -> Class.forName("io.aeron.archive." + type).getDeclaredField(name));
         field.setAccessible(true);

@@ -26,6 +26,7 @@ public final class FeedDriver implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(FeedDriver.class.getName());
     private static final int BULK_BYTES = 32 * 1024;
+    private static final int READER_SLEEP_MIN_MS = 5;
 
     private final DriverDirectory directory;
     private final Sleeper sleeper;
@@ -47,8 +48,8 @@ public final class FeedDriver implements AutoCloseable
         signals = new DriverSignals(context);
         sleeper = signals.share().wakes(conductor.alertedBy(signals::commands), signals::commands);
         // A replay goes on only when the driver has seen that it was read, and not every reader wakes it.
-        sleeper.alertedBy(() -> signals.activity() + (context.systemCounters()
-            .get(SystemCounterDescriptor.BYTES_RECEIVED).get() - unhurriedPosition.getAsLong()) / BULK_BYTES);
+        sleeper.stirredBy(() -> (context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED).get() -
+            unhurriedPosition.getAsLong()) / BULK_BYTES);
         try
         {
             driver = MediaDriver.launch(context
@@ -85,7 +86,7 @@ public final class FeedDriver implements AutoCloseable
     public Sleeper feedsReader(final Sleeper reader)
     {
         sleeper.wakes(reader);
-        return reader;
+        return reader.sleepMinMs(READER_SLEEP_MIN_MS);
     }
 
     /** The same for this driver's one {@link FeedPace#UNHURRIED} feed. Other feeds' packets don't wake its thread. */

@@ -90,7 +90,7 @@ public final class ItchLine implements AutoCloseable
                 .beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged().stopOnFailure());
             from = null;
             checkpointDueNs = System.nanoTime() + CHECKPOINT_INTERVAL_NS;
-            runner = new AgentRunner(driver.feedsReader(publisher.sleeper()),
+            runner = new AgentRunner(driver.feedsReader(publisher.sleeper()).sleepMinMs(1),
                 (error) -> LOGGER.log(Level.ERROR, "ITCH thread", error), null, new LineAgent(feed));
             AgentRunner.startOnThread(runner);
         }

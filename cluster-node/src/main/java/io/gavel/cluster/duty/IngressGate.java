@@ -1,0 +1,71 @@
+package io.gavel.cluster.duty;
+
+import java.nio.channels.SelectionKey;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Leaves new commands in the leader's socket while earlier ones are being committed. They would wait for the disk in
+ * any case, and now share one wake-up, one packet and one sync. It is for the thread that runs the driver.
+ */
+final class IngressGate
+{
+    /** After this time the next commands go on, so that a slow disk or a distant node does not hold them up. */
+    static final long CLOSED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(4);
+
+    private Supplier<SelectionKey> socket = () -> null;
+    private boolean isClosed;
+    private long closedNs;
+    private long seenAppends;
+    private long committedAtClose;
+
+    /** Names the key by which the driver waits for the socket. The key is null while that is not open. */
+    void guard(final Supplier<SelectionKey> key)
+    {
+        socket = key;
+    }
+
+    boolean isClosed()
+    {
+        return isClosed;
+    }
+
+    /**
+     * Closes or opens the gate.
+     *
+     * @param mayClose false while the driver has more packets than it moves in one cycle.
+     * @param appends  a number that changes when the leader appends to its log.
+     * @return whether the gate has opened.
+     */
+    boolean poll(final boolean mayClose, final long appends, final long commitPosition, final long nowNs)
+    {
+        final boolean hasAppended = appends != seenAppends;
+        seenAppends = appends;
+        if (mayClose && !isClosed && hasAppended)
+        {
+            closedNs = nowNs;
+            committedAtClose = commitPosition;
+            setClosed(true);
+        }
+        else if (isClosed && (commitPosition != committedAtClose || nowNs - closedNs >= CLOSED_MAX_NS))
+        {
+            setClosed(false);
+            return true;
+        }
+
+        return false;
+    }
+
+    void setClosed(final boolean closed)
+    {
+        if (closed != isClosed)
+        {
+            isClosed = closed;
+            final SelectionKey key = socket.get();
+            if (null != key && key.isValid())
+            {
+                key.interestOps(closed ? 0 : SelectionKey.OP_READ);
+            }
+        }
+    }
+}
