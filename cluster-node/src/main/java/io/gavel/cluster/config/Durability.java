@@ -8,7 +8,7 @@ public enum Durability
     /** It is in the operating system's page cache: it survives the process, not the machine. */
     PAGE_CACHE(0),
 
-    /** It is forced to the disk, write by write: it survives the loss of power too. */
+    /** The log is forced to the disk, write by write: it survives the loss of power too. */
     SYNC(1);
 
     private final int syncLevel;
