@@ -333,7 +333,7 @@
         <validValue name="FUNDING_NOT_OFFERED" description="The asset has no funding terms, or they name no custodian.">143</validValue>
         <validValue name="INVALID_FUNDING_TERMS" description="The minimum or the fee is not 0 to 2^60; a limit or the threshold is below -1; or the waiting time is not 0 to 365 days.">144</validValue>
         <validValue name="INVALID_REFERENCE" description="A reference, a withdrawal's client id or an address is empty, or is not printable ASCII without spaces. The reference of an identity check has an @.">145</validValue>
-        <validValue name="REFERENCE_REUSED" description="The reference is that of a deposit with another account or amount, or the withdrawal was completed with another reference.">146</validValue>
+        <validValue name="REFERENCE_REUSED" description="The reference is that of a deposit with another account or amount, or the withdrawal was completed with another reference. Or a restated withdrawal has another address, tag, fee or client id.">146</validValue>
         <validValue name="NO_WITHDRAWAL_RIGHT" description="The API key that the command names is not the trader's, has expired, or lacks the right to withdraw.">147</validValue>
         <validValue name="UNKNOWN_DESTINATION" description="The trader has not registered this address and tag for the asset, or has removed it.">148</validValue>
         <validValue name="DESTINATION_TOO_NEW" description="The asset's waiting time has not passed since the destination was registered.">149</validValue>
