@@ -91,6 +91,12 @@ final class FeeModel
             }
             case ExecutionReportDecoder.TEMPLATE_ID ->
                 onReport(new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case OrderTermsDecoder.TEMPLATE_ID ->
+            {
+                // A bracket's exit was accepted with its entry.
+                final var terms = new OrderTermsDecoder().wrapAndApplyHeader(buffer, offset, header);
+                lowestCaps.computeIfAbsent(terms.orderId(), (exitId) -> lowestCaps.get(terms.parentOrderId()));
+            }
             case TradeBustedDecoder.TEMPLATE_ID ->
                 change(new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header).matchId(), 0, 0);
             case TradeCorrectedDecoder.TEMPLATE_ID ->
