@@ -13,6 +13,7 @@
   <properties>
     <!-- Its tests often wait for servers. -->
     <forkCount>3</forkCount>
+    <skipTests>${tests.skip.floating}</skipTests>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 
