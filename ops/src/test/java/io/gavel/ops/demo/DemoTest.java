@@ -482,7 +482,7 @@ class DemoTest
     void shouldGoOnWhenTheLeaderIsKilledAndEndWithEverythingInPlace() throws Exception
     {
         final int restarts = demo.restarts();
-        final int leader = demo.venue().leader().orElseThrow();
+        final int leader = demo.venue().awaitLeader(PATIENCE);
         final long pid = demo.venue().nodePid(leader);
         assertTrue(ProcessHandle.of(pid).orElseThrow().destroyForcibly());
         assertNotEquals(leader, demo.venue().awaitLeader(PATIENCE));
