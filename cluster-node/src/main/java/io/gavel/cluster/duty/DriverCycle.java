@@ -51,12 +51,12 @@ final class DriverCycle
         if (isReceiverDue)
         {
             // The conductor finds out how much room the receiver can report.
-            work += conductor.doWork();
+            final int chores = conductor.doWork();
             final int steps = drain(receiver);
-            work += steps;
+            work += chores + steps;
             isReceiverDue = STEPS_MAX == steps;
             isBehind = isReceiverDue;
-            isSenderDue |= steps > 0;
+            isSenderDue |= chores + steps > 0;
             if (steps > 0 && !isReceiverDue && !hadModuleWork)
             {
                 // The sender runs once, when the module has read the packets and answered.
@@ -67,12 +67,13 @@ final class DriverCycle
         if (isSenderDue)
         {
             final int steps = drain(sender);
-            final int orders = drain(conductor);
-            work += steps + orders;
+            // Only one step, as one that opens a stream is slow, and the module's heartbeats wait meanwhile.
+            final int chores = conductor.doWork();
+            work += steps + chores;
             isSenderDue = STEPS_MAX == steps;
             isBehind |= isSenderDue;
             // The conductor may have a status message for the receiver to send.
-            isReceiverDue |= isSenderDue || orders > 0;
+            isReceiverDue |= isSenderDue || chores > 0;
         }
 
         isReceiverDue |= 0 == work;
