@@ -14,6 +14,8 @@ public enum Feature
     /** The log of corporate actions. */
     ACTION_LOG(8),
     SHARDS(9),
+    /** Each kill switch, the market's halt and the day have a version, and the highest one wins on every shard. */
+    VERSIONED_CONTROLS(15),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
     /** Exits, stops and auctions wait while a shard is restored, and nobody trades who may have no orders. */
@@ -24,6 +26,8 @@ public enum Feature
     STRICT_ORDER_TERMS(13),
     /** Payments, and the roles of custodians and sign-up services. */
     FUNDING(10),
+    /** A shard asks for the amount that it needs, and keeps within reach what its open orders may need. */
+    NEEDED_FUNDS(15),
     /** A payment belongs to its custodian and its asset, and withdrawals wait for staff too after a restore. */
     OWNED_PAYMENTS(12),
     /** A payment is carried across corporate actions, and withdrawals wait for each list that may lack a part. */
@@ -38,6 +42,8 @@ public enum Feature
     ANNOUNCED_DEBTS(14),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
+    /** Moving is a state of its own, and an instrument moves with all that belongs to it. */
+    WHOLE_MOVES(15),
     /** Staff can ask what a participant pays, and remove its own rates. */
     PARTICIPANT_FEES(12),
     /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */

@@ -21,7 +21,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="1"
-                   version="15"
+                   version="16"
                    semanticVersion="1.0"
                    description="Between a client and the cluster"
                    byteOrder="littleEndian">
