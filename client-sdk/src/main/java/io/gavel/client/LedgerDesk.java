@@ -211,6 +211,13 @@ public final class LedgerDesk
             .assetId(operator.asset(asset).assetId()).writeOff((short)1).why(operator.why()));
     }
 
+    /** Frees a trader who is held back for this balance's payments that wait for a shard. Needs behaviour 15. */
+    public CompletableFuture<AdminReport> endHold(final long accountId, final String asset)
+    {
+        return operator.submit(message(new SettleDebtEncoder()).accountId(accountId)
+            .assetId(operator.asset(asset).assetId()).endHold((short)1).why(operator.why()));
+    }
+
     /** Says to which account, of the venue's own, fees go. */
     public CompletableFuture<AdminReport> setFeeAccount(final long accountId)
     {

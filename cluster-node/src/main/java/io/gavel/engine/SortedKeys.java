@@ -22,6 +22,17 @@ public final class SortedKeys
         return Ints.countUpTo(count(), keys::getLong, key);
     }
 
+    public boolean contains(final long key)
+    {
+        return countUpTo(key) > countUpTo(key - 1);
+    }
+
+    /** To read only. */
+    public LongArrayList all()
+    {
+        return keys;
+    }
+
     /** Adds or removes a key, and gives by how much the set has grown. */
     public int set(final long key, final boolean isIn)
     {

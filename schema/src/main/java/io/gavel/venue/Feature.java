@@ -40,6 +40,8 @@ public enum Feature
     SHARED_DEBTS(13),
     /** Shard 0 makes a debt only once all other shards hold its trader back. */
     ANNOUNCED_DEBTS(14),
+    /** A reversal that waits for a shard holds its trader back, and each announced debt has a time of its own. */
+    HELD_REVERSALS(15),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
     /** Moving is a state of its own, and an instrument moves with all that belongs to it. */

@@ -49,6 +49,8 @@ public final class SchemaVersion
 
     /** The version by which a payment names its custodian and its asset's version, and staff can end a debt. */
     public static final int OWNED_PAYMENTS = 13;
+    /** Staff can end the hold for a reversal. */
+    public static final int HELD_REVERSALS = 16;
 
     /** The version by which staff places a payment among the corporate actions. */
     public static final int PLACED_PAYMENTS = 14;

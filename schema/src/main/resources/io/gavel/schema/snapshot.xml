@@ -484,7 +484,13 @@
         <group name="debts" id="10" dimensionType="groupSizeEncoding" description="by ascending key">
             <field name="debtKey" id="11" type="int64" description="the trader&apos;s id in the upper half, and the asset&apos;s in the lower"/>
             <field name="wantedMinor" id="12" type="int64" description="what another shard is to send for it; may be 0"/>
+            <field name="announcedNs" id="13" type="int64" sinceVersion="16" description="0 where SnapshotShard has the time"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotHold" id="78" sinceVersion="16" description="A payment that waits for a shard, and holds its trader back; by ascending id">
+        <field name="paymentId" id="1" type="int64"/>
+        <field name="balanceKey" id="2" type="int64" description="the account&apos;s id in the upper half, and the asset&apos;s in the lower"/>
     </sbe:message>
 
     <sbe:message name="SnapshotHomes" id="46" sinceVersion="10" description="By ascending asset">

@@ -3,6 +3,11 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundingTerms;
+import io.gavel.client.Payment;
+import io.gavel.cluster.metrics.ShardFigures;
+import io.gavel.engine.shard.SharedDebts;
+import io.gavel.monitoring.JsonObject;
+import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
@@ -12,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
 import static io.gavel.schema.RejectReason.NONE;
@@ -82,7 +88,7 @@ class AnnouncedDebtsTest extends TwoShards
     void shouldHoldTheTraderBeforeACustodiansReversalMakesHisDebt()
     {
         final CompletableFuture<AdminReport> reversal = reverse(bank);
-        scene.until(() -> holds(first), () -> "the debt");
+        scene.until(() -> first.venue().accounts().hasDebt(1), () -> "the debt");
 
         assertTrue(holds(second));
         load.done(reversal);
@@ -94,24 +100,81 @@ class AnnouncedDebtsTest extends TwoShards
         faults.killCourier(0);
         assertEquals(SHARD_NOT_READY, await(reverse(bank)).rejectReason());
         first.restart();
-        assertFalse(holds(first));
+        assertFalse(first.venue().accounts().hasDebt(1));
+        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
 
         load.done(reverse(load.operator));
         assertEquals(INSUFFICIENT_BALANCE, payOut(2));
     }
 
     @Test
-    void shouldFreeATraderWhoseDebtIsNeverMade()
+    void shouldHoldATraderWhoseDebtIsNeverMadeUntilStaffFreeHim()
     {
         reverse(bank);
         scene.until(() -> first.venue().accounts().debtors().announced.count() > 0, () -> "the announcement");
         bank.die();
         first.restart();
-        scene.pass(5 * VirtualTime.SECOND);
+        scene.pass(12 * VirtualTime.SECOND);
         assertEquals(INSUFFICIENT_BALANCE, payOut(2));
+        final ShardFigures figures = new ShardFigures();
+        final JsonObject status = new JsonObject();
+        figures.look(first.venue());
+        figures.appendTo(status);
+        assertTrue(status.toString().contains("of account 1 in AAA"), status::toString);
 
-        scene.pass(7 * VirtualTime.SECOND);
+        assertEquals(RejectReason.ALREADY_SO, await(load.admin().ledger().endHold(2, "AAA")).rejectReason());
+        load.done(load.admin().ledger().endHold(1, "AAA"));
         assertEquals(NONE, payOut(2));
+        assertEquals(NONE, payOutOnFirst());
+    }
+
+    @Test
+    void shouldHoldWhileAShardIsDownUntilEachReversalIsBooked()
+    {
+        load.done(bank.api().funding().reportDeposit("other", 1, "AAA", ONE, PaymentStatus.CREDITED));
+        load.done(load.admin().withdraw(1, "AAA", ONE));
+        second.goDown(20 * VirtualTime.SECOND);
+        assertEquals(SHARD_NOT_READY, await(reverse(bank)).rejectReason());
+        await(bank.api().funding().reportDeposit("other", 1, "AAA", ONE, PaymentStatus.REVERSED));
+        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+
+        load.done(load.admin().deposit(1, "AAA", TEN.add(ONE)));
+        load.done(reverse(bank));
+        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+        load.done(bank.api().funding().reportDeposit("other", 1, "AAA", ONE, PaymentStatus.REVERSED));
+        assertEquals(NONE, payOutOnFirst());
+    }
+
+    @Test
+    void shouldHoldForAReversalThatARestoredShardHasRefused()
+    {
+        restore(first, first.backup());
+        assertEquals(SHARD_NOT_READY, await(reverse(bank)).rejectReason());
+        await(shards().reconcile());
+
+        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+        assertEquals(INSUFFICIENT_BALANCE, payOut(2));
+    }
+
+    @Test
+    void shouldHoldForARestatedWithdrawalUntilItIsBooked()
+    {
+        final var backup = first.backup();
+        final long lostId =
+            await(bank.api().funding().reportDeposit("lost", 1, "AAA", ONE, PaymentStatus.PENDING)).resultId();
+        final var asset = await(load.operator.api().account(3)).balance("AAA").asset();
+        final Payment paid = new Payment(lostId, 0, 0, 0, PaymentKind.WITHDRAWAL, PaymentStatus.TAKEN, 1, 1, asset,
+            ONE, ZERO, 0, "", "out", "vault", "");
+        restore(first, backup);
+        await(shards().reconcile());
+        faults.killCourier(0);
+        assertEquals(SHARD_NOT_READY,
+            await(bank.api().funding().restate(paid, PaymentStatus.COMPLETED, "paid")).rejectReason());
+        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+
+        load.done(load.admin().deposit(1, "AAA", ONE));
+        load.done(bank.api().funding().restate(paid, PaymentStatus.COMPLETED, "paid"));
+        assertEquals(NONE, payOutOnFirst());
     }
 
     @Test
@@ -126,6 +189,25 @@ class AnnouncedDebtsTest extends TwoShards
         assertTrue(holds(third));
     }
 
+    @Test
+    void shouldGiveEachAnnouncementItsOwnTimeAlsoWhenNoMoreFit()
+    {
+        faults.killCourier(0);
+        final SharedDebts debts = new SharedDebts(first.venue());
+        debts.announce(1, 1);
+        scene.pass(6 * VirtualTime.SECOND);
+        await(shards().status(0));
+        IntStream.rangeClosed(2, 1_024).forEach((assetId) -> debts.announce(1, assetId));
+        assertEquals(RejectReason.NEEDS_FUNDS, debts.announce(1, 2));
+        assertEquals(SHARD_NOT_READY, debts.announce(1, 1_025));
+
+        scene.pass(6 * VirtualTime.SECOND);
+        await(shards().status(0));
+        assertEquals(1_023, first.venue().accounts().debtors().announced.count());
+        // These announcements are not in its log.
+        scene.shards.remove(first);
+    }
+
     private static boolean holds(final SimulatedShard shard)
     {
         return shard.venue().accounts().debtors().hasOwnerOf(2);
@@ -134,6 +216,11 @@ class AnnouncedDebtsTest extends TwoShards
     private static CompletableFuture<AdminReport> reverse(final ShardClient client)
     {
         return client.api().funding().reportDeposit("wire", 1, "AAA", TEN, PaymentStatus.REVERSED);
+    }
+
+    private RejectReason payOutOnFirst()
+    {
+        return await(load.admin().withdraw(2, "USD", ONE)).rejectReason();
     }
 
     private RejectReason payOut(final int accountId)

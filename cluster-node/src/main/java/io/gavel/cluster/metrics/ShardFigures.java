@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 /** Where this cluster stands among the shards of its venue, noted by the service's thread and read by any. */
 public final class ShardFigures
 {
-    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, List.of(), List.of());
+    private static final int SHOWN_HOLDS_MAX = 20;
+    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, "", List.of(), List.of());
 
     // Null until the state has been looked at.
     private volatile Figures figures;
@@ -27,7 +28,7 @@ public final class ShardFigures
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
-        List<Long> sentSeqs, List<Long> receivedSeqs)
+        String holds, List<Long> sentSeqs, List<Long> receivedSeqs)
     {
     }
 
@@ -43,9 +44,19 @@ public final class ShardFigures
         }
         figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
-            venue.accounts().funds().assetsOwed(),
+            venue.accounts().funds().assetsOwed(), holds(venue),
             IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).sentSeq).toList(),
             IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).receivedSeq).toList());
+    }
+
+    private static String holds(final Venue venue)
+    {
+        return venue.accounts().debtors().holds.all().stream().limit(SHOWN_HOLDS_MAX).map((id) ->
+        {
+            final long balance = venue.accounts().debtors().heldBalances.get(id);
+            return "payment " + id + " of account " + (balance >> Integer.SIZE) + " in " +
+                venue.assets().symbols().symbol((int)balance);
+        }).collect(Collectors.joining(", "));
     }
 
     /** Nothing until the node has loaded its state. */
@@ -73,7 +84,7 @@ public final class ShardFigures
             json.put("shard", new JsonObject().put("id", now.map.ownId()).put("map", now.map.text())
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
-                .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1));
+                .put("holds", now.holds).put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1));
         }
     }
 

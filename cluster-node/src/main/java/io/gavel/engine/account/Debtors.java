@@ -4,25 +4,33 @@ import io.gavel.engine.SortedKeys;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayQueue;
 import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.Arrays;
 
-/** Finds debts by trader. It follows from {@link Funds}, the other shards' debts and the announced ones. */
+/** Finds debts by trader. It follows from {@link Funds}, the other shards' debts, announcements and holds. */
 public final class Debtors
 {
     private static final int ALL_TRADERS = -1;
 
     /** The keys of debts that are about to be made, to read only. Invariant: none of them is owed here. */
     public final SortedKeys announced = new SortedKeys();
+    /** When each of them was announced. Before behaviour 15, all have the time of the newest. */
+    public final Long2LongHashMap announcedNs = new Long2LongHashMap(0);
+    /** The ids of the payments that wait for a shard, to read only. Each counts as a debt. */
+    public final SortedKeys holds = new SortedKeys();
+    /** The account and the asset of each, to read only. */
+    public final Long2LongHashMap heldBalances = new Long2LongHashMap(0);
 
     private final Accounts accounts;
     // By trader and asset, and once more under ALL_TRADERS. Each list ascends, and none is empty.
     private final Long2ObjectHashMap<SortedKeys> accountIds = new Long2ObjectHashMap<>();
-    // The traders' keys of that map, and the announced ones.
+    // The traders' keys of that map, and the announced and the held ones.
     private final SortedKeys keys = new SortedKeys();
     // By the same keys as that map: how many debts the other shards have.
     private final Long2LongCounterMap elsewhere = new Long2LongCounterMap(0);
+    private final Long2LongCounterMap holdsByKey = new Long2LongCounterMap(0);
     private final Int2IntCounterMap debtsByTrader = new Int2IntCounterMap(0);
     // Rows of the ledger. Invariant: empty between two inputs of the engine.
     private final IntArrayQueue freedRows = new IntArrayQueue(Ledger.NIL);
@@ -47,7 +55,37 @@ public final class Debtors
     public void setAnnounced(final long key, final boolean isAnnounced)
     {
         announced.set(key, isAnnounced);
-        keys.set(key, isAnnounced || accountIds.containsKey(key));
+        if (!isAnnounced)
+        {
+            announcedNs.remove(key);
+        }
+        relist(key);
+    }
+
+    public void hold(final long paymentId, final long balance)
+    {
+        holds.set(paymentId, true);
+        heldBalances.put(paymentId, balance);
+        countHold(balance, 1);
+    }
+
+    public void release(final long paymentId)
+    {
+        holds.set(paymentId, false);
+        countHold(heldBalances.remove(paymentId), -1);
+    }
+
+    private void countHold(final long balance, final int delta)
+    {
+        final long key = Ledger.key(accounts.participantId((int)(balance >> Integer.SIZE)), assetOf(balance));
+        holdsByKey.addAndGet(key, delta);
+        add(traderOf(key), delta);
+        relist(key);
+    }
+
+    private void relist(final long key)
+    {
+        keys.set(key, announced.contains(key) || holdsByKey.containsKey(key) || accountIds.containsKey(key));
     }
 
     /** Counts a debt of another shard in, by 1, or out, by -1. */

@@ -34,6 +34,7 @@ public final class Bookings
 
     final PaymentChecks checks;
     final DailyAmounts days;
+    final Holds holds;
 
     private final CommandContext context;
     private final Venue venue;
@@ -53,6 +54,7 @@ public final class Bookings
         moves = new FundsMoves(venue, context.events);
         checks = new PaymentChecks(context);
         days = new DailyAmounts(context, checks);
+        holds = new Holds(context);
         debts = new Debts(context, this);
     }
 
@@ -102,6 +104,7 @@ public final class Bookings
             event.formerAssetId(old.instruction().assetId());
         }
         custody.payments().put(after);
+        holds.onBooked(after.paymentId(), status);
 
         return after;
     }

@@ -108,6 +108,10 @@ public final class Debts
         {
             context.answer(0, reason);
         }
+        else if (command.actingVersion() >= SettleDebtDecoder.endHoldSinceVersion() && 0 != command.endHold())
+        {
+            bookings.holds.end(accountId, assetId);
+        }
         else if (hasPayerFields && 1 == command.writeOff())
         {
             writeOff(accountId, assetId);

@@ -72,6 +72,10 @@ public final class DepositCommands
         {
             reverse(known);
         }
+        if (REVERSED == status && null != known && CREDITED == known.status() && isSame(command, known))
+        {
+            bookings.holds.afterReport(paymentId, known.instruction().accountId(), known.instruction().assetId());
+        }
         placements.afterReport(paymentId, version, command.custodianId());
     }
 

@@ -103,7 +103,24 @@ public final class Restatements
         {
             restateEnded(known, outcome);
         }
+        if (outcome.takesMoney() && (null == known ? namesLost(command, assetId) : isSame && isNews(known, status)))
+        {
+            bookings.holds.afterReport(command.paymentId(), (int)command.accountId(), assetId);
+        }
         placements.afterReport(command.paymentId(), version, command.custodianId());
+    }
+
+    // A restored shard refuses a command before it has checked these.
+    private boolean namesLost(final RestateWithdrawalDecoder command, final int assetId)
+    {
+        return command.paymentId() > 0 && venue.lineage().events().isLost(command.paymentId()) &&
+            null != custody.asset(assetId) && NONE == checks.checkAccount(command.accountId(), command.trader());
+    }
+
+    private static boolean isNews(final Payment known, final PaymentStatus status)
+    {
+        return COMPLETED != known.status() && status != known.status() &&
+            (COMPLETED == status || TAKEN == status && FAILED != known.status());
     }
 
     // A list need not have the tag.
@@ -204,8 +221,7 @@ public final class Restatements
     private void restateEnded(final Payment known, final Outcome outcome)
     {
         final PaymentStatus status = outcome.status;
-        final boolean isTakenAfterAll = COMPLETED != known.status() &&
-            (COMPLETED == status || TAKEN == status && FAILED != known.status());
+        final boolean isTakenAfterAll = isNews(known, status);
         final Place place = versions.placeOfMove(known, outcome.version);
         final RejectReason reason =
             isTakenAfterAll ? checkTakenAfterAll(known, outcome, place) :

@@ -40,7 +40,7 @@ public final class SharedDebts
     }
 
     /** Gives this shard's debts a new version. */
-    static void onChange(final Venue venue)
+    public static void onChange(final Venue venue)
     {
         final Shards shards = venue.shards();
         if (venue.behaviour().has(Feature.SHARED_DEBTS) && shards.ownId < shards.count())
@@ -72,24 +72,54 @@ public final class SharedDebts
         {
             return RejectReason.NONE;
         }
-        final int countBefore = debtors.announced.count();
-        if (ANNOUNCED_MAX == countBefore)
+        final long key = Ledger.key(traderId, assetId);
+        if (!announce(key))
         {
             return RejectReason.SHARD_NOT_READY;
         }
-        debtors.setAnnounced(Ledger.key(traderId, assetId), true);
-        if (debtors.announced.count() > countBefore)
+
+        return areConfirmed() ? RejectReason.NONE :
+            ageNs(key) < RETRY_NS ? RejectReason.NEEDS_FUNDS : RejectReason.SHARD_NOT_READY;
+    }
+
+    // False where there is no room.
+    private boolean announce(final long key)
+    {
+        final boolean hasOwnTime = venue.behaviour().has(Feature.HELD_REVERSALS);
+        if (ANNOUNCED_MAX == debtors.announced.count())
         {
-            onChange(venue);
-            shards.get(0).announcedNs = venue.timeNs();
-            for (int id = 1; id < shards.count(); id++)
+            return hasOwnTime && debtors.announced.contains(key);
+        }
+        if (!debtors.announced.contains(key))
+        {
+            debtors.setAnnounced(key, true);
+            if (hasOwnTime)
             {
-                shards.get(id).dueDebtsVersion = version(0);
+                debtors.announcedNs.put(key, venue.timeNs());
             }
+            else
+            {
+                shards.get(0).announcedNs = venue.timeNs();
+            }
+            wakeCouriers();
         }
 
-        return areConfirmed() ? RejectReason.NONE : venue.timeNs() - shards.get(0).announcedNs < RETRY_NS ?
-            RejectReason.NEEDS_FUNDS : RejectReason.SHARD_NOT_READY;
+        return true;
+    }
+
+    /** Gives the debts a new version. That of shard 0 is brought to the others at once. */
+    public void wakeCouriers()
+    {
+        onChange(venue);
+        for (int id = 1; id < shards.count() && 0 == shards.ownId; id++)
+        {
+            shards.get(id).dueDebtsVersion = version(0);
+        }
+    }
+
+    private long ageNs(final long key)
+    {
+        return venue.timeNs() - debtors.announcedNs.getOrDefault(key, shards.get(0).announcedNs);
     }
 
     boolean areConfirmed()
@@ -101,10 +131,13 @@ public final class SharedDebts
     /** Frees the traders whose announced debts were not made in time. */
     void expireAnnounced()
     {
-        while (debtors.announced.count() > 0 && venue.timeNs() - shards.get(0).announcedNs >= ANNOUNCED_NS)
+        for (int i = debtors.announced.count() - 1; i >= 0; i--)
         {
-            debtors.setAnnounced(debtors.announced.at(0), false);
-            onChange(venue);
+            if (ageNs(debtors.announced.at(i)) >= ANNOUNCED_NS)
+            {
+                debtors.setAnnounced(debtors.announced.at(i), false);
+                onChange(venue);
+            }
         }
     }
 

@@ -6,10 +6,12 @@ import io.gavel.engine.Runs;
 import io.gavel.engine.Shards;
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Funds;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotCopyEncoder;
 import io.gavel.schema.SnapshotFundsDecoder;
+import io.gavel.schema.SnapshotHoldDecoder;
 import io.gavel.schema.SnapshotHomesDecoder;
 import io.gavel.schema.SnapshotHomesEncoder;
 import io.gavel.schema.SnapshotPeerDebtsDecoder;
@@ -30,11 +32,13 @@ final class ShardRecords
 {
     private final Venue venue;
     private final Shards shards;
+    private final Debtors debtors;
 
     ShardRecords(final Venue venue)
     {
         this.venue = venue;
         shards = venue.shards();
+        debtors = venue.accounts().debtors();
     }
 
     void write(final RecordWriter writer)
@@ -78,10 +82,11 @@ final class ShardRecords
             .awaitedDebtsVersion(peer.debts.awaitedVersion).firstDebtPageVersion(peer.debts.firstPageVersion)
             .lastDebtPageVersion(peer.debts.lastPageVersion).afterDebtKey(peer.debts.afterKey)
             .dueDebtsVersion(peer.dueDebtsVersion).announcedNs(peer.announcedNs));
-        final SortedKeys keys = peer.shardId == shards.ownId ? venue.accounts().debtors().announced : peer.debts.keys;
+        final SortedKeys keys = peer.shardId == shards.ownId ? debtors.announced : peer.debts.keys;
         writer.writeRows(new SnapshotPeerDebtsEncoder(),
             (record, count) -> record.shardId(peer.shardId).debtsCount(count), keys.count(),
-            (rows, i) -> rows.next().debtKey(keys.at(i)).wantedMinor(peer.debts.wantedMinor.get(keys.at(i))));
+            (rows, i) -> rows.next().debtKey(keys.at(i)).wantedMinor(peer.debts.wantedMinor.get(keys.at(i)))
+            .announcedNs(debtors.announcedNs.get(keys.at(i))));
         writer.writeRows(new SnapshotRunsEncoder(), (record, count) -> record.shardId(peer.shardId).runsCount(count),
             peer.runs.count(), (rows, i) -> rows.next().firstSeq(peer.runs.firstSeq(i)).shift(peer.runs.offset(i)));
     }
@@ -131,15 +136,27 @@ final class ShardRecords
     {
         if (from.shardId() == shards.ownId)
         {
-            from.debts().forEach((row) -> venue.accounts().debtors().setAnnounced(row.debtKey(), true));
+            for (final SnapshotPeerDebtsDecoder.DebtsDecoder row : from.debts())
+            {
+                debtors.setAnnounced(row.debtKey(), true);
+                if (row.announcedNs() > 0)
+                {
+                    debtors.announcedNs.put(row.debtKey(), row.announcedNs());
+                }
+            }
             return;
         }
         final PeerDebts debts = shards.get(from.shardId()).debts;
         for (final SnapshotPeerDebtsDecoder.DebtsDecoder row : from.debts())
         {
             debts.wantedMinor.put(row.debtKey(), row.wantedMinor());
-            venue.accounts().debtors().addElsewhere(row.debtKey(), debts.keys.set(row.debtKey(), true));
+            debtors.addElsewhere(row.debtKey(), debts.keys.set(row.debtKey(), true));
         }
+    }
+
+    void load(final SnapshotHoldDecoder from)
+    {
+        debtors.hold(from.paymentId(), from.balanceKey());
     }
 
     void load(final SnapshotRunsDecoder from)

@@ -216,6 +216,7 @@ public final class SnapshotLoader
             case SnapshotShardDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardDecoder()));
             case SnapshotRunsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotRunsDecoder()));
             case SnapshotPeerDebtsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotPeerDebtsDecoder()));
+            case SnapshotHoldDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHoldDecoder()));
             case SnapshotHomesDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHomesDecoder()));
             case SnapshotCopyDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotCopyDecoder()));
             case SnapshotFundsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFundsDecoder()));

@@ -155,6 +155,8 @@ public final class SnapshotWriter extends RecordWriter
         writeKilled(Scope.PARTICIPANT, venue.participants().ids());
         writeFees();
         sections.accept(() -> tables.writeTraded());
+        venue.accounts().debtors().holds.all().forEachLong((id) -> send(begin(new SnapshotHoldEncoder())
+            .paymentId(id).balanceKey(venue.accounts().debtors().heldBalances.get(id))));
         for (int index = RequestKeys.OF_STOPS; index < venue.participants().count(); index++)
         {
             writeRequestKeys(venue.participants().ids().id(index));

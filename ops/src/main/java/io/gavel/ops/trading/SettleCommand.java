@@ -28,6 +28,9 @@ public final class SettleCommand extends OperatorCommand
     @Option(names = "--write-off", description = "End the debt without a payer. It counts as a deposit by hand.")
     private boolean writesOff;
 
+    @Option(names = "--end-hold", description = "Only end the hold for a reversal that the shards could not book.")
+    private boolean endsHold;
+
     private Change change;
 
     @Override
@@ -37,8 +40,13 @@ public final class SettleCommand extends OperatorCommand
         {
             throw new IllegalArgumentException("give --from or --write-off, not both");
         }
+        if (endsHold && (writesOff || payerId != null))
+        {
+            throw new IllegalArgumentException("give --end-hold without --from and --write-off");
+        }
         final DebtChanges debt = new DebtChanges(accountId, symbol);
-        change = writesOff ? debt.writeOff() : payerId != null ? debt.payFrom(payerId) : debt.settle();
+        change = endsHold ? debt.endHold() :
+            writesOff ? debt.writeOff() : payerId != null ? debt.payFrom(payerId) : debt.settle();
     }
 
     @Override

@@ -50,6 +50,18 @@ public record DebtChanges(long accountId, String symbol)
             FORGIVING, actor -> forgive(actor, "was written off", ledger -> ledger.writeOffDebt(accountId, symbol)));
     }
 
+    /** It needs only shard 0. */
+    public Change endHold()
+    {
+        final String hold = "hold of account " + accountId + " in " + symbol;
+        return new Change("The " + hold + " will end, although its payment is not booked.", List.of(), actor ->
+        {
+            Behaviours.require(actor.client(), SchemaVersion.HELD_REVERSALS, "to end a hold");
+            actor.answers().resultOf(actor.operator().ledger().endHold(accountId, symbol));
+            return new Outcome(document(true), "the " + hold + " has ended");
+        });
+    }
+
     private String debt()
     {
         return "The debt of account " + accountId + " in " + symbol;
