@@ -15,6 +15,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.ShardMap;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.IntHashSet;
+import org.agrona.collections.Long2LongHashMap;
 
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ public final class Shards
     public final RequestKeys stopKeys = new RequestKeys(STOP_KEYS_MAX, 0);
     /** The key of the newest such halt of the market, until its copy has come or a client resumes; else 0. */
     public long directHaltKey;
+    /** By share that has moved here and was fetched since: what was sent less received while all of it was here. */
+    public final Long2LongHashMap netSentAtHome = new Long2LongHashMap(Long.MAX_VALUE);
     public int ownId;
     /** The count of changes with which the move began that is under way; 0 where there is none. */
     public long moveId;
@@ -223,6 +226,7 @@ public final class Shards
     public void home(final int assetId, final int shardId, final int formerShards)
     {
         final int home = (formerShards & 0xFFFF) * ShardMap.SHARDS_MAX + shardId;
+        netSentAtHome.remove(assetId);
         if (0 == home)
         {
             homes.remove(assetId);

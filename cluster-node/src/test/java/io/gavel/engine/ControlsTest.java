@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -176,6 +177,43 @@ class ControlsTest
 
         assertEquals(List.of(ExecType.TRADE), told);
         accept(trader, order(Side.BUY, 1, 1));
+    }
+
+    @Test
+    void shouldRunAClosingAuctionOnceItsShardIsReconciled()
+    {
+        missTheClose();
+        small.restart();
+
+        step(ShardStepType.END_RESTORE, small.venue().lineage().epoch());
+
+        assertEquals(List.of(ExecType.TRADE, ExecType.EXPIRED), told);
+    }
+
+    @Test
+    void shouldEndTheDayWithoutItsAuctionIfTheShardIsReconciledOnTheNext()
+    {
+        missTheClose();
+        final Timers timers = small.venue().timers();
+        small.exchange.onTimer(timers.id(Timers.CALENDAR),
+            timers.deadlineNs(Timers.CALENDAR) + Duration.ofDays(7).minusSeconds(150).toNanos());
+
+        step(ShardStepType.END_RESTORE, small.venue().lineage().epoch());
+
+        assertEquals(List.of(ExecType.EXPIRED), told);
+    }
+
+    private void missTheClose()
+    {
+        // The first day has the date 0, which stands for none.
+        phase(TradingPhase.CLOSED);
+        phase(TradingPhase.CLOSING_AUCTION);
+        final OrderSpec forTheDay = order(Side.BUY, 2, 100);
+        forTheDay.tif = TimeInForce.DAY;
+        accept(trader, forTheDay);
+        accept(maker, order(Side.SELL, 1, 100));
+        apply(Control.RESTORE);
+        phase(TradingPhase.POST_CLOSE);
     }
 
     @Test

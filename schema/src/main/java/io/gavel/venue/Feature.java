@@ -42,6 +42,10 @@ public enum Feature
     ANNOUNCED_DEBTS(14),
     /** A reversal that waits for a shard holds its trader back, and each announced debt has a time of its own. */
     HELD_REVERSALS(15),
+    /** A closing auction that a restored shard has missed runs once it is reconciled. */
+    LATE_CLOSE(15),
+    /** Staff's commands fetch a share from its home shard, to pay a dividend with it. */
+    FETCHED_SHARES(15),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
     /** Moving is a state of its own, and an instrument moves with all that belongs to it. */

@@ -498,6 +498,7 @@
             <field name="assetId" id="2" type="int32"/>
             <field name="shardId" id="3" type="int32"/>
             <field name="formerShards" id="4" type="int32"/>
+            <field name="netSentAtHome" id="9" type="int64" sinceVersion="16" description="sent less received while all of it was here; the largest value where none has left"/>
         </group>
     </sbe:message>
 

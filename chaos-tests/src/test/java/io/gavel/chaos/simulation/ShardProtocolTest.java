@@ -103,7 +103,6 @@ class ShardProtocolTest extends TwoShards
         await(shards().status(2));
         scene.shards.set(2, third);
 
-        assertRefused("reconcile again", shards().reconcile());
         await(shards().reconcile());
 
         assertEquals(changes(third), changes(first));
@@ -132,8 +131,6 @@ class ShardProtocolTest extends TwoShards
         restore(first, backup);
         await(shards().status(2));
         scene.shards.set(2, third);
-
-        assertRefused("reconcile again", shards().reconcile());
 
         assertEquals(List.of(0), await(shards().reconcile()));
     }

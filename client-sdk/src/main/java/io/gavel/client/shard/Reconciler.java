@@ -24,6 +24,9 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
  */
 public final class Reconciler
 {
+    private static final int ROUNDS_MAX = 32;
+
+    private final GavelException changed = new GavelException("the shards keep changing while they are reconciled");
     private final ShardLinks links;
     private final Deliveries deliveries;
 
@@ -41,7 +44,7 @@ public final class Reconciler
     /** Gives the ids of the shards that had been restored. */
     public CompletableFuture<List<Integer>> reconcile()
     {
-        return endRestores().thenCompose((ids) -> links.askAll(ShardQueries::status)
+        return endRestores(1).thenCompose((ids) -> links.askAll(ShardQueries::status)
             .thenCompose(this::collectDebts).thenApply((done) -> ids));
     }
 
@@ -54,14 +57,15 @@ public final class Reconciler
             .thenCompose((paid) -> eachPair(sharing, deliveries::debts));
     }
 
-    private CompletableFuture<List<Integer>> endRestores()
+    // It begins anew if shard 0 gets back a shard that it had lost, or if a shard changes meanwhile.
+    private CompletableFuture<List<Integer>> endRestores(final int round)
     {
         return links.askAll(ShardQueries::status).thenCompose((before) ->
         {
             final List<ShardStatus> restored = before.stream().filter(ShardStatus::isRestored).toList();
 
             // What is read after the fences can't be overtaken by a message of a lost epoch.
-            return restored.isEmpty() ? completedFuture(List.of()) : links.ask(0, ShardQueries.placement())
+            return restored.isEmpty() ? completedFuture(List.<Integer>of()) : links.ask(0, ShardQueries.placement())
                 .thenCompose((known) -> eachPair(before, (from, to) -> fence(known.map(), from, to)))
                 .thenCompose((fenced) -> links.askAll(ShardQueries::status)).thenCompose((all) -> copy(before, all))
                 .thenCompose((copied) -> links.askAll(ShardQueries::status)).thenCompose((now) ->
@@ -76,7 +80,8 @@ public final class Reconciler
                 .thenCompose((done) -> Futures.all(restored.stream().map((each) -> links.ask(each.shardId(),
                 ShardQueries.step(ShardStepType.END_RESTORE, each.shardId(), each.epoch()))).toList()))
                 .thenApply((ended) -> restored.stream().map(ShardStatus::shardId).toList());
-        });
+        }).exceptionallyCompose((failure) -> round < ROUNDS_MAX && Futures.cause(failure) == changed ?
+            links.after(CourierTasks.PAUSE).thenCompose((over) -> endRestores(round + 1)) : failedFuture(failure));
     }
 
     // The others refuse a cluster that was taken back, if its successor has a later epoch. The copies will show that.
@@ -97,11 +102,11 @@ public final class Reconciler
             each.shardId() < asked.size() && asked.get(each.shardId()).venueId() == each.venueId());
     }
 
-    private static void requireSameShards(final boolean areSame)
+    private void requireSameShards(final boolean areSame)
     {
         if (!areSame)
         {
-            throw new GavelException("shard 0 has got back a shard that it had lost: reconcile again");
+            throw changed;
         }
     }
 
@@ -153,10 +158,7 @@ public final class Reconciler
             {
                 final long before = cursor[0];
                 cursor[0] = Deliveries.copied(progress, target.shardId());
-                if (cursor[0] == before && before < count)
-                {
-                    throw new GavelException("shard " + target.shardId() + " has changed meanwhile: reconcile again");
-                }
+                requireSameShards(cursor[0] != before || before >= count);
 
                 return cursor[0] < count;
             }));

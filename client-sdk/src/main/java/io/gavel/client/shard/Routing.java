@@ -3,6 +3,7 @@ package io.gavel.client.shard;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AdjustBalanceDecoder;
 import io.gavel.schema.CancelOrdersDecoder;
+import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.KillDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -131,7 +132,8 @@ public final class Routing
             default -> Long.MAX_VALUE;
         };
         assetId = command.assetId(message, body);
-        requestKey = command.requestKey(message, body);
+        requestKey = command == AdminCommand.CHANGE_SYMBOL ?
+            read(new ChangeSymbolDecoder()).requestKey() : command.requestKey(message, body);
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :
             settlesDebt ? read(new SettleDebtDecoder()).payerAccountId() > 0 : reach == Reach.BY_ASSET;

@@ -162,7 +162,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     }
 
     // False for a refusal, and where no answer comes in time.
-    private CompletableFuture<Boolean> holdsSoon(final CompletableFuture<Boolean> answer)
+    CompletableFuture<Boolean> holdsSoon(final CompletableFuture<Boolean> answer)
     {
         return CompletableFuture.anyOf(answer, cores.after(WAIT_MAX))
             .handle((first, refusal) -> Boolean.TRUE.equals(first));

@@ -196,7 +196,8 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             case LOCAL, FIRST_ONLY, COPIED, ONLY_AS_COPY -> completedFuture(0);
             case EACH, URGENT -> completedFuture(ANY);
-            case BY_ASSET -> shardOfPayment(placement.home(routing.assetId));
+            case BY_ASSET ->
+                shardOfKey(placement.home(routing.assetId).shardId(), placement.home(routing.assetId).formerShards());
             case BY_INSTRUMENT -> completedFuture(listed == null ? 0 : placement.shardOf(listed));
             case BY_ORDER -> routing.orderId != 0 ? completedFuture(placement.map().shardOfOrder(routing.orderId)) :
                 listed != null ? completedFuture(placement.shardOf(listed)) : shardOfClOrdId(placement);
@@ -212,23 +213,26 @@ final class Trip<T extends Report> implements Lanes.Step
             .thenApply((found) -> found.map((order) -> placement.map().shardOfOrder(order.orderId())).orElse(0));
     }
 
-    // A request that was done before its asset moved is remembered where it was done.
-    private CompletableFuture<Integer> shardOfPayment(final Placement.Home home)
+    // The shard that knows a key answers for it. Only a former home can have done this very request, and must answer.
+    private CompletableFuture<Integer> shardOfKey(final int homeId, final int formerShards)
     {
-        CompletableFuture<Integer> shard = completedFuture(home.shardId());
-        for (int id = 0; id < cores.count() && routing.requestKey > 0; id++)
+        CompletableFuture<Integer> shard = completedFuture(ANY);
+        for (int i = 0; i < cores.count() && routing.requestKey > 0; i++)
         {
-            final int formerId = id;
-            if (formerId != home.shardId() && (home.formerShards() & 1 << formerId) != 0)
+            final int id = (homeId + i) % cores.count();
+            final boolean isFormer = id != homeId && (formerShards & 1 << id) != 0;
+            if (isFormer || cores.isConnected(id))
             {
                 final Query<?, ?, Progress> query = ShardQueries.requestKey(routing.requestKey);
                 query.onBehalfOf(onBehalfOf);
-                shard = shard.thenCombine(
-                    cores.ask(formerId, query), (other, known) -> known.value() != 0 ? formerId : other);
+                final CompletableFuture<Boolean> knows = (id == homeId ? SENT : lane.executed(id))
+                    .thenCompose((done) -> cores.ask(id, query)).thenApply((known) -> known.value() != 0);
+                shard = shard.thenCombine(isFormer ? knows : router.holdsSoon(knows),
+                    (other, isKnown) -> isKnown && (isFormer || other == ANY) ? id : other);
             }
         }
 
-        return shard;
+        return shard.thenApply((id) -> id == ANY ? homeId : id);
     }
 
     private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
@@ -254,6 +258,10 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             return router.clearPayout(shardId, routing.requestKey)
                 .thenApply((isClear) -> isClear ? RejectReason.NONE : RejectReason.SHARD_NOT_READY);
+        }
+        if (routing.reach == Reach.COPIED && routing.requestKey > 0)
+        {
+            return shardOfKey(0, 0).thenApply((id) -> id == 0 ? RejectReason.NONE : RejectReason.REQUEST_KEY_REUSED);
         }
         if (routing.closedAccountId == 0)
         {

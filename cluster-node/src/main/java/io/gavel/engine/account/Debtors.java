@@ -55,10 +55,7 @@ public final class Debtors
     public void setAnnounced(final long key, final boolean isAnnounced)
     {
         announced.set(key, isAnnounced);
-        if (!isAnnounced)
-        {
-            announcedNs.remove(key);
-        }
+        announcedNs.remove(key);
         relist(key);
     }
 

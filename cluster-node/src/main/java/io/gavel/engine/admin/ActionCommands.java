@@ -207,11 +207,12 @@ final class ActionCommands
     private RejectReason checkOwnAsset(final int assetId, final long requestKey)
     {
         final RejectReason reason = checkAsset(assetId, requestKey);
+        final long atHome = 0 == venue.shards().formerHomesOf(assetId) ? 0 : venue.shards().netSentAtHome.get(assetId);
 
-        // Before it was traded, it may have been sent to other shards. The action would miss those holders.
+        // It may have left before it was traded, or for a dividend. The action would miss those holders.
         return NONE != reason ? reason :
             venue.shards().isFundedAway(assetId) ? RejectReason.WRONG_SHARD :
-            0 == venue.shards().formerHomesOf(assetId) && venue.accounts().funds().netSentMinorIn(assetId) > 0 ?
+            venue.accounts().funds().netSentMinorIn(assetId) > atHome ?
             RejectReason.WRONG_SHARD : venue.shards().checkHome(assetId);
     }
 

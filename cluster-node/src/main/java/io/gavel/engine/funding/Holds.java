@@ -1,7 +1,6 @@
 package io.gavel.engine.funding;
 
 import io.gavel.engine.Lists;
-import io.gavel.engine.Venue;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
@@ -21,25 +20,23 @@ final class Holds
         List.of(RejectReason.NEEDS_FUNDS, RejectReason.SHARD_NOT_READY, RejectReason.WRONG_SHARD);
 
     private final CommandContext context;
-    private final Venue venue;
     private final Debtors debtors;
 
     Holds(final CommandContext context)
     {
         this.context = context;
-        venue = context.venue;
-        debtors = venue.accounts().debtors();
+        debtors = context.venue.accounts().debtors();
     }
 
     /** A report that takes money from an account was answered. */
     void afterReport(final long paymentId, final int accountId, final int assetId)
     {
-        if (venue.behaviour().has(Feature.HELD_REVERSALS) && OF_SHARDS.contains(context.reason()) &&
+        if (context.venue.behaviour().has(Feature.HELD_REVERSALS) && OF_SHARDS.contains(context.reason()) &&
             !debtors.holds.contains(paymentId) && debtors.holds.count() < HOLDS_MAX &&
             context.hasRoomFor(Table.BALANCES, Table.DEBT_BYTES))
         {
             debtors.hold(paymentId, Ledger.key(accountId, assetId));
-            new SharedDebts(venue).wakeCouriers();
+            new SharedDebts(context.venue).wakeCouriers();
         }
     }
 
@@ -50,7 +47,7 @@ final class Holds
         if (isBanksWord && debtors.holds.contains(paymentId))
         {
             debtors.release(paymentId);
-            SharedDebts.onChange(venue);
+            SharedDebts.onChange(context.venue);
         }
     }
 
@@ -62,7 +59,7 @@ final class Holds
         if (context.answer(0, ids.isEmpty() ? RejectReason.ALREADY_SO : RejectReason.NONE))
         {
             ids.forEach(debtors::release);
-            SharedDebts.onChange(venue);
+            SharedDebts.onChange(context.venue);
         }
     }
 }

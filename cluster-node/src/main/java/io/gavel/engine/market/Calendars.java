@@ -11,6 +11,8 @@ import io.gavel.engine.order.Trading;
 import io.gavel.schema.DayRolledEncoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Feature;
+
 import java.util.List;
 
 /** Takes groups of instruments through the day, by their calendars and as operators say, in slices. */
@@ -87,7 +89,9 @@ public final class Calendars
         final long nextChangeNs = calendar.nextChangeNs(nowNs);
         final int before = group.tradingDate();
         final int date = calendar.tradingDateAt(nowNs);
-        if (0 != before && date != before && !Group.isClosed(group.phase()))
+        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.shards().isRestored() &&
+            venue.behaviour().has(Feature.LATE_CLOSE);
+        if (0 != before && date != before && (!Group.isClosed(group.phase()) || mayAwaitClose))
         {
             change(new Group(group.groupId(), calendar, TradingPhase.POST_CLOSE, before, nextChangeNs));
             addStep(group.groupId(), TradingPhase.POST_CLOSE, true);

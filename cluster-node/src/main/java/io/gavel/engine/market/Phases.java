@@ -71,7 +71,7 @@ public final class Phases implements Trading.Pauses
             venue.corporateAction().freezes(instrument) ||
             venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
         final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
-        final boolean isDayToTell = followDay(instrument, target);
+        final boolean isDayToTell = !awaitsClose(instrument, target, reason) && followDay(instrument, target);
         final boolean isChange = phase != before || phase == TradingPhase.VOLATILITY_AUCTION;
         final boolean isUncrossing = isChange && (TradingPhase.CONTINUOUS == phase &&
             (state.isCollecting() || instrument.book().isCrossed()) ||
@@ -95,6 +95,16 @@ public final class Phases implements Trading.Pauses
         }
     }
 
+    // The day and its orders last until the shard is reconciled, or until the calendar's next phase.
+    private boolean awaitsClose(final Instrument instrument, final TradingPhase target, final PhaseReason reason)
+    {
+        final TradingState state = instrument.trading();
+
+        return venue.shards().isRestored() && venue.behaviour().has(Feature.LATE_CLOSE) &&
+            TradingPhase.POST_CLOSE == target && PhaseReason.SCHEDULE == reason &&
+            state.tradingDate == venue.markets().group(state.groupId).calendar().tradingDateAt(venue.timeNs());
+    }
+
     /** A restored shard is reconciled. The instruments go on that were halted only for that. */
     public void onReconciled()
     {
@@ -103,6 +113,11 @@ public final class Phases implements Trading.Pauses
             final Instrument each = venue.instruments().at(index);
             if (TradingPhase.HALTED == each.trading().phase() && venue.behaviour().has(Feature.CONTROLLED_MATCHING))
             {
+                if (TradingPhase.POST_CLOSE == groupPhase(each) && !each.trading().isDayOver &&
+                    venue.behaviour().has(Feature.LATE_CLOSE))
+                {
+                    enter(each, TradingPhase.CLOSING_AUCTION, PhaseReason.SCHEDULE, 0);
+                }
                 resume(each, 0);
             }
         }

@@ -14,6 +14,7 @@ import io.gavel.schema.FundsReceivedEncoder;
 import io.gavel.schema.FundsSentEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 import io.gavel.venue.FundsTotal;
 
 /** Moves funds between this shard and the others. */
@@ -40,11 +41,15 @@ public final class FundsMoves
     }
 
     /** Why nothing of a balance may go to a shard now; else NONE. */
-    RejectReason checkSend(final int accountId, final int assetId, final int targetId)
+    RejectReason checkSend(final int accountId, final int assetId, final int targetId, final boolean isForStaff)
     {
+        // To pay a dividend with it. A courier sweeps it home again.
+        final boolean mayLeave = isForStaff && venue.behaviour().has(Feature.FETCHED_SHARES) &&
+            RejectReason.NONE == shards.checkHome(assetId) && !venue.accounts().debtors().isOwedElsewhere(assetId);
+
         return !shards.isOther(targetId) || shards.get(targetId).isJoining ? RejectReason.INVALID_SHARD :
             !shards.isReady() ? RejectReason.SHARD_NOT_READY :
-            shards.staysAtHome(assetId, venue.instruments()) && targetId != shards.homeOf(assetId) ?
+            shards.staysAtHome(assetId, venue.instruments()) && targetId != shards.homeOf(assetId) && !mayLeave ?
                 RejectReason.WRONG_SHARD :
             venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
             hasRoomFor(accountId, assetId, targetId) ? RejectReason.NONE : RejectReason.TOO_MANY;
@@ -76,6 +81,12 @@ public final class FundsMoves
             staysHere ? 0 : Math.min(availableMinor, Math.max(wantedMinor, isAutomatic ? availableMinor / 2 : 0));
         if (amountMinor > 0)
         {
+            if (0 != shards.formerHomesOf(assetId) && shards.isHome(assetId) &&
+                shards.staysAtHome(assetId, venue.instruments()))
+            {
+                shards.netSentAtHome.put(
+                    assetId, Math.min(shards.netSentAtHome.get(assetId), funds.netSentMinorIn(assetId)));
+            }
             debit(accountId, assetId, targetId, amountMinor);
         }
 
@@ -235,7 +246,7 @@ public final class FundsMoves
             {
                 final int assetId = ledger.asset(row);
                 if (isStray(assetId) && ledger.available(row) > 0 &&
-                    RejectReason.NONE == checkSend(accountId, assetId, shards.homeOf(assetId)))
+                    RejectReason.NONE == checkSend(accountId, assetId, shards.homeOf(assetId), false))
                 {
                     debit(accountId, assetId, shards.homeOf(assetId), ledger.available(row));
                     swept++;

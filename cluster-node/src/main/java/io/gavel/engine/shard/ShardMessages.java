@@ -356,7 +356,8 @@ public final class ShardMessages
         final int assetId = message.assetId();
         final RejectReason own = checkBalance(message.accountId(), assetId, message.targetShardId());
         final RejectReason reason = NONE != own ? own : message.amountMinor() < 0 ? RejectReason.INVALID_AMOUNT :
-            moves.checkSend(accountId, assetId, message.targetShardId());
+            moves.checkSend(accountId, assetId, message.targetShardId(),
+            Role.OPERATOR == sender.role() && 0 != message.automatic());
         if (NONE == reason)
         {
             replies.totalsOf(asker, accountId, assetId,

@@ -63,7 +63,7 @@ final class ShardRecords
         final int[] placed = venue.assets().ids().all(shards::isPlaced);
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
-            .formerShards(shards.formerHomesOf(placed[i])));
+            .formerShards(shards.formerHomesOf(placed[i])).netSentAtHome(shards.netSentAtHome.get(placed[i])));
         for (long at = shards.copies.firstCursor(); at < shards.copies.cursor(); at++)
         {
             final byte[] command = shards.copies.after(at);
@@ -167,7 +167,14 @@ final class ShardRecords
 
     void load(final SnapshotHomesDecoder from)
     {
-        from.homes().forEach((row) -> shards.home(row.assetId(), row.shardId(), row.formerShards()));
+        for (final SnapshotHomesDecoder.HomesDecoder row : from.homes())
+        {
+            shards.home(row.assetId(), row.shardId(), row.formerShards());
+            if (Long.MIN_VALUE != row.netSentAtHome() && Long.MAX_VALUE != row.netSentAtHome())
+            {
+                shards.netSentAtHome.put(row.assetId(), row.netSentAtHome());
+            }
+        }
     }
 
     void load(final SnapshotCopyDecoder from)
