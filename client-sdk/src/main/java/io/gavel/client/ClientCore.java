@@ -225,6 +225,12 @@ final class ClientCore implements ShardCore
         return session.isOpen();
     }
 
+    @Override
+    public boolean hasEnded()
+    {
+        return session.terminalCause() != null;
+    }
+
     int participantId()
     {
         return participantId;

@@ -8,6 +8,7 @@ import io.gavel.client.Disconnection;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LeaderChange;
+import io.gavel.client.OutOfReachException;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -157,7 +158,7 @@ final class Broker implements AutoCloseable
             journal.answered(command, new Answer(
                 System.nanoTime(), report.clientSeq(), report.eventSeq(), report.orderId(), report.execType()));
         }
-        else if (error instanceof CommandRejectedException)
+        else if (error instanceof CommandRejectedException || error instanceof OutOfReachException)
         {
             journal.refused(command, error.getMessage());
         }

@@ -4,6 +4,7 @@ import io.gavel.chaos.load.FixJournal.Received;
 import io.gavel.ops.venue.Patience;
 import io.gavel.trading.fix.UserTags;
 import quickfix.Message;
+import quickfix.field.Headline;
 import quickfix.field.MsgType;
 import quickfix.field.OrigClOrdID;
 
@@ -113,6 +114,10 @@ public final class FixTrader extends GatewayTrader
 
     private void onMessage(final Message message)
     {
+        if (usesShards && message.getOptionalString(Headline.FIELD).filter("An answer is delayed"::equals).isPresent())
+        {
+            return;
+        }
         final Received news = isExpected(message.getOptionalString(UserTags.REJECT_REASON).orElse("")) ?
             Received.refusal(message) : Received.of(message);
         received.add(news);

@@ -26,7 +26,7 @@ public abstract class GatewayTrader implements AutoCloseable
     private final int participantId;
     private FutureTask<Void> trading;
     private volatile boolean isTrading;
-    private volatile boolean usesShards;
+    volatile boolean usesShards;
 
     GatewayTrader(final String name, final int participantId)
     {

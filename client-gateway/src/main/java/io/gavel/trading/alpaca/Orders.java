@@ -105,7 +105,13 @@ final class Orders
     static CompletableFuture<ObjectNode> getByClientId(final Caller caller, final Parameters url)
     {
         final String clientOrderId = clientOrderId(url.require("client_order_id"));
+        final var absence = caller.lookups().absence(null);
         return caller.read(history -> history.json(history.orderOfClient(clientOrderId), true))
+            .exceptionallyCompose(notFound ->
+            {
+                absence.get();
+                return CompletableFuture.failedFuture(notFound);
+            })
             // A gateway that has not placed the order may know only the alias.
             .thenApply(order -> clientOrderId.equals(order.get(LongIds.FIELD).asText()) ?
                 order.put(LongIds.FIELD, url.text(LongIds.FIELD)) : order);

@@ -96,8 +96,9 @@ final class OrderQueries
 
     CompletableFuture<?> list(final Key key, final Parameters request)
     {
+        final var absence = lookups.absence(null);
         return find(key, null, OrderIds.of(request, "orderListId", "origClientOrderId"))
-            .thenApply(order -> order.orElseThrow(OrderQueries::doesNotExist))
+            .thenApply(order -> order.or(absence).orElseThrow(OrderQueries::doesNotExist))
             .thenCompose(order -> firstOfList(key, order)
                 .thenCombine(answersFor(order), (first, named) -> named.orderList(first, order)));
     }
@@ -290,11 +291,12 @@ final class OrderQueries
         final Key key, final Listing instrument, final List<GivenIds.Key> candidates)
     {
         final int participantId = key.participantId();
+        final var absence = lookups.absence(null == instrument ? null : instrument.symbol());
         return lookups.mainAccountId(participantId).thenCompose(accountId -> lookups.read(participantId, records ->
             candidates.stream().flatMap(each -> each.orderIn(records).stream())
             .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&
             (null == instrument || instrument.symbol().equals(order.last().symbol())))
-            .max(OPEN_OR_NEWER)));
+            .max(OPEN_OR_NEWER).or(null == instrument ? Optional::empty : absence)));
     }
 
     CompletableFuture<ExecutionReport> firstOfList(final Key key, final OrderRecord order)

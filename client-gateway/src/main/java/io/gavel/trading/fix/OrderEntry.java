@@ -6,6 +6,7 @@ import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.client.Report;
@@ -175,7 +176,7 @@ final class OrderEntry
     private CompletableFuture<? extends Report> unlessIdIsTaken(
         final Request request, final Supplier<CompletableFuture<? extends Report>> command)
     {
-        return !lookups.hasShards() ? command.get() : trading.withClOrdId(
+        return trading.withClOrdId(
             participantId, request.text(ClOrdID.FIELD), instrument(request.text(Symbol.FIELD)), isTaken ->
         {
             if (OrderFlow.await(isTaken))
@@ -269,6 +270,10 @@ final class OrderEntry
         {
             return refuse(request, new Refusal(e.reason(), 0), afterSeq);
         }
+        if (cause instanceof OutOfReachException e && (!e.mayBeDone() || request.isMass()))
+        {
+            return refuse(request, new Refusal(RejectReason.SHARD_NOT_READY, e.getMessage(), 0), afterSeq);
+        }
         if (cause != null)
         {
             return CompletableFuture.failedFuture(cause);
@@ -292,6 +297,7 @@ final class OrderEntry
         {
             return completedFuture(new Outcome(null, reports.refused(request, refusal, null)));
         }
+        final var absence = lookups.absence(request.text(Symbol.FIELD));
         // The command of an earlier connection may have reached the venue just before this one.
         return read(reader -> (request.isInDoubt() ? done(reader, request, afterSeq) : Optional.<Outcome>empty())
             .orElseGet(() ->
@@ -300,6 +306,10 @@ final class OrderEntry
                 if (request.isPossResend() && done(reader, request, 0).isPresent())
                 {
                     return status(request, order);
+                }
+                if (refusal.eventSeq() == 0 && !request.isMass() && (request.isInDoubt() || request.isPossResend()))
+                {
+                    absence.get();
                 }
                 final boolean mayBeDone = isPastMissing && request.isInDoubt() && order == null && !isOfNoOrder;
                 if (mayBeDone && request.is(MsgType.ORDER_SINGLE))
@@ -353,8 +363,9 @@ final class OrderEntry
     private CompletableFuture<Outcome> status(final Request request)
     {
         final Predicate<OrderRecord> isDescribed = request.description();
+        final var absence = lookups.absence(request.text(Symbol.FIELD));
         return read(reader ->
-            status(request, Optional.ofNullable(order(reader, request)).filter(isDescribed).orElse(null)));
+            status(request, Optional.ofNullable(order(reader, request)).or(absence).filter(isDescribed).orElse(null)));
     }
 
     private Outcome status(final Request request, final OrderRecord order)
@@ -388,6 +399,7 @@ final class OrderEntry
     private <T> CompletableFuture<T> read(final Function<RecordsReader, T> question, final int tries)
     {
         final CompletableFuture<T> answer = lookups.read(participantId, question);
-        return tries == 1 ? answer : answer.exceptionallyComposeAsync(failure -> read(question, tries - 1), LATER);
+        return tries == 1 ? answer : answer.exceptionallyComposeAsync(
+            failure -> failure.getCause() instanceof OutOfReachException ? answer : read(question, tries - 1), LATER);
     }
 }

@@ -2,6 +2,8 @@ package io.gavel.trading.fix;
 
 import io.gavel.client.BackPressureException;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.OutOfReachException;
+import io.gavel.client.query.Futures;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
@@ -14,7 +16,6 @@ import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.AccountListener;
-import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Epochs;
@@ -23,6 +24,8 @@ import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
 import quickfix.field.BeginString;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.ClOrdID;
 import quickfix.field.ExecRefID;
 import quickfix.field.MsgType;
 import quickfix.field.PossResend;
@@ -31,7 +34,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +72,6 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private final Link link;
     private final SessionStore store;
     private final Subscriptions subscriptions;
-    private final Lookups lookups;
     private final Clock clock;
     private final Reports reports;
     private final OrderEntry entry;
@@ -75,11 +79,13 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private final AtomicInteger commands = new AtomicInteger();
     private final Queue<Execution> events = new LinkedBlockingQueue<>();
     // A request waits, is submitted, and then stays in one of the last two until the events have come that far.
-    private final Queue<Request> waiting = new ArrayDeque<>();
+    private final Deque<Request> waiting = new ArrayDeque<>();
     private final Queue<Submitted> submitted = new ArrayDeque<>();
     private final Map<Long, Request> accepted = new HashMap<>();
     private final Queue<Reply> replies =
         new PriorityQueue<>(Comparator.comparingLong(Reply::afterSeq).thenComparingLong(reply -> reply.request.id()));
+    // In doubt until an outage is over, or their event comes. They hold up nothing.
+    private final List<Parked> parked = new ArrayList<>();
     private volatile long heardSeq;
     private long acceptedSeq;
     private int inDoubt;
@@ -98,6 +104,15 @@ final class OrderFlow implements AccountListener, AutoCloseable
     {
     }
 
+    private record Parked(Request request, OutOfReachException outage)
+    {
+        boolean isAnsweredBy(final ExecutionReport event)
+        {
+            return request.isDoneBy(event) && (!request.is(MsgType.ORDER_CANCEL_REQUEST) ||
+                request.target().orderId() == event.orderId() || event.clOrdId().equals(request.target().clOrdId()));
+        }
+    }
+
     private record Reply(Request request, long afterSeq, List<Message> messages)
     {
     }
@@ -106,7 +121,6 @@ final class OrderFlow implements AccountListener, AutoCloseable
     {
         this.link = link;
         subscriptions = service.subscriptions();
-        lookups = service.lookups();
         clock = service.trading().clock();
         this.reports = reports;
         this.sharedCommands = sharedCommands;
@@ -305,6 +319,14 @@ final class OrderFlow implements AccountListener, AutoCloseable
     /** Hands in the requests, all of which are committed. Returns false where some wait for room. */
     boolean submit()
     {
+        for (int i = parked.size() - 1; i >= 0 && barrier == null; i--)
+        {
+            if (parked.get(i).outage.isOver())
+            {
+                waiting.addFirst(parked.remove(i).request);
+                inDoubt++;
+            }
+        }
         final long endNs = System.nanoTime() + SUBMIT_NS_MAX;
         while (hasBegun() && barrier == null && !waiting.isEmpty())
         {
@@ -316,7 +338,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             }
             commands.incrementAndGet();
             final Request request = waiting.element();
-            final long beforeSeq = heardSeq;
+            final long beforeSeq = request.isInDoubt() ? 0 : heardSeq;
             CompletableFuture<Outcome> outcome = completedFuture(null);
             try
             {
@@ -368,9 +390,17 @@ final class OrderFlow implements AccountListener, AutoCloseable
         }
         while (!submitted.isEmpty() && submitted.element().outcome.isDone())
         {
-            // An outcome that is not known ends the connection, and the next logon finds it out.
             final Submitted next = submitted.remove();
-            onOutcome(next.request, next.outcome.join());
+            inDoubt -= next.request.isInDoubt() ? 1 : 0;
+            if (next.outcome.handle((value, failure) -> Futures.cause(failure)).join() instanceof OutOfReachException e)
+            {
+                onOutage(next.request, e);
+            }
+            else
+            {
+                // Any other failure ends the connection, and the next logon finds the outcome.
+                onOutcome(next.request, next.outcome.join());
+            }
         }
         // What is in doubt behind a barrier was never submitted.
         final boolean isDoubtful = barrier == null ? inDoubt > 0 : barrier.isInDoubt() && !submitted.isEmpty();
@@ -390,9 +420,8 @@ final class OrderFlow implements AccountListener, AutoCloseable
         {
             return true;
         }
-        // On shards a request may be executed before an earlier one. Only an answer has a command's number.
-        return eventSeq <= acceptedSeq &&
-            (!lookups.hasShards() || accepted.containsKey(eventSeq) || event.report().clientSeq() == 0);
+        // A request may be executed before an earlier one. Only an answer has a command's number.
+        return eventSeq <= acceptedSeq && (accepted.containsKey(eventSeq) || event.report().clientSeq() == 0);
     }
 
     private void onOutcome(final Request request, final Outcome outcome)
@@ -409,7 +438,22 @@ final class OrderFlow implements AccountListener, AutoCloseable
             replies.add(new Reply(request, acceptedSeq, await(entry.refuse(
                 new Request(request.id(), request.message(), false), new Reports.Refusal(reason, 0), 0)).messages()));
         }
-        inDoubt -= request.isInDoubt() ? 1 : 0;
+    }
+
+    private void onOutage(final Request request, final OutOfReachException outage)
+    {
+        if (outage.mayBeDone() || request.isInDoubt())
+        {
+            parked.add(new Parked(new Request(request.id(), request.message(), true), outage));
+            link.send(Reports.news("An answer is delayed",
+                "The outcome of " + request.text(ClOrdID.FIELD) + " follows when all of the venue is in reach"));
+        }
+        else
+        {
+            // A rejected order or an unknown status would say that the venue does not have it.
+            onOutcome(request, new Outcome(null, reports.businessReject(
+                request.message(), BusinessRejectReason.APPLICATION_NOT_AVAILABLE, outage.getMessage())));
+        }
     }
 
     private boolean accept(final Request request, final long eventSeq)
@@ -433,6 +477,10 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private void onEvent(final Execution execution)
     {
         final ExecutionReport event = execution.report();
+        if (!parked.isEmpty() && event.eventSeq() > reportedSeq())
+        {
+            parked.removeIf(each -> each.isAnsweredBy(event) && accept(each.request, event.eventSeq()));
+        }
         final Request request = accepted.remove(event.eventSeq());
         if (request != null)
         {

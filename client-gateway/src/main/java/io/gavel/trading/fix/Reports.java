@@ -226,6 +226,10 @@ final class Reports
         }
         Mapping.ORD_STATUS.write(
             reject, order == null ? OrdStatus.REJECTED : order.standing().last().ordStatus(), version);
+        if (order == null && refusal.reason == RejectReason.SHARD_NOT_READY)
+        {
+            reject.setChar(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.PENDING_NEW);
+        }
         reject.setChar(CxlRejResponseTo.FIELD, request.is(MsgType.ORDER_CANCEL_REQUEST) ?
             CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);
         if (refusal.reason == RejectReason.UNKNOWN_ORDER && order != null && !order.isOpen())

@@ -9,6 +9,7 @@ import io.gavel.client.ClientClosedException;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.FencedException;
 import io.gavel.client.GavelException;
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VersionMismatchException;
@@ -114,6 +115,11 @@ public final class Errors
 
     private static ApiException ofVenue(final Throwable failure)
     {
+        if (failure instanceof OutOfReachException e)
+        {
+            return e.mayBeDone() ? new ApiException(504, "NO_ANSWER_YET", e.getMessage()) :
+                unavailable(RejectReason.SHARD_NOT_READY.name(), e.getMessage());
+        }
         if (failure instanceof BackPressureException)
         {
             return unavailable("OVERLOADED", "too many requests are waiting: send it again");
@@ -143,7 +149,8 @@ public final class Errors
     /** Whether a command that ends in an error may have been executed. */
     public static boolean leavesOpen(final ApiException error)
     {
-        return error.httpStatus() >= 500 && !RejectReason.DEADLINE_PASSED.name().equals(error.code());
+        return error.httpStatus() >= 500 && !RejectReason.DEADLINE_PASSED.name().equals(error.code()) &&
+            !RejectReason.SHARD_NOT_READY.name().equals(error.code());
     }
 
     static void log(final Throwable failure)

@@ -5,6 +5,7 @@ import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Report;
 import io.gavel.client.ShardDesk;
@@ -12,6 +13,7 @@ import io.gavel.client.ShardStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
+import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
 
 import java.time.Clock;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
 public final class VenueLink
@@ -86,13 +90,30 @@ public final class VenueLink
     /** @throws GavelException where a shard is out of reach, so that the records may lack what it did last. */
     public void requireAllShards()
     {
-        for (int id = 1; hasShards() && id < shards.placement().map().count(); id++)
+        absence(null).get();
+    }
+
+    /**
+     * Take this before a read, and ask it if the records lack an order. It throws if the symbol's shard was out of
+     * reach at either time, and so may have the order. With a null or unknown symbol, that is any shard.
+     */
+    public <T> Supplier<Optional<T>> absence(final String symbol)
+    {
+        final Listing instrument = symbol == null ? null : client.knownInstrument(symbol);
+        final Optional<Integer> before = missingShard(instrument);
+
+        return () -> before.or(() -> missingShard(instrument)).map(id ->
         {
-            if (!shards.isConnected(id) && !shards.placement().map().shards().get(id).isJoining())
-            {
-                throw new GavelException("shard " + id + " is out of reach, and may have it: ask again");
-            }
-        }
+            throw new OutOfReachException(id, false, () -> shards.isConnected(id));
+        });
+    }
+
+    private Optional<Integer> missingShard(final Listing instrument)
+    {
+        return !hasShards() ? Optional.empty() : shards.placement().map().shards().stream()
+            .filter(each -> each.shardId() > 0 && !each.isJoining()).map(each -> each.shardId())
+            .filter(id -> !shards.isConnected(id) &&
+            (instrument == null || id == shards.placement().shardOf(instrument))).findFirst();
     }
 
     /** Sends a participant's command to the shard that took an order. It fails at once where that is out of reach. */

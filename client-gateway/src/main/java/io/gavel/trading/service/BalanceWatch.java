@@ -2,6 +2,7 @@ package io.gavel.trading.service;
 
 import io.gavel.client.BackPressureException;
 import io.gavel.client.GavelClient;
+import io.gavel.client.OutOfReachException;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.PaymentUpdate;
@@ -25,6 +26,8 @@ final class BalanceWatch implements Updates.Listener
     private final Set<Long> changed = new LinkedHashSet<>();
     private boolean isAsking;
     private volatile boolean isClosed;
+    // Balances wait for its end, while the reports go on.
+    private volatile OutOfReachException outage;
 
     BalanceWatch(final GavelClient trader, final AccountListener listener)
     {
@@ -70,7 +73,7 @@ final class BalanceWatch implements Updates.Listener
     private synchronized void askNext()
     {
         isAsking = !isClosed && !changed.isEmpty();
-        if (isAsking && !(listener.isReady() && ask(changed.iterator().next())))
+        if (isAsking && !(listener.isReady() && (outage == null || outage.isOver()) && ask(changed.iterator().next())))
         {
             SOON.execute(this::askNext);
         }
@@ -85,6 +88,12 @@ final class BalanceWatch implements Updates.Listener
             {
                 if (failure == null)
                 {
+                    SOON.execute(this::askNext);
+                }
+                else if (failure.getCause() instanceof OutOfReachException e)
+                {
+                    outage = e;
+                    SOON.execute(() -> onChange(accountId));
                     SOON.execute(this::askNext);
                 }
                 else

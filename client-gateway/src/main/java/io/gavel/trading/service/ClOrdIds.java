@@ -1,6 +1,8 @@
 package io.gavel.trading.service;
 
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.ReplaceOrder;
+import io.gavel.client.query.Futures;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.OrderRecord;
@@ -47,6 +49,8 @@ final class ClOrdIds
     private final DayBegin dayBegin = new DayBegin();
     // The newest use of each id whose commands are not all answered.
     private final Map<Key, Use> underWay = new ConcurrentHashMap<>();
+    // The ids that a shard which is away may have taken.
+    private final Map<Key, OutOfReachException> inDoubt = new ConcurrentHashMap<>();
     // By instrument: an event behind which its predecessors have taken no order.
     private final Map<Integer, Place> beginnings = new ConcurrentHashMap<>();
     private final AtomicBoolean isTending = new AtomicBoolean();
@@ -112,7 +116,14 @@ final class ClOrdIds
         {
             use.verdict = isTaken(use, before);
             final CompletableFuture<T> answer = command.apply(use.verdict);
-            answered = answer.whenComplete((value, failure) -> seen.add(participantId, clOrdId));
+            answered = answer.whenComplete((value, failure) ->
+            {
+                seen.add(participantId, clOrdId);
+                if (Futures.cause(failure) instanceof OutOfReachException outage && outage.mayBeDone())
+                {
+                    inDoubt.put(use.key, outage);
+                }
+            });
             return answer;
         }
         finally
@@ -172,6 +183,11 @@ final class ClOrdIds
 
     private CompletableFuture<Boolean> lookUpAnew(final Use use)
     {
+        final OutOfReachException outage = inDoubt.get(use.key);
+        if (outage != null && !outage.isOver())
+        {
+            return CompletableFuture.failedFuture(outage);
+        }
         final int epoch = link.epochs().current();
         return link.newestSeq().thenCompose(eventSeq ->
         {
@@ -243,6 +259,7 @@ final class ClOrdIds
         {
             return;
         }
+        inDoubt.values().removeIf(OutOfReachException::isOver);
         FREE.thenCompose(now -> listings.groups()).thenAccept(dayBegin::onGroups)
             .thenCompose(known -> records.ask(0, 0, reader -> dayBegin.ns(reader.dayStarts())))
             .thenCompose(fromNs -> seen.isDue() || fromNs != loadedFromNs ? load(fromNs) : completedFuture(null))

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import static io.gavel.trading.link.VenueLink.rejected;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -148,17 +149,18 @@ public final class Lookups
     /** How an order stands, open or closed. It fails with {@code UNKNOWN_ORDER} where the participant has none such. */
     public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
     {
+        final Supplier<Optional<OrderRecord>> absence = absence(null);
+
         return read(participantId, reader -> (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
-            reader.order(participantId, id.clOrdId())).or(this::noneOnAnyShard).orElseThrow(() -> reader.completeFrom()
+            reader.order(participantId, id.clOrdId())).or(absence).orElseThrow(() -> reader.completeFrom()
             .map(time -> new CommandRejectedException(ORDER_NOT_KEPT + time, RejectReason.UNKNOWN_ORDER))
             .orElseGet(() -> rejected(RejectReason.UNKNOWN_ORDER))));
     }
 
-    private Optional<OrderRecord> noneOnAnyShard()
+    /** As {@link VenueLink#absence}. */
+    public Supplier<Optional<OrderRecord>> absence(final String symbol)
     {
-        link.requireAllShards();
-
-        return Optional.empty();
+        return link.absence(symbol);
     }
 
     CompletableFuture<Execution> execution(final int participantId, final ExecutionReport report)

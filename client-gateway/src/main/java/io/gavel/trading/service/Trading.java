@@ -3,6 +3,7 @@ package io.gavel.trading.service;
 import io.gavel.client.CancelOrder;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
@@ -263,11 +264,14 @@ public final class Trading
         {
             final Asset asset = assets.stream().filter(each -> each.symbol().equals(symbol)).findFirst()
                 .orElseThrow(() -> rejected(RejectReason.UNKNOWN_ASSET));
+            link.requireAllShards();
             return trader.transfer(fromAccountId, toAccountId, symbol, amount, requestKey)
                 .thenApply(answer -> asset.toDecimal(accepted(answer).resultId()))
                 // A shard tells only its own part of the balance.
                 .thenCompose(own -> !link.hasShards() ? completedFuture(own) : trader.account(fromAccountId)
-                .thenApply(account -> account.balance(symbol).balance().setScale(own.scale())));
+                .thenApply(account -> account.balance(symbol).balance().setScale(own.scale()))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                new GavelException("the transfer is done, but the balance is not known", failure))));
         }));
     }
 

@@ -14,6 +14,8 @@ public interface ShardCore extends AutoCloseable
     /** Whether it has a session now. */
     boolean isOpen();
 
+    boolean hasEnded();
+
     InstrumentCache cache();
 
     Duration answerTimeout();

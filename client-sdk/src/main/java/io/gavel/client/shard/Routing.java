@@ -39,6 +39,8 @@ public final class Routing
     String clOrdId = "";
     String newClOrdId = "";
     long orderId;
+    /** What a cancel says that its order trades; else at most 0. */
+    int expectedInstrumentId;
     /** Of an account that is to be closed; else 0. */
     long closedAccountId;
     boolean cancelsMany;
@@ -94,6 +96,7 @@ public final class Routing
             {
                 final OrderCancelRequestDecoder cancel = read(new OrderCancelRequestDecoder());
                 byOrder(cancel.orderId(), cancel.origClOrdId());
+                expectedInstrumentId = cancel.instrumentId();
             }
             case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
             {

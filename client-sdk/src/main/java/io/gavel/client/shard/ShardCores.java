@@ -41,6 +41,8 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
     private volatile Placement placement = Placement.NONE;
     private volatile CompletableFuture<Placement> fresh = CompletableFuture.completedFuture(Placement.NONE);
     private volatile boolean isClosed;
+    // For shard 0, which is always waited for, and for an id that no shard has.
+    private final Presence neverAway = new Presence(0, () -> true);
 
     /** The way to a shard. Its thread tries until the shard lets it in, and ends then. */
     private final class Link
@@ -48,13 +50,33 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
         private final long venueId;
         private final CompletableFuture<C> core = new CompletableFuture<>();
         private final Thread thread;
-        private volatile String problem = "it has not answered yet";
+        private final Presence presence;
+        private String problem = "";
 
         Link(final ShardMap.Shard shard)
         {
             venueId = shard.venueId();
             thread = new Thread(() -> connect(shard.shardId()), "gavel-client-shard-" + shard.shardId());
             thread.setDaemon(true);
+            presence = new Presence(shard.shardId(), () -> hasEnded() || core.isDone() && core.join().isOpen());
+        }
+
+        // Calls then fail with the reason of the end.
+        private boolean hasEnded()
+        {
+            return core.isDone() && (core.isCompletedExceptionally() || core.join().hasEnded());
+        }
+
+        void checkPresence(final int shardId)
+        {
+            if (filled().anyMatch((id) -> id == shardId))
+            {
+                presence.check();
+            }
+            if (!hasEnded())
+            {
+                after(Presence.CHECK_INTERVAL).thenRun(() -> checkPresence(shardId));
+            }
         }
 
         private void connect(final int shardId)
@@ -165,6 +187,7 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
             {
                 links.put(id, new Link(shards.get(id)));
                 open(shards.get(id), links.get(id).core);
+                links.get(id).checkPresence(id);
             }
         }
     }
@@ -217,8 +240,7 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
             return shardId == 0 ? first : link.core.join();
         }
 
-        throw new GavelException(link == null ? "the venue has no shard " + shardId :
-            "shard " + shardId + " is out of reach (" + link.problem + "): nothing was sent to it");
+        throw link == null ? new GavelException("the venue has no shard " + shardId) : link.presence.failure(false);
     }
 
     /** The same once it has, for a shard that was added a moment ago. It fails after some seconds. */
@@ -238,6 +260,13 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
             .map(CompletableFuture::join).toList();
     }
 
+    Presence presence(final int shardId)
+    {
+        final Link link = links.get(shardId);
+
+        return link == null ? neverAway : link.presence;
+    }
+
     @Override
     public int count()
     {
@@ -250,7 +279,7 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
         final Link link = links.get(shardId);
 
         return (shardId == 0 || link != null && link.core.isDone() && !link.core.isCompletedExceptionally()) &&
-            core(shardId).isOpen();
+            core(shardId).isOpen() && !presence(shardId).isAway();
     }
 
     @Override

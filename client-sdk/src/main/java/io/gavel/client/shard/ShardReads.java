@@ -5,6 +5,7 @@ import io.gavel.client.CorporateAction;
 import io.gavel.client.GavelException;
 import io.gavel.client.ListingStatus;
 import io.gavel.client.OpenOrder;
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingState;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-/** Answers questions from all shards. Those that need a shard which is down wait for it. */
+/** Answers questions from all shards. Those that need a shard which is away fail. */
 record ShardReads(ShardCores<?> cores) implements SpreadQueries
 {
     @Override
@@ -42,12 +43,20 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
         return cores.ask(shardId, query);
     }
 
+    <T> CompletableFuture<T> askUnlessAway(final int shardId, final int onBehalfOf, final Query<?, ?, T> query)
+    {
+        final Presence shard = cores.presence(shardId);
+
+        return shard.isAway() ? failedFuture(shard.failure(false)) :
+            shard.untilAway(ask(shardId, onBehalfOf, query), false);
+    }
+
     // A shard that has not heard of a new account or participant yet has nothing of it. Shard 0 decides on refusals.
     private <T> CompletableFuture<List<T>> askAll(final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
     {
         return cores.fresh().thenCompose((placement) -> Futures.all(cores.filled()
             .mapToObj((id) -> id == 0 ? ask(0, onBehalfOf, query.get()).thenApply(Optional::of) :
-            unlessRefused(ask(id, onBehalfOf, query.get()))).toList()))
+            unlessRefused(askUnlessAway(id, onBehalfOf, query.get()))).toList()))
             .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());
     }
 
@@ -87,7 +96,7 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
     public CompletableFuture<OpenOrder> order(final int onBehalfOf, final long orderId, final String clOrdId)
     {
         return orderId != 0 ? cores.fresh().thenCompose((placement) ->
-            ask(placement.map().shardOfOrder(orderId), onBehalfOf, Queries.order(orderId, ""))) :
+            askUnlessAway(placement.map().shardOfOrder(orderId), onBehalfOf, Queries.order(orderId, ""))) :
             find(onBehalfOf, clOrdId).thenCompose((found) -> found.map(CompletableFuture::completedFuture)
             .orElseGet(() -> ask(0, onBehalfOf, Queries.order(0, clOrdId))));
     }
@@ -96,8 +105,8 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
     CompletableFuture<Optional<OpenOrder>> find(final int onBehalfOf, final String clOrdId)
     {
         final CompletableFuture<Optional<OpenOrder>> found = new CompletableFuture<>();
-        Futures.all(cores.filled().mapToObj((id) ->
-            unlessRefused(ask(id, onBehalfOf, Queries.order(0, clOrdId)))
+        Futures.all(cores.filled()
+            .mapToObj((id) -> unlessRefused(askUnlessAway(id, onBehalfOf, Queries.order(0, clOrdId)))
             .thenAccept((order) -> order.ifPresent((open) -> found.complete(order)))).toList())
             .whenComplete((none, failure) ->
             {
@@ -133,7 +142,9 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
         return ask(0, onBehalfOf, Queries.listings())
             .thenCompose((listings) -> Futures.all(IntStream.range(0, cores.count())
             .filter((id) -> id == 0 || cores.isConnected(id))
-            .mapToObj((id) -> unlessRefused(ask(id, Message.ONESELF, Queries.tradingStates()))).toList())
+            .mapToObj((id) -> unlessRefused(askUnlessAway(id, Message.ONESELF, Queries.tradingStates()))
+            .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof OutOfReachException ?
+            completedFuture(Optional.empty()) : failedFuture(failure))).toList())
             .thenApply((answers) ->
             {
                 final List<TradingStates> parts = answers.stream().flatMap(Optional::stream).toList();
@@ -166,7 +177,8 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
     // The log lacks the actions from before behaviour 8, which are older than any shard.
     private CompletableFuture<Optional<Begun>> newestAction(final int shardId)
     {
-        final CompletableFuture<Optional<CorporateAction>> asked = cores.ask(shardId, Queries.corporateAction());
+        final CompletableFuture<Optional<CorporateAction>> asked =
+            askUnlessAway(shardId, Message.ONESELF, Queries.corporateAction());
 
         return (shardId == 0 ? asked : unlessRefused(asked).thenApply((answer) -> answer.flatMap((each) -> each)))
             .thenCompose((newest) -> newest.isEmpty() ? completedFuture(Optional.empty()) :

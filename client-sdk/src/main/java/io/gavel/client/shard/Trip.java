@@ -52,6 +52,9 @@ final class Trip<T extends Report> implements Lanes.Step
     private final CommandFuture<T> answer;
     private final Lanes.Lane lane;
     private final int givenShardId;
+    private final Runnable waiter = this::onAway;
+    // Null unless it was routed to a further shard.
+    private volatile Presence presence;
     // Null unless the journal has a note that the command waits here.
     private volatile Runnable noteDropper;
     // A transfer before it may bring its cash, and be answered later on another shard.
@@ -126,6 +129,7 @@ final class Trip<T extends Report> implements Lanes.Step
             {
                 return startSlowly();
             }
+            waitFor(shardId);
             send(shardId, false).whenComplete((report, failure) ->
             {
                 if (failure != null || router.merged == null && report.rejectReason() != RejectReason.NEEDS_FUNDS)
@@ -180,10 +184,46 @@ final class Trip<T extends Report> implements Lanes.Step
         return sent;
     }
 
+    // The client of one shard waits for it, as that of any cluster does.
+    private void waitFor(final int shardId)
+    {
+        if (shardId > 0 && givenShardId == ANY)
+        {
+            presence = cores.presence(shardId);
+            if (presence.isAway())
+            {
+                throw presence.failure(false);
+            }
+            presence.waiters.add(waiter);
+        }
+    }
+
+    // A gateway can't wait. Its shard stays away until this trip ends, so that no later read misses the outcome.
+    private void onAway()
+    {
+        if (router.merged == null)
+        {
+            release();
+        }
+        else if (!answer.isDone())
+        {
+            cores.core(0).end(answer, null, presence.failure(true));
+        }
+    }
+
     private void end(final T report, final Throwable failure)
     {
         dropNote();
         cores.core(0).end(answer, report, Futures.cause(failure));
+        release();
+    }
+
+    private void release()
+    {
+        if (presence != null)
+        {
+            presence.waiters.remove(waiter);
+        }
         lane.onAnswer(routing.newId(), answer);
         lane.onAnswer(routing.replacedId(), answer);
     }
@@ -209,8 +249,12 @@ final class Trip<T extends Report> implements Lanes.Step
     // Shard 0 rejects the command for an order that no shard has.
     private CompletableFuture<Integer> shardOfClOrdId(final Placement placement)
     {
+        final Listing expected = cores.core(0).cache().get(routing.expectedInstrumentId);
+
         return router.reads.find(onBehalfOf, routing.clOrdId)
-            .thenApply((found) -> found.map((order) -> placement.map().shardOfOrder(order.orderId())).orElse(0));
+            .thenApply((found) -> found.map((order) -> placement.map().shardOfOrder(order.orderId())).orElse(0))
+            .exceptionallyCompose(
+                (failure) -> expected == null ? failedFuture(failure) : completedFuture(placement.shardOf(expected)));
     }
 
     // The shard that knows a key answers for it. Only a former home can have done this very request, and must answer.
@@ -237,6 +281,8 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
     {
+        waitFor(shardId);
+
         return cores.coreSoon(shardId).thenCompose((core) -> checkOtherShards(shardId))
             .thenCompose((reason) ->
             {
@@ -383,7 +429,8 @@ final class Trip<T extends Report> implements Lanes.Step
         sent.complete(null);
         if (!isUrgent)
         {
-            return Futures.all(each).thenApply(Trip::worst);
+            return Futures.all(IntStream.range(0, each.size())
+                .mapToObj((id) -> cores.presence(id).untilAway(each.get(id), true)).toList()).thenApply(Trip::worst);
         }
         final CompletableFuture<?>[] awaited =
             IntStream.range(0, each.size()).filter(cores::isConnected).mapToObj(each::get)

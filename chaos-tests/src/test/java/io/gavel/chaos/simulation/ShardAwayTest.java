@@ -1,0 +1,115 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.CancelOrder;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.MassCancel;
+import io.gavel.client.NewOrder;
+import io.gavel.client.OpenOrder;
+import io.gavel.client.OutOfReachException;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
+
+import static io.gavel.chaos.simulation.VirtualTime.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What a program on the SDK sees while shard 1 is down. */
+class ShardAwayTest extends TwoShards
+{
+    @BeforeEach
+    void deposit()
+    {
+        List.of("AAA", "BBB").forEach((asset) -> load.done(load.admin().deposit(1, asset, BigDecimal.TEN)));
+        scene.pass(SECOND);
+    }
+
+    @Test
+    void shouldWaitThroughAnElection()
+    {
+        goDown(2 * SECOND);
+        scene.pass(SECOND);
+        final CompletableFuture<?> read = trader().account(1);
+
+        assertFalse(await(sell("BBB", "waits")).isRejected());
+        await(read);
+    }
+
+    @Test
+    void shouldRefuseWhatNeedsTheShardAndFinishWhatWasSent()
+    {
+        goDown(20 * SECOND);
+        final CompletableFuture<ExecutionReport> sent = sell("BBB", "sent");
+        final CompletableFuture<?> asked = trader().account(1);
+        scene.pass(4 * SECOND);
+
+        final OutOfReachException outage = failure(asked);
+        for (int i = 0; i < 1_100; i++)
+        {
+            sell("BBB", "refused-" + i);
+            trader().openOrders(1);
+        }
+        assertFalse(failure(sell("BBB", "refused")).mayBeDone());
+        assertFalse(failure(trader().cancelOrderByClOrdId("sent")).mayBeDone());
+        assertFalse(soon(sell("AAA", "healthy")).isRejected());
+        assertFalse(soon(trader().cancelOrderByClOrdId("healthy")).isRejected());
+        assertEquals(RejectReason.UNKNOWN_ORDER,
+            soon(trader().cancelOrder(CancelOrder.ofClOrdId("healthy").symbol("AAA"))).rejectReason());
+        assertFalse(soon(trader().massCancel(MassCancel.all().symbol("AAA"))).isRejected());
+        assertFalse(sent.isDone() || outage.isOver());
+
+        assertFalse(await(sent).isRejected());
+        assertTrue(outage.isOver());
+        assertEquals(List.of("sent"), await(trader().openOrders(1)).stream().map(OpenOrder::clOrdId).toList());
+    }
+
+    @Test
+    void shouldCancelAllOrdersWhereItCanAndSayWhatIsUnknown()
+    {
+        List.of("AAA", "BBB").forEach((symbol) -> await(sell(symbol, symbol)));
+        goDown(10 * SECOND);
+        scene.pass(4 * SECOND);
+
+        assertTrue(failure(trader().massCancel(MassCancel.all())).mayBeDone());
+        assertEquals(List.of(), soon(trader().shard(0).openOrders(1)));
+        scene.pass(10 * SECOND);
+        assertEquals(List.of(), soon(trader().openOrders(1)));
+    }
+
+    private void goDown(final long durationNs)
+    {
+        LongStream.range(1, 100).forEach(second::close);
+        second.goDown(durationNs);
+    }
+
+    private CompletableFuture<ExecutionReport> sell(final String symbol, final String id)
+    {
+        return trader().placeOrder(NewOrder.limit(symbol, Side.SELL, 1, "100").account(1).clOrdId(id));
+    }
+
+    private <T> T soon(final CompletableFuture<T> answer)
+    {
+        scene.pass(SECOND / 2);
+        assertTrue(answer.isDone(), "it waits");
+
+        return answer.join();
+    }
+
+    private OutOfReachException failure(final CompletableFuture<?> answer)
+    {
+        final Throwable cause = assertThrows(CompletionException.class, () -> soon(answer)).getCause();
+        assertTrue(cause.getMessage().startsWith("shard 1 "), cause::toString);
+
+        return assertInstanceOf(OutOfReachException.class, cause);
+    }
+}

@@ -1,0 +1,32 @@
+package io.gavel.client;
+
+import java.util.function.BooleanSupplier;
+
+/** A request needs a shard that is out of reach. The message names it. The rest of the venue goes on. */
+public final class OutOfReachException extends GavelException
+{
+    private static final long serialVersionUID = 1L;
+
+    private final boolean mayBeDone;
+    private final transient BooleanSupplier isOver;
+
+    public OutOfReachException(final int shardId, final boolean mayBeDone, final BooleanSupplier isOver)
+    {
+        super("shard " + shardId + " is out of reach: " +
+            (mayBeDone ? "the outcome there is unknown" : "this request has changed nothing, so try again later"));
+        this.mayBeDone = mayBeDone;
+        this.isOver = isOver;
+    }
+
+    /** Whether a command was sent, so that the shard may have executed it, or may do so when it is back. */
+    public boolean mayBeDone()
+    {
+        return mayBeDone;
+    }
+
+    /** Whether the shard takes requests again. */
+    public boolean isOver()
+    {
+        return isOver.getAsBoolean();
+    }
+}
