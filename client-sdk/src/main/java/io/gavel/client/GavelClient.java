@@ -15,9 +15,11 @@ import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
 import io.gavel.packet.Packets;
 import io.gavel.schema.*;
+import io.gavel.schema.NewOrderSingleEncoder;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import io.gavel.venue.SchemaVersion;
@@ -295,7 +297,13 @@ public final class GavelClient implements AutoCloseable
     public CommandFuture<ExecutionReport> placeOrder(final NewOrder order)
     {
         final Listing instrument = core.instrument(order.symbol());
-        return submit(order.encode(instrument, clOrdIds::next), order.versionMin(), instrument);
+        final NewOrderSingleEncoder message = order.encode(instrument, clOrdIds::next);
+        if (order.nextActionId != 0 && route.isSpread() && behaviourVersion() >= Feature.WHOLE_MOVES.behaviour())
+        {
+            // The asset's former shards count too. Who names a shard means that shard's log alone.
+            message.nextActionId(-order.nextActionId);
+        }
+        return submit(message, order.versionMin(), instrument);
     }
 
     /**

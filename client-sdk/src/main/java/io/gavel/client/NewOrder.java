@@ -42,7 +42,7 @@ public final class NewOrder
     private SelfTradeScope selfTradeScope = SelfTradeScope.NULL_VAL;
     private PostOnly postOnly = PostOnly.NULL_VAL;
     private long reusedOrderId;
-    private long nextActionId;
+    long nextActionId;
     private boolean isAmountBeforeFee;
     private boolean areFundsRequired;
     private boolean mustStopWait;

@@ -34,6 +34,8 @@ public final class Lineage
     // Invariant: both have the same epochs. One counts events, the other trades.
     private Epochs events = Epochs.NONE;
     private Epochs trades = Epochs.NONE;
+    // The epochs of trades once a move has made their ids skip, by the age of shard 0. Null until then.
+    private Epochs skippedTrades;
     private int epoch;
     // Of the generations in order ids: each restore's block, and the highest one of the first epoch.
     private final IntArrayList blocks = new IntArrayList();
@@ -70,6 +72,10 @@ public final class Lineage
     /** Begins an epoch now, behind an event and a count of trades. */
     void begin(final long afterSeq, final long tradesBefore)
     {
+        if (null != skippedTrades)
+        {
+            skipTradeIds(skippedTrades.venueId(), tradesBefore, 0);
+        }
         final int next = nextEpoch();
         final int highest = blocks.isEmpty() ? pool.highestBlock() : firstBlockMax;
         if (behaviour.has(Feature.DISTINCT_EPOCHS))
@@ -82,6 +88,31 @@ public final class Lineage
         final int byTime = unusedBlock(Math.max(highest + 1, next % SMALL_BLOCKS));
         final int block = byTime < SMALL_BLOCKS ? byTime : Math.min(unusedBlock(highest + 1), OrderPool.BLOCKS - 1);
         add(next, afterSeq, tradesBefore, block, highest, 0);
+    }
+
+    /** Puts the ids of the next trades above another shard's id. The clock keeps them above any that were lost. */
+    public void skipTradeIds(final long firstVenueId, final long tradesBefore, final long aboveId)
+    {
+        final long age = (timeNs.getAsLong() / NS_PER_MS - firstVenueId) / MS_PER_SECOND;
+        final long passed = Math.max(Math.max(trades().current(), age), aboveId / Epochs.IDS_PER_SECOND);
+        skippedTrades = new Epochs(firstVenueId, trades().restores()).then((int)passed + 1, tradesBefore);
+    }
+
+    /** For a snapshot: the epochs of trades if a move has added one, else none. */
+    public List<Epochs.Restore> skippedTrades()
+    {
+        return null == skippedTrades ? List.of() : skippedTrades.restores();
+    }
+
+    public void restoreSkippedTrades(final long firstVenueId, final int next, final long tradesBefore)
+    {
+        skippedTrades = new Epochs(firstVenueId, skippedTrades()).then(next, tradesBefore);
+    }
+
+    /** The count of trades before a restore, counted from 0. */
+    public long tradesBefore(final int restore)
+    {
+        return trades.restores().get(restore).afterSeq();
     }
 
     /** The epoch that a restore would begin now. */
@@ -218,6 +249,6 @@ public final class Lineage
     /** Turns the number of a trade, which counts without holes, into its match id, and back. */
     public Epochs trades()
     {
-        return trades;
+        return null == skippedTrades ? trades : skippedTrades;
     }
 }

@@ -43,6 +43,8 @@ public final class Shards
     public int moveSourceId;
     /** On the target of the move: how much it has of the terms of the instruments. */
     public long termsCursor;
+    /** On the target of a whole move, until it has all terms: the number of the day on which it began. Else 0. */
+    public int arrivalDay;
     /** On shard 0: the restores of the one sequence. */
     public Epochs merged = Epochs.NONE;
     /** Counts the questions that only a running courier asks. It is for monitoring, and no part of the state. */
@@ -245,6 +247,12 @@ public final class Shards
     public boolean isMoving(final int assetId)
     {
         return 0 != moveId && assetId == movingAssetId;
+    }
+
+    /** Whether an asset moves here, and its instruments still wait for their terms. */
+    public boolean isArriving(final int assetId)
+    {
+        return 0 != arrivalDay && assetId == movingAssetId;
     }
 
     /** Why this shard can't pay an asset in or out now, or begin a corporate action on it; else NONE. */

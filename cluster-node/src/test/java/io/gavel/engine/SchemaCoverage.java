@@ -13,6 +13,7 @@ import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeDecoder;
 import io.gavel.schema.SetLastPriceDecoder;
 import io.gavel.schema.SkipIdsDecoder;
+import io.gavel.venue.AdminCommand;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 
@@ -45,6 +46,7 @@ final class SchemaCoverage implements EngineOutput
     private static boolean isOfShards(final int adminTemplateId)
     {
         return SkipIdsDecoder.TEMPLATE_ID == adminTemplateId ||
+            AdminCommand.of(adminTemplateId).name().startsWith("TAKE_OVER") ||
             adminTemplateId >= AddShardDecoder.TEMPLATE_ID && adminTemplateId <= SetLastPriceDecoder.TEMPLATE_ID;
     }
 

@@ -290,6 +290,9 @@ class ShardedMarketDataTest
         assertEquals(List.of("5", "4", "3", "2", "1"), pages(trades + "cursor=", "", "trades", "quantity"));
         assertEquals(List.of("1", "2", "3", "4", "5"), pages(trades + "after=", "0", "trades", "quantity"));
         assertEquals(List.of("1", "2", "3", "4", "5"), get("/api/v3/trades?symbol=AAAUSD").findValuesAsText("qty"));
+        final List<String> ids = pages(trades + "after=", "0", "trades", "matchId");
+        assertEquals(List.of("2", "3"), values(get(trades + "after=" + ids.get(0)), "trades", "quantity"));
+        assertEquals(List.of("3", "2"), values(get(trades + "cursor=" + ids.get(3)), "trades", "quantity"));
         assertRefused(400, "cursor is neither", trades + "cursor=0:x");
         final String candles = HISTORY + "candles?symbol=AAA&";
         assertEquals(List.of("10.00", "10.00", "14.00", "14.00", "8.00", "8.00", "12.00", "12.00", "6.00"),
@@ -360,6 +363,7 @@ class ShardedMarketDataTest
         await().until(() -> 2 == socket.count("subscribed"));
         trade("BBB", 1, "10");
         socket.await("'trigger'", "'triggerId':1000000000001");
+        tradeAndWait(1, "9");
         trade("AAA", 1, "10");
         socket.await("'trigger'", "'triggerId':1,");
 
@@ -368,7 +372,9 @@ class ShardedMarketDataTest
         resumed.await("'trigger'", "AAA");
         await().until(() -> 2 == resumed.count("subscribed"));
         assertEquals(0, resumed.count("BBB"));
-        assertEquals(List.of("AAA", "BBB"), values(get("/v1/alerts/triggers"), "triggers", "symbol"));
+        assertEquals(List.of("BBB", "AAA"), values(get("/v1/alerts/triggers"), "triggers", "symbol"));
+        assertEquals(List.of("AAA"), values(get("/v1/alerts/triggers?after=1000000000001"), "triggers", "symbol"));
+        assertEquals(List.of(), values(get("/v1/alerts/triggers?after=1"), "triggers", "symbol"));
         assertEquals(List.of("AAA"), values(get("/v1/alerts/triggers?after=0,1000000000001"), "triggers", "symbol"));
     }
 

@@ -98,6 +98,9 @@ public enum AdminCommand
     SET_HOME(new SetHomeDecoder(), ONLY_AS_COPY, OPERATOR),
     SET_SWITCH(new SetSwitchDecoder(), ONLY_AS_COPY, OPERATOR),
     END_MOVE(new EndMoveDecoder(), ONLY_AS_COPY, OPERATOR),
+    TAKE_OVER_TRADING(new TakeOverTradingDecoder(), ONLY_AS_COPY, OPERATOR),
+    TAKE_OVER_TRADED(new TakeOverTradedDecoder(), ONLY_AS_COPY, OPERATOR),
+    TAKE_OVER_IDS(new TakeOverIdsDecoder(), ONLY_AS_COPY, OPERATOR),
     SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR),
     SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR);
 

@@ -393,6 +393,7 @@
         <field name="assetId" id="2" type="int32"/>
         <field name="shardId" id="3" type="int32"/>
         <field name="why" id="4" type="Why"/>
+        <field name="whole" id="30" type="uint8" sinceVersion="16" description="in a copy: 1 where shard 0 began the move under behaviour 15 or later"/>
     </sbe:message>
 
     <sbe:message name="SettleDebt" id="51" sinceVersion="10" description="Pays as much of a debt on this shard as is available there; resultId what is left of it">
@@ -432,6 +433,43 @@
         <field name="priceTicks" id="2" type="int64"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="TakeOverTrading" id="90" sinceVersion="16" description="Only as a copy: the statistics, pause and newest ids of an instrument that moves">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="openTicks" id="2" type="int64"/>
+        <field name="highTicks" id="3" type="int64"/>
+        <field name="lowTicks" id="4" type="int64"/>
+        <field name="closeTicks" id="5" type="int64"/>
+        <field name="volumeLots" id="6" type="int64"/>
+        <field name="turnoverHigh" id="7" type="int64"/>
+        <field name="turnoverLow" id="8" type="int64"/>
+        <field name="tradeCount" id="9" type="int64"/>
+        <field name="pausedUntilNs" id="10" type="int64"/>
+        <field name="lastMatchId" id="11" type="int64"/>
+        <field name="lastActionId" id="12" type="int64"/>
+        <field name="instrumentId" id="13" type="int32"/>
+        <field name="tradingDate" id="14" type="int32"/>
+        <field name="why" id="15" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="TakeOverTraded" id="91" sinceVersion="16" description="Only as a copy: what an owner has traded today in an instrument that moves">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="lots" id="2" type="int64"/>
+        <field name="notionalMinor" id="3" type="int64"/>
+        <field name="ownerId" id="4" type="int32"/>
+        <field name="instrumentId" id="5" type="int32"/>
+        <field name="scope" id="6" type="Scope"/>
+        <field name="why" id="7" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="TakeOverIds" id="92" sinceVersion="16" description="Only as a copy: hashes of client order ids that were used today on the source of a move">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="why" id="2" type="Why"/>
+        <group name="entries" id="3" dimensionType="groupSizeEncoding">
+            <field name="key" id="4" type="int64"/>
+            <field name="bits" id="5" type="int64"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="SetFundingTerms" id="56" sinceVersion="11" description="Who the custodian of an asset is, and what holds for its withdrawals">

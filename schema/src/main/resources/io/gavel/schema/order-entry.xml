@@ -51,7 +51,7 @@
         <field name="amountBeforeFee" id="22" type="uint8" sinceVersion="4" description="1 where a buyer pays the fee on top of amountMinor"/>
         <field name="fundsRequired" id="23" type="uint8" sinceVersion="4" description="1 to reject a market buy that the balance does not pay for"/>
         <field name="stopMustWait" id="24" type="uint8" sinceVersion="4" description="1 to reject an order whose stop price is already reached"/>
-        <field name="nextActionId" id="25" type="int64" sinceVersion="9" description="1 more than the id of the newest corporate action that the sender knows; 0 for no check"/>
+        <field name="nextActionId" id="25" type="int64" sinceVersion="9" description="1 more than the id of the newest corporate action that the sender knows; 0 for no check; from behaviour 15, negated where the actions on the former shards of the asset count too"/>
         <data name="clOrdId" id="3" type="ClOrdId" description="the client&apos;s, unique per participant and day, and among its open orders"/>
     </sbe:message>
 

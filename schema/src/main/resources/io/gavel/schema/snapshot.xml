@@ -34,6 +34,7 @@
         <field name="symbol" id="3" type="Symbol"/>
         <field name="tradesBeforeSplit" id="4" type="int64" sinceVersion="7" description="trades up to this number are older than its newest split"/>
         <field name="outsideId" id="5" type="OutsideId" sinceVersion="9"/>
+        <field name="movedActionId" id="30" type="int64" sinceVersion="16" description="its newest split or dividend on a former shard; else 0"/>
     </sbe:message>
 
     <sbe:message name="SnapshotParticipant" id="4" description="By ascending id">
@@ -123,6 +124,8 @@
         <field name="symbol" id="6" type="Symbol"/>
         <field name="delisted" id="7" type="uint8" sinceVersion="6" description="1 where a later instrument may have its symbol"/>
         <field name="elsewhere" id="8" type="uint8" sinceVersion="10" description="1 where another shard lists it, 2 where another shard has delisted it"/>
+        <field name="leftByMoveId" id="30" type="int64" sinceVersion="16" description="the move that took it from this shard; else 0"/>
+        <field name="pausedUntilNs" id="31" type="int64" sinceVersion="16" description="the end of an auction that a move has interrupted; else 0"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOrders" id="13" description="By ascending instrument, the book before the stops before those at the close before the trailing stops, buys before sells, in priority: best price first, oldest first">
@@ -390,7 +393,7 @@
         <field name="cellCount" id="5" type="int64" description="hashes; in a table of bitmaps each is followed by its bitmap"/>
         <field name="participantId" id="2" type="int32"/>
         <field name="bucketCount" id="3" type="int32"/>
-        <field name="table" id="4" type="uint8" description="0 single ids, 1 bitmaps; 2 and 3 those of the generation before"/>
+        <field name="table" id="4" type="uint8" description="0 single ids, 1 bitmaps; 2 and 3 those of the generation before; 4 all that moves have brought"/>
     </sbe:message>
 
     <sbe:message name="SnapshotCorporateAction" id="41" sinceVersion="7" description="Where there was one: the newest, behind SnapshotBrackets">
@@ -439,9 +442,17 @@
         <field name="restored" id="7" type="uint8"/>
         <field name="copyDigest" id="11" type="int64" description="of all changes before the first SnapshotCopy"/>
         <field name="directHaltKey" id="12" type="int64" sinceVersion="12" description="stopKey of a halt of the market whose copy has not come; else 0"/>
+        <field name="arrivalDay" id="30" type="int32" sinceVersion="16" description="while this shard awaits the terms of a move: the day on which that began; else 0"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotTradeEpochs" id="70" sinceVersion="16" description="Once a move has made the ids of trades skip: all their epochs, oldest first">
+        <group name="epochs" id="1" dimensionType="groupSizeEncoding">
+            <field name="tradesBefore" id="2" type="int64"/>
+            <field name="epoch" id="3" type="int32"/>
         </group>
     </sbe:message>
 

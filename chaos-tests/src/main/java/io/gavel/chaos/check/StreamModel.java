@@ -101,6 +101,7 @@ final class StreamModel
         {
             case EpochBeganDecoder.TEMPLATE_ID ->
                 trades.onEpoch(new EpochBeganDecoder().wrapAndApplyHeader(buffer, offset, header).epoch());
+            case ShardsChangedDecoder.TEMPLATE_ID -> trades.maySkip = true;
             case AssetAddedDecoder.TEMPLATE_ID -> books.onAsset(asset.wrapAndApplyHeader(buffer, offset, header));
             case InstrumentAddedDecoder.TEMPLATE_ID ->
                 books.onInstrument(instrument.wrapAndApplyHeader(buffer, offset, header));

@@ -19,6 +19,8 @@ final class TradeSides
     private final Violations violations;
     private Epochs epochs = Epochs.NONE;
     private long count;
+    /** A move or a restore of a shard may put the next trade into a later epoch, but leaves no hole in the count. */
+    boolean maySkip;
 
     TradeSides(final Violations violations)
     {
@@ -27,6 +29,10 @@ final class TradeSides
 
     void onPublished(final long matchId, final long priceTicks, final long quantityLots)
     {
+        if (maySkip && matchId > epochs.id(count + 1))
+        {
+            onEpoch((int)((matchId - count - 1) / Epochs.IDS_PER_SECOND));
+        }
         violations.check(matchId == epochs.id(count + 1), matchId <= epochs.id(count) ? DUPLICATED : LOST,
             "expected match " + epochs.id(count + 1) + ", actual=" + matchId);
         count = Math.max(count, epochs.seq(matchId));

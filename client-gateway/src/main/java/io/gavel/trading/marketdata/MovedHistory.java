@@ -2,6 +2,7 @@ package io.gavel.trading.marketdata;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.venue.Epochs;
 
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,7 @@ record MovedHistory(MarketGateways gateways, ShardedQueries queries)
         final List<Integer> shards = gateways.pastShards(request.text("symbol"));
         return switch (list)
         {
-            case "trades" -> trades(request, shards);
+            case "trades" -> doIdsRise(request, shards).thenCompose(rise -> trades(request, shards, rise));
             case "auctions" -> ask(shards, id -> request).thenApply(parts -> joined(parts, list,
                 Part.merged(parts, list, byTime(false)).stream().limit(request.number("limit", 10, 1, PAGE_MAX))
                     .toList(), null));
@@ -60,8 +61,22 @@ record MovedHistory(MarketGateways gateways, ShardedQueries queries)
         return Comparator.comparingLong(row -> isForward ? row.number("timeNs") : -row.number("timeNs"));
     }
 
-    /** Each shard counts its own trades, so a cursor has a place for each. A plain id is one of the present shard. */
-    private CompletableFuture<ObjectNode> trades(final MarketRequest request, final List<Integer> shards)
+    /** Whether each shard's newest trade is in a later epoch than the one before. Older moves began the ids anew. */
+    private CompletableFuture<Boolean> doIdsRise(final MarketRequest request, final List<Integer> shards)
+    {
+        final MarketRequest newest =
+            request.with("after", "").with("cursor", "").with("startTime", "").with("endTime", "").with("limit", 1);
+        return ask(shards, id -> newest).thenApply(parts ->
+        {
+            final List<Long> epochs = parts.stream().flatMap(part -> part.rows("trades")).sorted(byTime(true))
+                .map(row -> row.number("matchId") / Epochs.IDS_PER_SECOND).toList();
+            return epochs.equals(epochs.stream().distinct().sorted().toList());
+        });
+    }
+
+    /** A cursor has a place for each shard. A plain id is one of the present shard, unless the ids rise over all. */
+    private CompletableFuture<ObjectNode> trades(
+        final MarketRequest request, final List<Integer> shards, final boolean idsRise)
     {
         final boolean isForward = !request.text("after").isEmpty();
         final String name = isForward ? "after" : "cursor";
@@ -74,7 +89,8 @@ record MovedHistory(MarketGateways gateways, ShardedQueries queries)
         }
         else if (!request.text(name).isEmpty() && !cursors.get(home).equals(request.text(name)))
         {
-            cursors.replaceAll((id, start) -> id == home ? request.text(name) : Long.toString(Long.MAX_VALUE));
+            cursors.replaceAll(
+                (id, start) -> idsRise || id == home ? request.text(name) : Long.toString(Long.MAX_VALUE));
         }
         return ask(shards, id -> request.with(name, cursors.get(id))).thenApply(parts ->
         {

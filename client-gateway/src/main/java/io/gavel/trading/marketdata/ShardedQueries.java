@@ -67,7 +67,8 @@ public final class ShardedQueries
             "/v1/status", this::status,
             OF_QUERY + "corporateActions", new JoinedActions(gateways, this)::answer,
             ALERTS, request -> byId(request, "alerts", "alertId"),
-            ALERTS + "/triggers", request -> byId(request, "triggers", "triggerId"));
+            ALERTS + "/triggers", request -> !request.text("after").contains(",") ?
+            new JoinedTriggers(gateways, this, request).answer() : byId(request, "triggers", "triggerId"));
     }
 
     /** The shard whose gateway has all of an answer, or {@link #SEVERAL}. */

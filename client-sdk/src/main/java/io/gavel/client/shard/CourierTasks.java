@@ -328,17 +328,8 @@ public final class CourierTasks implements Shards.Tasks
 
     private CompletableFuture<Void> finish(final ShardStatus target)
     {
-        final ShardStatus.Move move = target.move();
-        final long[] cursor = {move.termsCursor()};
-
-        return Futures.repeat(() -> cursor[0] == CopiedCommands.TERMS_DONE ? completedFuture(false) :
-            deliveries.copies(move.sourceId(), move.targetId(), target, move.moveId(), cursor[0], false)
-            .thenApply((progress) ->
-            {
-                cursor[0] = Deliveries.taken(progress, move.targetId(), "the terms of an instrument").value();
-
-                return true;
-            })).thenCompose((done) -> links.ask(0, ShardQueries.step(ShardStepType.END_MOVE, 0, move.moveId())))
+        return deliveries.terms(target)
+            .thenCompose((done) -> links.ask(0, ShardQueries.step(ShardStepType.END_MOVE, 0, target.move().moveId())))
             .thenApply((ended) -> null);
     }
 

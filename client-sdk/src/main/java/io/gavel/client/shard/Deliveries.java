@@ -8,6 +8,7 @@ import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;
+import io.gavel.venue.CopiedCommands;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -58,8 +59,55 @@ public final class Deliveries
     public CompletableFuture<Progress> copies(final int sourceId, final int targetId, final ShardStatus target,
         final long moveId, final long cursor, final boolean waits)
     {
+        return page(sourceId, targetId, target, moveId, cursor, waits)
+            .thenCompose((progress) -> moveId == 0 && progress.reason() == RejectReason.ACTION_UNDER_WAY ?
+            repeatTerms(sourceId, targetId, target, progress) : completedFuture(progress));
+    }
+
+    private CompletableFuture<Progress> page(final int sourceId, final int targetId, final ShardStatus target,
+        final long moveId, final long cursor, final boolean waits)
+    {
         return links.ask(sourceId, ShardQueries.copies(targetId, moveId, cursor, waits))
             .thenCompose((page) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, moveId, cursor)));
+    }
+
+    // A restored shard does not take the end of a move before it has the terms again. Their shard may lag as well.
+    private CompletableFuture<Progress> repeatTerms(
+        final int sourceId, final int targetId, final ShardStatus target, final Progress refusal)
+    {
+        return links.ask(targetId, ShardQueries.status()).thenCompose((now) ->
+        {
+            final ShardStatus.Move move = now.move();
+            final boolean lacksTerms =
+                move != null && move.targetId() == targetId && move.termsCursor() != CopiedCommands.TERMS_DONE;
+            if (!lacksTerms)
+            {
+                // Another caller may have brought them just now.
+                return page(sourceId, targetId, target, 0, refusal.value(), false);
+            }
+
+            return Futures.repeat(() -> links.ask(move.sourceId(), ShardQueries.status()).thenCompose((former) ->
+                former.copyCursor() >= move.moveId() ? completedFuture(false) :
+                copies(sourceId, move.sourceId(), former, 0, former.copyCursor(), false)
+                .thenApply((progress) -> copied(progress, move.sourceId()) > former.copyCursor())))
+                .thenCompose((caughtUp) -> terms(now))
+                .thenCompose((done) -> copies(sourceId, targetId, target, 0, refusal.value(), false));
+        });
+    }
+
+    /** Delivers the rest of the terms to the target of a move. */
+    CompletableFuture<Void> terms(final ShardStatus target)
+    {
+        final ShardStatus.Move move = target.move();
+        final long[] cursor = {move.termsCursor()};
+
+        return Futures.repeat(() -> cursor[0] == CopiedCommands.TERMS_DONE ? completedFuture(false) :
+            page(move.sourceId(), move.targetId(), target, move.moveId(), cursor[0], false).thenApply((progress) ->
+            {
+                cursor[0] = taken(progress, move.targetId(), "the terms of an instrument").value();
+
+                return true;
+            }));
     }
 
     /** Tells the target of all debts that the source has by now. The target then sends funds for them. */

@@ -38,6 +38,9 @@ public final class ActionLog
     private final Object2ObjectHashMap<String, IntArrayList> rowsBySymbol = new Object2ObjectHashMap<>();
     private final Object2ObjectHashMap<String, IntArrayList> assetsByOldSymbol = new Object2ObjectHashMap<>();
     private final Int2ObjectHashMap<IntArrayList> rowsByAsset = new Int2ObjectHashMap<>();
+    // The newest action that an asset has had on its former shards, and the highest of those.
+    private final Long2LongHashMap movedByAsset = new Long2LongHashMap(0);
+    private long newestMoved;
     private int count;
 
     /** The rows at one moment, for any thread. */
@@ -135,6 +138,34 @@ public final class ActionLog
     public long newestFor(final int assetId)
     {
         return newestByAsset.get(assetId);
+    }
+
+    /** An asset's newest split or dividend on any shard; 0 for none. Every shard has the renames itself. */
+    public long newestToMove(final int assetId)
+    {
+        final List<SnapshotLoggedActionDecoder> own =
+            Lists.all(after(assetId, 0), (each) -> CorporateActionType.SYMBOL_CHANGE != each.actionType());
+        return Math.max(movedFor(assetId), own.isEmpty() ? 0 : own.get(own.size() - 1).actionId());
+    }
+
+    /** An asset has come with such an action. */
+    public void onMoved(final int assetId, final long actionId)
+    {
+        if (actionId > movedFor(assetId))
+        {
+            movedByAsset.put(assetId, actionId);
+            newestMoved = Math.max(newestMoved, actionId);
+        }
+    }
+
+    public long movedFor(final int assetId)
+    {
+        return movedByAsset.get(assetId);
+    }
+
+    public long newestMoved()
+    {
+        return newestMoved;
     }
 
     /** 1, plus the actions under an asset's symbol. With the symbol, it says which shares an amount counts. */

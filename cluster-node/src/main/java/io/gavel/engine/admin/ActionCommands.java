@@ -172,7 +172,7 @@ final class ActionCommands
             NONE != asset ? asset :
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             renames.check(assetId, command.symbol());
-        if (context.answer(venue.lineage().actionIdAfter(action.actionId), reason))
+        if (context.answer(nextId(), reason))
         {
             begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
             slices.stopTrading();
@@ -281,7 +281,7 @@ final class ActionCommands
 
     private void decide(final Terms terms, final RejectReason reason)
     {
-        final long actionId = venue.lineage().actionIdAfter(action.actionId);
+        final long actionId = nextId();
         if (!context.answer(actionId, NONE == reason ? owedShares.check(terms, newRowsMax(terms)) : reason))
         {
             return;
@@ -302,9 +302,14 @@ final class ActionCommands
         slices.step();
     }
 
+    private long nextId()
+    {
+        return venue.lineage().actionIdAfter(Math.max(action.actionId, assets.actionLog().newestMoved()));
+    }
+
     private void begin(final Terms terms, final String newSymbol)
     {
-        action.begin(venue.lineage().actionIdAfter(action.actionId), terms);
+        action.begin(nextId(), terms);
         requests.remember(action.actionId);
         context.events.begin(new CorporateActionBeganEncoder()).actionId(action.actionId).actionType(terms.type())
             .assetId(terms.assetId()).newShares(terms.newShares()).oldShares(terms.oldShares())

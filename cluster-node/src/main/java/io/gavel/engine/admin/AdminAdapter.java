@@ -22,6 +22,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.Arrivals;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
@@ -205,6 +206,9 @@ public final class AdminAdapter
             case SET_SWITCH -> call(switches::onCopy, new SetSwitchDecoder());
             case SKIP_IDS -> call(new NewIds(context)::onSkip, new SkipIdsDecoder());
             case END_MOVE -> call(shards::onEndMove);
+            case TAKE_OVER_TRADING -> call(new Arrivals(context)::onTrading, new TakeOverTradingDecoder());
+            case TAKE_OVER_TRADED -> call(new Arrivals(context)::onTraded, new TakeOverTradedDecoder());
+            case TAKE_OVER_IDS -> call(new Arrivals(context)::onIds, new TakeOverIdsDecoder());
             case SET_LAST_PRICE -> call(listings::onSetLastPrice, new SetLastPriceDecoder());
         };
     }

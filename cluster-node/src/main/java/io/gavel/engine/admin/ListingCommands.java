@@ -281,10 +281,36 @@ final class ListingCommands implements ShardCommands.Listings
     @Override
     public void move(final Instrument old)
     {
+        if (0 != old.trading().leftByMoveId)
+        {
+            dropLimitsOfLastMove(old);
+            old.trading().pausedUntilNs = old.trading().phaseUntilNs();
+        }
         close(old, old.tickSize(), old.lotSize(), CancelReason.DELISTED);
         final Instrument next = addSuccessor(old, old.tickSize(), old.lotSize());
-        next.trading().isHalted = true;
+        next.trading().isHalted = !venue.shards().isArriving(old.baseAssetId());
         open(next);
+    }
+
+    // So a shard keeps at most one set of limits for a symbol that has left.
+    private void dropLimitsOfLastMove(final Instrument leaving)
+    {
+        Instrument earlier = instruments.get(leaving.trading().predecessorId);
+        while (null != earlier && 0 == earlier.trading().leftByMoveId)
+        {
+            earlier = instruments.get(earlier.trading().predecessorId);
+        }
+        if (null != earlier)
+        {
+            handOverLimits(earlier, null);
+        }
+    }
+
+    @Override
+    public void onArrived(final Instrument instrument)
+    {
+        final long untilNs = instrument.trading().pausedUntilNs;
+        phases.resume(instrument, untilNs > venue.timeNs() ? untilNs : 0);
     }
 
     @Override
@@ -293,7 +319,7 @@ final class ListingCommands implements ShardCommands.Listings
         for (final Instrument next : instruments.listedAnywhere(assetId))
         {
             final Instrument old = instruments.get(next.trading().predecessorId);
-            if (null != old)
+            if (null != old && 0 == old.trading().leftByMoveId)
             {
                 handOverLimits(old, null);
             }

@@ -33,6 +33,10 @@ public final class TradingState
     public boolean isElsewhere;
     /** Whether another shard listed it, and has delisted it since. */
     public boolean wasElsewhere;
+    /** The move that took it from this shard; else 0. It keeps its terms, for a target that is restored. */
+    public long leftByMoveId;
+    /** The end of a volatility auction that a move has interrupted; else 0. */
+    public long pausedUntilNs;
 
     /** The instrument whose symbol it took over, and the one that took its symbol over: 0 for none. */
     public int predecessorId;

@@ -68,7 +68,7 @@ public final class Phases implements Trading.Pauses
         }
         final TradingPhase before = state.phase();
         final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
-            venue.corporateAction().freezes(instrument) ||
+            venue.corporateAction().freezes(instrument) || venue.shards().isArriving(instrument.baseAssetId()) ||
             venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
         final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
         final boolean isDayToTell = !awaitsClose(instrument, target, reason) && followDay(instrument, target);
@@ -247,6 +247,10 @@ public final class Phases implements Trading.Pauses
         if (!state.isDelisted && !venue.markets().hasCalendar(instrument) && 0 != state.day().openTicks())
         {
             events.dayStatistics(instrument, true);
+            state.day().reset();
+        }
+        else if (0 != state.leftByMoveId && !venue.markets().hasCalendar(instrument))
+        {
             state.day().reset();
         }
     }

@@ -38,14 +38,16 @@ final class ClOrdIdUse
     {
         hash = clOrdId.hash();
         key = hasUsedIds() ? clOrdId.key(participant.hashSalt()) : 0;
-        if (0 != reusedOrderId && isUsed(participant))
+        boolean isUsed = isUsed(participant, clOrdId, 0);
+        if (0 != reusedOrderId && isUsed)
         {
             hash = SaltedHash.mix(reusedOrderId, hash);
             key = SaltedHash.mix(reusedOrderId, key);
+            isUsed = isUsed(participant, clOrdId, reusedOrderId);
         }
         final boolean hasRoom = hasUsedIds() ? admission.hasRoomForId(participant) : !participant.clOrdIds().isFull();
         return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID :
-            isUsed(participant) || Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
+            isUsed || Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
             RejectReason.DUPLICATE_CL_ORD_ID : hasRoom ? RejectReason.NONE : RejectReason.CL_ORD_IDS_FULL;
     }
 
@@ -63,9 +65,11 @@ final class ClOrdIdUse
         }
     }
 
-    private boolean isUsed(final Participant participant)
+    private boolean isUsed(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
     {
-        return participant.clOrdIds().contains(hash) || participant.usedIds().contains(key);
+        return participant.clOrdIds().contains(hash) || participant.usedIds().contains(key) ||
+            venue.participants().movedIds()
+                .contains(participant.participantId(), clOrdId, reusedOrderId, venue.shards().count());
     }
 
     private boolean hasUsedIds()

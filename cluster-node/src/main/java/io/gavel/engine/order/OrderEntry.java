@@ -305,9 +305,12 @@ public final class OrderEntry
 
     private boolean hasMissedAction()
     {
-        return 0 != form.nextActionId &&
-            (venue.assets().actionLog().newestFor(instrument.baseAssetId()) >= form.nextActionId ||
-            venue.assets().actionLog().newestFor(instrument.quoteAssetId()) >= form.nextActionId);
+        final boolean isOfAllShards = form.nextActionId < 0 && venue.behaviour().has(Feature.WHOLE_MOVES);
+        final long nextId = isOfAllShards ? -form.nextActionId : form.nextActionId;
+        return 0 != nextId &&
+            (venue.assets().actionLog().newestFor(instrument.baseAssetId()) >= nextId ||
+            venue.assets().actionLog().newestFor(instrument.quoteAssetId()) >= nextId ||
+            isOfAllShards && venue.assets().actionLog().movedFor(instrument.baseAssetId()) >= nextId);
     }
 
     // An exit is not asked: it takes the room that its entry leaves.

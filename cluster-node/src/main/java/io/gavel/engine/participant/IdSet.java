@@ -38,7 +38,7 @@ public final class IdSet
 
     private boolean find(final long key)
     {
-        final long group = group(key);
+        final long group = group(key, salt);
         final long bitmap = bitmaps.find(group);
         if (NONE != bitmap)
         {
@@ -51,7 +51,7 @@ public final class IdSet
         {
             return blocks.get(single) == (group | key & LOW_MASK);
         }
-        final long groups = bitmaps.isEmpty() ? NONE : bitmaps.find(groups(key));
+        final long groups = bitmaps.isEmpty() ? NONE : bitmaps.find(groups(key, salt));
         return NONE != groups && hasBit(groups, key >>> LOW_BITS);
     }
 
@@ -60,7 +60,7 @@ public final class IdSet
     {
         count++;
         final boolean isRecent = key >>> LOW_BITS == recentGroupNumber;
-        final long group = isRecent ? 0 : group(key);
+        final long group = isRecent ? 0 : group(key, salt);
         final long bitmap = isRecent ? recentBitmap : bitmaps.find(group);
         if (NONE == bitmap)
         {
@@ -70,10 +70,10 @@ public final class IdSet
         {
             recentGroupNumber = NONE;
             bitmaps.remove(bitmap);
-            final long groups = bitmaps.find(groups(key));
+            final long groups = bitmaps.find(groups(key, salt));
             if (NONE == groups)
             {
-                bitmaps.add(groups(key), 1L << (key >>> LOW_BITS));
+                bitmaps.add(groups(key, salt), 1L << (key >>> LOW_BITS));
             }
             else
             {
@@ -110,13 +110,13 @@ public final class IdSet
         return bits;
     }
 
-    private long group(final long key)
+    static long group(final long key, final long salt)
     {
         return SaltedHash.mix(key >>> LOW_BITS, salt) & ~LOW_MASK;
     }
 
     // Below zero, where no group is.
-    private long groups(final long key)
+    static long groups(final long key, final long salt)
     {
         return SaltedHash.mix(~(key >>> 2 * LOW_BITS), salt) & ~LOW_MASK;
     }

@@ -176,6 +176,11 @@ public final class IdTable
         }
     }
 
+    void forEachCell(final int bucket, final LongConsumer consumer)
+    {
+        tell(heads[bucket], consumer);
+    }
+
     private void tell(final int block, final LongConsumer consumer)
     {
         if (NIL != block)

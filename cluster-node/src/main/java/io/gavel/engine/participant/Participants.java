@@ -32,6 +32,7 @@ public final class Participants
     private int count;
     private final ApiKeys apiKeys = new ApiKeys();
     private final IdBlocks idBlocks = new IdBlocks();
+    private final MovedIds movedIds = new MovedIds(idBlocks, new IdTable(idBlocks, 2));
     // Of the keys of all who were added so far, as they were then: it says nothing to who does not know each of them.
     private long saltChain;
 
@@ -120,6 +121,7 @@ public final class Participants
     public void beginDay(final boolean hasUsedIds)
     {
         idBlocks.beginDay();
+        movedIds.table().beginDay();
         for (final Participant participant : Arrays.copyOf(participants, count))
         {
             participant.usedIds().beginDay();
@@ -129,6 +131,11 @@ public final class Participants
                 participant.clOrdIds().release();
             }
         }
+    }
+
+    public MovedIds movedIds()
+    {
+        return movedIds;
     }
 
     public IdBlocks idBlocks()

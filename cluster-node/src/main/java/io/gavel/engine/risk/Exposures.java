@@ -57,7 +57,7 @@ public final class Exposures extends RowTable
     }
 
     /** Whether another row can be made. Those without figures do not count, as no snapshot has them. */
-    boolean hasRoom()
+    public boolean hasRoom()
     {
         return roomFor(1) || NIL != idleRow();
     }

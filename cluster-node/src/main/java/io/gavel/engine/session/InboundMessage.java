@@ -143,6 +143,8 @@ public final class InboundMessage
                 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
             case SetDayRollDecoder.TEMPLATE_ID ->
                 groupEnd(form.blockLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
+            case TakeOverIdsDecoder.TEMPLATE_ID ->
+                groupEnd(form.blockLength, 0, TakeOverIdsDecoder.EntriesDecoder.sbeBlockLength());
             case SetFeeTiersDecoder.TEMPLATE_ID ->
                 groupEnd(form.blockLength, 0, SetFeeTiersDecoder.RatesDecoder.sbeBlockLength());
             default -> form.blockLength;
@@ -324,6 +326,12 @@ public final class InboundMessage
     public int fieldsEnd()
     {
         return bodyOffset + SchemaVersion.firstBlockLength(form.schemaId, form.templateId, form.blockLength);
+    }
+
+    /** The instrument that chooses the shard of an admin command; 0 where none does. */
+    public int adminInstrumentId()
+    {
+        return adminCommand().instrumentId(buffer, bodyOffset);
     }
 
     /** The field by which an answer refers to the message: clientSeq, or correlationId. */

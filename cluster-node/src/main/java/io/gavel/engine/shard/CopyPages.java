@@ -11,12 +11,14 @@ import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Collar;
+import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.schema.AddAccountEncoder;
 import io.gavel.schema.AddApiKeyEncoder;
@@ -46,6 +48,9 @@ import io.gavel.schema.SetPhaseEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetSwitchEncoder;
 import io.gavel.schema.SkipIdsEncoder;
+import io.gavel.schema.TakeOverIdsEncoder;
+import io.gavel.schema.TakeOverTradedEncoder;
+import io.gavel.schema.TakeOverTradingEncoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.ShardMap;
@@ -161,6 +166,31 @@ final class CopyPages
                 (i) -> limits(Scope.PARTICIPANT, venue.participants().ids().id(i), oldId, next.instrumentId())));
             sections.add(new Section(1, (i) -> trading(venue.instruments().get(oldId).trading(), next.instrumentId())));
         }
+
+        return write(cursor, CopiedCommands.TERMS_DONE, sections);
+    }
+
+    /** The ids of the instruments that a whole move has taken from this shard. */
+    int[] leftBy(final long moveId)
+    {
+        return venue.instruments().ids().all((id) -> moveId == venue.instruments().get(id).trading().leftByMoveId);
+    }
+
+    /** All that belongs to those instruments, also after the move has ended. */
+    byte[] wholeTerms(final long moveId, final long cursor)
+    {
+        final List<Section> sections = new ArrayList<>();
+        for (final int id : leftBy(moveId))
+        {
+            final Instrument old = venue.instruments().get(id);
+            sections.add(new Section(1, (i) -> wholeTrading(old)));
+            sections.add(new Section(venue.accounts().count(),
+                (i) -> limitsAndUse(Scope.ACCOUNT, venue.accounts().ids().id(i + 1), old)));
+            sections.add(new Section(venue.participants().count(),
+                (i) -> limitsAndUse(Scope.PARTICIPANT, venue.participants().ids().id(i), old)));
+        }
+        venue.participants().movedIds().forEachTable(venue.participants(), shards.ownId, (buckets, entries) ->
+            sections.add(new Section(buckets, (i) -> clOrdIds(entries.apply(i)))));
 
         return write(cursor, CopiedCommands.TERMS_DONE, sections);
     }
@@ -425,13 +455,56 @@ final class CopyPages
         command.buffer().putBytes(command.offset() + AddApiKeyEncoder.kindEncodingOffset(), key.terms());
     }
 
-    private void trading(final TradingState old, final int instrumentId)
+    private void limitsAndUse(final Scope scope, final int ownerId, final Instrument old)
+    {
+        limits(scope, ownerId, old.instrumentId(), old.trading().successorId);
+        final Exposures used = Scope.ACCOUNT == scope ? venue.accountExposures() : venue.participantExposures();
+        final int row = used.find(ownerId, old.instrumentId());
+        if (!used.isIdle(row))
+        {
+            begin(new TakeOverTradedEncoder()).scope(scope).ownerId(ownerId).instrumentId(old.trading().successorId)
+                .lots(used.dayTradedLots(row)).notionalMinor(used.dayTradedNotionalMinor(row));
+        }
+    }
+
+    private void clOrdIds(final long[] entries)
+    {
+        final TakeOverIdsEncoder.EntriesEncoder rows = begin(new TakeOverIdsEncoder()).entriesCount(entries.length / 2);
+        for (int i = 0; i < entries.length; i += 2)
+        {
+            rows.next().key(entries[i]).bits(entries[i + 1]);
+        }
+    }
+
+    private void wholeTrading(final Instrument instrument)
+    {
+        final TradingState old = instrument.trading();
+        final DayStatistics day = old.day();
+        groupAndPrices(old, old.successorId);
+        if (old.isHalted)
+        {
+            begin(new HaltEncoder()).instrumentId(old.successorId);
+        }
+        begin(new TakeOverTradingEncoder()).instrumentId(old.successorId).tradingDate(old.tradingDate)
+            .openTicks(day.openTicks()).highTicks(day.highTicks()).lowTicks(day.lowTicks()).closeTicks(day.closeTicks())
+            .volumeLots(day.volumeLots()).turnoverHigh(day.turnoverHigh()).turnoverLow(day.turnoverLow())
+            .tradeCount(day.tradeCount()).pausedUntilNs(old.pausedUntilNs)
+            .lastMatchId(0 == old.lastTicks ? 0 : venue.lineage().trades().id(venue.matchId() + 1) - 1)
+            .lastActionId(venue.assets().actionLog().newestToMove(instrument.baseAssetId()));
+    }
+
+    private void groupAndPrices(final TradingState old, final int instrumentId)
     {
         final Collar collar = old.collar;
         begin(new SetInstrumentEncoder()).instrumentId(instrumentId).groupId(old.groupId).feeClass(old.feeClass);
         begin(new SetLastPriceEncoder()).instrumentId(instrumentId).priceTicks(old.lastTicks);
         begin(new SetCollarEncoder()).instrumentId(instrumentId).referencePriceTicks(collar.referenceTicks())
             .staticBandBps(collar.staticBandBps()).dynamicBandBps(collar.dynamicBandBps()).pauseNs(collar.pauseNs());
+    }
+
+    private void trading(final TradingState old, final int instrumentId)
+    {
+        groupAndPrices(old, instrumentId);
         if (!old.isHalted)
         {
             begin(new ResumeTradingEncoder()).instrumentId(instrumentId);

@@ -10,12 +10,14 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.EndMoveEncoder;
 import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.ShardsChangedEncoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
@@ -62,8 +64,13 @@ public final class ShardCommands
         /** Skips the ids that a restore may have lost. */
         void prepareIds();
 
-        /** Gives an instrument a successor on the asset's new shard, which is halted until it has the old terms. */
+        /** Gives an instrument a successor on the asset's new shard, which waits until it has the old terms. */
         void move(Instrument old);
+
+        /** Lets a successor trade, which has all its terms now. */
+        default void onArrived(final Instrument instrument)
+        {
+        }
 
         /** Drops the limits that the asset's old instruments have kept for their successors. */
         void endMove(int assetId);
@@ -94,11 +101,21 @@ public final class ShardCommands
     {
         return switch (command.reach())
         {
-            case LOCAL, BY_INSTRUMENT, BY_ASSET, BY_ORDER, BY_TRADE, EACH, URGENT -> NONE;
+            case BY_INSTRUMENT -> changesArrivingTerms(command) ? ACTION_UNDER_WAY : NONE;
+            case LOCAL, BY_ASSET, BY_ORDER, BY_TRADE, EACH, URGENT -> NONE;
             case FIRST_ONLY -> 0 == shards.ownId ? NONE : RejectReason.WRONG_SHARD;
             case COPIED -> shards.isSharded() ? checkCopied(command.adminCommand()) : NONE;
             case ONLY_AS_COPY -> RejectReason.NOT_PERMITTED;
         };
+    }
+
+    // The terms that are on their way would overwrite the change.
+    private boolean changesArrivingTerms(final InboundMessage command)
+    {
+        final Instrument instrument = venue.instruments().get(command.adminInstrumentId());
+
+        return null != instrument && shards.isArriving(instrument.baseAssetId()) &&
+            TERMS_OF_A_MOVE.contains(command.adminCommand());
     }
 
     private RejectReason checkCopied(final AdminCommand command)
@@ -171,7 +188,14 @@ public final class ShardCommands
     /** The same for the terms of instruments that move here. */
     public RejectReason takeTerms(final byte[] page, final long sessionId)
     {
-        return take(page, sessionId, (cursorAfter, command) -> shards.termsCursor = cursorAfter);
+        final RejectReason reason = take(page, sessionId, (cursorAfter, command) -> shards.termsCursor = cursorAfter);
+        if (0 != shards.arrivalDay && CopiedCommands.TERMS_DONE == shards.termsCursor)
+        {
+            shards.arrivalDay = 0;
+            venue.instruments().listedOfBase(shards.movingAssetId).forEach(listings::onArrived);
+        }
+
+        return reason;
     }
 
     private RejectReason take(final byte[] page, final long sessionId, final BiConsumer<Long, byte[]> onTaken)
@@ -199,6 +223,11 @@ public final class ShardCommands
         {
             return NONE != copy.reason() ? copy.reason() : RejectReason.MALFORMED_COMMAND;
         }
+        // A restore has lost the terms, so they must come again first.
+        if (AdminCommand.END_MOVE == copy.adminCommand() && 0 != shards.arrivalDay)
+        {
+            return ACTION_UNDER_WAY;
+        }
         context.events.flushIfHalfFull();
         context.beginCopy(copy, sessionId);
         final RejectReason reason = stops.onCopy(copy, page, offset) ? dispatch.apply(copy) : NONE;
@@ -211,7 +240,7 @@ public final class ShardCommands
     {
         final AdminCommand command = copy.adminCommand();
 
-        return TERMS_OF_A_MOVE.contains(command) ||
+        return TERMS_OF_A_MOVE.contains(command) || AdminCommand.HALT == command && 0 != shards.arrivalDay ||
             copy.reach().crossesShards() && AdminCommand.KILL != command && AdminCommand.RELEASE != command;
     }
 
@@ -330,11 +359,15 @@ public final class ShardCommands
         {
             return;
         }
+        // Shard 0 decides for all, as the others may be activated before it.
+        final boolean isWhole = context.isCopy() ? 1 == command.whole() : venue.behaviour().has(Feature.WHOLE_MOVES);
         shards.home(assetId, targetId, isUnused ? 0 : shards.formerHomesOf(assetId) | 1 << sourceId);
         if (!context.isCopy())
         {
             context.logCopy(isUnused ?
                 Commands.bytes(Commands.begin(new SetHomeEncoder()).assetId(assetId).shardId(targetId)) :
+                isWhole ? Commands.bytes(
+                    Commands.begin(new MoveAssetEncoder()).assetId(assetId).shardId(targetId).whole((short)1)) :
                 context.message().bytes());
         }
         if (!isUnused)
@@ -343,9 +376,11 @@ public final class ShardCommands
             shards.movingAssetId = assetId;
             shards.moveSourceId = sourceId;
             shards.termsCursor = CopiedCommands.FIRST_CURSOR;
+            shards.arrivalDay = isWhole && targetId == shards.ownId && !listed.isEmpty() ? venue.day() : 0;
         }
         // First, so that a client knows the shard of a successor when it hears of that.
         tellMap(assetId);
+        listed.forEach((each) -> each.trading().leftByMoveId = isWhole && sourceId == shards.ownId ? shards.moveId : 0);
         listed.forEach(listings::move);
     }
 
@@ -363,7 +398,7 @@ public final class ShardCommands
     /** On shard 0: ends a move for all shards, unless it has ended. */
     public void endMove(final long moveId)
     {
-        if (0 != moveId && moveId == shards.moveId)
+        if (0 != moveId && moveId == shards.moveId && 0 == shards.arrivalDay)
         {
             endOnAllShards();
         }

@@ -34,6 +34,7 @@ import io.gavel.schema.ShardStepDecoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.schema.TotalsQueryDecoder;
 import io.gavel.schema.VolumeQueryDecoder;
+import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.Feature;
 import io.gavel.venue.FundsTotal;
 
@@ -203,6 +204,12 @@ public final class ShardMessages
         {
             return INVALID_SHARD;
         }
+        if (0 != query.moveId() && pages.leftBy(query.moveId()).length > 0)
+        {
+            replies.copies(asker, 0, pages.wholeTerms(query.moveId(), cursor));
+
+            return NONE;
+        }
         if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
             query.moveId() != shards.moveId || shards.moveSourceId != shards.ownId || !shards.isReady() :
             cursor >= 0 && (cursor < shards.copies.firstCursor() || cursor > shards.copies.cursor())))
@@ -247,7 +254,9 @@ public final class ShardMessages
             final boolean isNext = message.moveId() == shards.moveId && message.cursor() == shards.termsCursor &&
                 shards.isHome(shards.movingAssetId);
             final RejectReason reason = isNext ? commands.takeTerms(page, asker.sessionId()) : NONE;
-            replies.result(asker, shards.termsCursor, reason);
+            // A source tells the terms of an ended move too, so a late courier must learn here that it is done.
+            final boolean isOver = message.moveId() != shards.moveId && venue.behaviour().has(Feature.WHOLE_MOVES);
+            replies.result(asker, isOver ? CopiedCommands.TERMS_DONE : shards.termsCursor, reason);
         }
         else
         {

@@ -35,7 +35,8 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotSessionDecoder.TEMPLATE_ID, SnapshotTraderTimerDecoder.TEMPLATE_ID,
                 SnapshotCapacityDecoder.TEMPLATE_ID, SnapshotShardsDecoder.TEMPLATE_ID,
                 SnapshotShardDecoder.TEMPLATE_ID, SnapshotPeerDebtsDecoder.TEMPLATE_ID,
-                SnapshotRunsDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
+                SnapshotRunsDecoder.TEMPLATE_ID, SnapshotTradeEpochsDecoder.TEMPLATE_ID,
+                SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }
             default -> value = StateHash.hash(buffer, offset, length, value);

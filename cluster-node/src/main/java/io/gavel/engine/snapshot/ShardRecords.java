@@ -22,6 +22,8 @@ import io.gavel.schema.SnapshotShardDecoder;
 import io.gavel.schema.SnapshotShardEncoder;
 import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.schema.SnapshotShardsEncoder;
+import io.gavel.schema.SnapshotTradeEpochsDecoder;
+import io.gavel.schema.SnapshotTradeEpochsEncoder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.FundsTotal;
 
@@ -50,7 +52,7 @@ final class ShardRecords
         final SnapshotShardsEncoder head =
             writer.begin(new SnapshotShardsEncoder()).copyCursor(shards.copies.firstCursor())
             .copyDigest(shards.copies.digest(shards.copies.firstCursor()))
-            .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId)
+            .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId).arrivalDay(shards.arrivalDay)
             .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId).directHaltKey(shards.directHaltKey)
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
@@ -60,6 +62,9 @@ final class ShardRecords
         {
             write(writer, shards.get(id));
         }
+        final List<Epochs.Restore> skips = venue.lineage().skippedTrades();
+        writer.writeRows(new SnapshotTradeEpochsEncoder(), SnapshotTradeEpochsEncoder::epochsCount, skips.size(),
+            (rows, i) -> rows.next().tradesBefore(skips.get(i).afterSeq()).epoch(skips.get(i).epoch()));
         final int[] placed = venue.assets().ids().all(shards::isPlaced);
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
@@ -98,6 +103,7 @@ final class ShardRecords
         shards.moveId = from.moveId();
         shards.directHaltKey = Math.max(0, from.directHaltKey());
         shards.termsCursor = from.termsCursor();
+        shards.arrivalDay = Math.max(0, from.arrivalDay());
         shards.movingAssetId = from.movingAssetId();
         shards.moveSourceId = from.moveSourceId();
         shards.restored(0 != from.restored());
@@ -163,6 +169,12 @@ final class ShardRecords
     {
         final Runs runs = shards.get(from.shardId()).runs;
         from.runs().forEach((row) -> runs.add(row.firstSeq(), row.shift()));
+    }
+
+    void load(final SnapshotTradeEpochsDecoder from)
+    {
+        from.epochs().forEach(
+            (row) -> venue.lineage().restoreSkippedTrades(shards.get(0).venueId, row.epoch(), row.tradesBefore()));
     }
 
     void load(final SnapshotHomesDecoder from)

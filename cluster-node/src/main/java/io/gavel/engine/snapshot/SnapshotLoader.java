@@ -217,6 +217,7 @@ public final class SnapshotLoader
             case SnapshotRunsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotRunsDecoder()));
             case SnapshotPeerDebtsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotPeerDebtsDecoder()));
             case SnapshotHoldDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHoldDecoder()));
+            case SnapshotTradeEpochsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotTradeEpochsDecoder()));
             case SnapshotHomesDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHomesDecoder()));
             case SnapshotCopyDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotCopyDecoder()));
             case SnapshotFundsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFundsDecoder()));
@@ -263,6 +264,7 @@ public final class SnapshotLoader
         venue.assets().ids().skipTo(from.assetId());
         final int id = venue.assets().add(record, BODY + SnapshotAssetDecoder.symbolEncodingOffset(), from.decimals());
         venue.assets().tradesBeforeSplit(id, from.tradesBeforeSplit());
+        venue.assets().actionLog().onMoved(id, from.movedActionId());
         venue.assets().outsideId(id, from.outsideId());
     }
 
@@ -412,6 +414,8 @@ public final class SnapshotLoader
         final TradingState state =
             venue.instruments().add(record, BODY + SnapshotInstrumentDecoder.symbolEncodingOffset(),
             from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize()).trading();
+        state.leftByMoveId = Math.max(0, from.leftByMoveId());
+        state.pausedUntilNs = Math.max(0, from.pausedUntilNs());
         state.isDelisted = 1 == from.delisted();
         state.isElsewhere = 1 == from.elsewhere();
         state.wasElsewhere = 2 == from.elsewhere();

@@ -191,6 +191,7 @@ public final class SnapshotWriter extends RecordWriter
         for (final int id : venue.assets().ids().all())
         {
             begin(record).assetId(id).decimals((short)venue.assets().decimals(id))
+                .movedActionId(venue.assets().actionLog().movedFor(id))
                 .tradesBeforeSplit(venue.assets().tradesBeforeSplit(id)).outsideId(venue.assets().outsideId(id));
             venue.assets().symbols().encode(id, buffer, BODY + SnapshotAssetEncoder.symbolEncodingOffset());
             send(record);
@@ -309,6 +310,7 @@ public final class SnapshotWriter extends RecordWriter
             final Instrument instrument = venue.instruments().get(id);
             begin(record).tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
                 .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId())
+                .leftByMoveId(instrument.trading().leftByMoveId).pausedUntilNs(instrument.trading().pausedUntilNs)
                 .delisted(flag(instrument.trading().isDelisted))
                 .elsewhere(instrument.trading().wasElsewhere ? 2 : flag(instrument.trading().isElsewhere));
             venue.instruments().symbols().encode(id, buffer, BODY + SnapshotInstrumentEncoder.symbolEncodingOffset());
@@ -481,7 +483,7 @@ public final class SnapshotWriter extends RecordWriter
         for (int i = 0; i < restores.size(); i++)
         {
             send(begin(new SnapshotEpochEncoder()).epoch(restores.get(i).epoch()).afterSeq(restores.get(i).afterSeq())
-                .tradesBefore(venue.lineage().trades().restores().get(i).afterSeq())
+                .tradesBefore(venue.lineage().tradesBefore(i))
                 .block(venue.lineage().block(i)).firstBlockMax(venue.lineage().firstBlockMax())
                 .restoreNumber(venue.lineage().restoreNumber(i)));
         }

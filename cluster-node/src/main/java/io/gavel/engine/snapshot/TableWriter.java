@@ -117,6 +117,11 @@ final class TableWriter extends RecordWriter
                 }
             }
         }
+        final IdTable moved = venue.participants().movedIds().table();
+        if (moved.bucketCount() > 0)
+        {
+            usedIds.add(new UsedIds(0, UsedIdsLoader.MOVED, 0, moved.in(blocks)));
+        }
     }
 
     void writeUsedIds()

@@ -13,6 +13,8 @@ final class UsedIdsLoader
 {
     /** Tables of a participant: two for each of two generations. */
     static final int TABLES = 4;
+    /** The number of the one table that moves fill. */
+    static final short MOVED = TABLES;
 
     private record Unfilled(IdTable table, long cellCount)
     {
@@ -24,8 +26,9 @@ final class UsedIdsLoader
     void onTable(final SnapshotIdTableDecoder record, final Venue venue)
     {
         final IdSet set = venue.participants().get(record.participantId()).usedIds().generation(record.table() / 2);
-        set.restoreCount(record.idCount());
-        final IdTable table = set.table(record.table() % 2);
+        final boolean isMoved = MOVED == record.table();
+        set.restoreCount(isMoved ? set.count() : record.idCount());
+        final IdTable table = isMoved ? venue.participants().movedIds().table() : set.table(record.table() % 2);
         table.restoreBuckets(record.bucketCount());
         if (record.cellCount() > 0)
         {

@@ -101,7 +101,7 @@ class ShardCommandsTest
         {
             assertFalse(old.isSharded());
             says("shard move AAPL 1 --dry-run", "afterwards: eve\nAAPL would move from shard 0 to shard 1");
-            says("shard move AAPL 1 --dry-run", "the day of AAPL has not ended: give ./gavel close-day");
+            assertFalse(done("shard move AAPL 1 --dry-run").err().contains("close-day"), "the day moves too");
         }
 
         // As if the command had died after its first step.

@@ -1,0 +1,101 @@
+package io.gavel.engine.participant;
+
+import io.gavel.engine.ClOrdId;
+import io.gavel.engine.SaltedHash;
+import org.agrona.collections.LongArrayList;
+
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+
+/**
+ * The client order ids that were used today on the shards from which instruments have moved here. A shard keeps only
+ * hashes, under salts of its own. So this one table has all participants' bitmaps as in {@link IdSet}, and the salt of
+ * each participant on each of those shards.
+ */
+public record MovedIds(IdBlocks blocks, IdTable table)
+{
+    // Ids may go from the singles to the bitmaps between two pages, and then to a bitmap in an earlier bucket.
+    private static final int[] READING_ORDER = {0, 1, 1};
+
+    /** @param reusedOrderId the order with which the id counts together, or 0. */
+    public boolean contains(final int participantId, final ClOrdId id, final long reusedOrderId, final int shardCount)
+    {
+        for (int shardId = 0; shardId < shardCount && !table.isEmpty(); shardId++)
+        {
+            final long entry = table.find(saltKey(participantId, shardId));
+            if (IdTable.NONE != entry)
+            {
+                final long salt = blocks.get(entry + 1);
+                final long key = 0 == reusedOrderId ? id.key(salt) : SaltedHash.mix(reusedOrderId, id.key(salt));
+                if (hasBit(IdSet.group(key, salt), key) || hasBit(IdSet.groups(key, salt), key >>> IdTable.LOW_BITS))
+                {
+                    return true;
+                }
+            }
+        }
+
+        return false;
+    }
+
+    private boolean hasBit(final long key, final long bit)
+    {
+        final long entry = table.find(key);
+
+        return IdTable.NONE != entry && 0 != (blocks.get(entry + 1) & 1L << bit);
+    }
+
+    public void add(final long key, final long bits)
+    {
+        final long entry = table.find(key);
+        if (IdTable.NONE == entry)
+        {
+            table.add(key, bits);
+        }
+        else
+        {
+            blocks.set(entry + 1, blocks.get(entry + 1) | bits);
+        }
+    }
+
+    /** Tells all ids that this shard knows: each table's count of buckets, and the keys and bits of a bucket. */
+    public void forEachTable(
+        final Participants participants, final int ownId, final BiConsumer<Integer, IntFunction<long[]>> visitor)
+    {
+        visitor.accept(table.bucketCount(), (bucket) -> entries(table, bucket));
+        for (int index = 0; index < participants.count(); index++)
+        {
+            final Participant each = participants.at(index);
+            visitor.accept(Long.signum(each.usedIds().bytes()),
+                (only) -> new long[]{saltKey(each.participantId(), ownId), each.hashSalt()});
+            for (int generation = 0; generation < 2; generation++)
+            {
+                for (final int number : READING_ORDER)
+                {
+                    final IdTable own = each.usedIds().generation(generation).table(number);
+                    visitor.accept(own.bucketCount(), (bucket) -> entries(own, bucket));
+                }
+            }
+        }
+    }
+
+    // The lowest bits of a single id are its place in a bitmap.
+    private static long[] entries(final IdTable from, final int bucket)
+    {
+        final LongArrayList cells = new LongArrayList();
+        from.forEachCell(bucket, (cell) ->
+        {
+            cells.addLong(cell);
+            if (1 == from.width())
+            {
+                cells.addLong(1L << cell);
+            }
+        });
+
+        return cells.toLongArray();
+    }
+
+    private static long saltKey(final int participantId, final int shardId)
+    {
+        return SaltedHash.mix((long)participantId << Integer.SIZE | shardId, -1);
+    }
+}

@@ -1,0 +1,101 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Table;
+import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.IdTable;
+import io.gavel.engine.risk.Exposures;
+import io.gavel.schema.*;
+
+import static io.gavel.schema.RejectReason.*;
+
+/** On the target of a move: takes over the state that no operator's command can set. Each step is safe to repeat. */
+public record Arrivals(CommandContext context, Venue venue)
+{
+    private static final int ID_BITS = 53;
+
+    public Arrivals(final CommandContext context)
+    {
+        this(context, context.venue);
+    }
+
+    /** Emits DayStatistics, where the day has had trades. */
+    public void onTrading(final TakeOverTradingDecoder terms)
+    {
+        final Instrument instrument = venue.instruments().get(terms.instrumentId());
+        final boolean isInRange = 0 == (terms.lastMatchId() | terms.lastActionId() | terms.volumeLots()) >>> ID_BITS;
+        if (!context.answer(0, isInRange && isArriving(instrument) ? takeDay(terms, instrument) : MALFORMED_COMMAND))
+        {
+            return;
+        }
+        instrument.trading().pausedUntilNs = Math.max(0, terms.pausedUntilNs());
+        venue.assets().actionLog().onMoved(instrument.baseAssetId(), terms.lastActionId());
+        if (0 != terms.lastMatchId())
+        {
+            venue.lineage().skipTradeIds(venue.shards().get(0).venueId, venue.matchId(), terms.lastMatchId());
+        }
+        if (0 != instrument.trading().day().openTicks())
+        {
+            context.events.dayStatistics(instrument, instrument.trading().isDayOver);
+        }
+    }
+
+    private RejectReason takeDay(final TakeOverTradingDecoder terms, final Instrument instrument)
+    {
+        if (!instrument.trading().isDayOver && terms.tradingDate() != instrument.trading().tradingDate)
+        {
+            return NONE;
+        }
+        try
+        {
+            instrument.trading().day().restore(terms.openTicks(), terms.highTicks(), terms.lowTicks(),
+                terms.closeTicks(), terms.volumeLots(), terms.turnoverHigh(), terms.turnoverLow(), terms.tradeCount());
+            instrument.trading().tradingDate = terms.tradingDate();
+
+            return NONE;
+        }
+        catch (final InvariantViolation noDayHasSuchFigures)
+        {
+            return MALFORMED_COMMAND;
+        }
+    }
+
+    public void onTraded(final TakeOverTradedDecoder traded)
+    {
+        final boolean isOfAccount = Scope.ACCOUNT.value() == traded.scopeRaw();
+        final Exposures used = isOfAccount ? venue.accountExposures() : venue.participantExposures();
+        final RejectReason reason =
+            !(isOfAccount ? venue.accounts().ids() : venue.participants().ids()).has(traded.ownerId()) ?
+                SHARD_NOT_READY :
+            !isArriving(venue.instruments().get(traded.instrumentId())) ||
+                traded.lots() < 0 || traded.notionalMinor() < 0 ? MALFORMED_COMMAND :
+            used.hasRoom() && context.hasRoomFor(Table.EXPOSURES, Table.EXPOSURE_BYTES) ? NONE : TOO_MANY;
+        if (context.answer(0, reason) && isSameDay())
+        {
+            used.restoreDay(
+                used.obtain(traded.ownerId(), traded.instrumentId()), traded.lots(), traded.notionalMinor());
+        }
+    }
+
+    public void onIds(final TakeOverIdsDecoder ids)
+    {
+        final boolean hasRoom = context.hasRoomFor(Table.CL_ORD_IDS, IdTable.BUCKET_BYTES);
+        if (context.answer(0, hasRoom ? NONE : TOO_MANY) && isSameDay())
+        {
+            ids.entries().forEach((entry) -> venue.participants().movedIds().add(entry.key(), entry.bits()));
+        }
+    }
+
+    private boolean isArriving(final Instrument instrument)
+    {
+        return null != instrument && venue.shards().isArriving(instrument.baseAssetId());
+    }
+
+    // A page may be late, and its source may not have heard yet that the day has ended.
+    private boolean isSameDay()
+    {
+        return venue.day() == venue.shards().arrivalDay;
+    }
+}
