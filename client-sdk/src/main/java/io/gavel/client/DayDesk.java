@@ -126,7 +126,7 @@ public final class DayDesk
     private CompletableFuture<AdminReport> halt(final int instrumentId)
     {
         return operator.submit(message(new HaltEncoder()).instrumentId(instrumentId).why(operator.why())
-            .stopKey(instrumentId == THE_MARKET ? operator.route().newStopKey() : 0));
+            .stopKey(instrumentId == THE_MARKET ? operator.route().newStopKey(HaltEncoder.stopKeySinceVersion()) : 0));
     }
 
     /**
@@ -150,6 +150,7 @@ public final class DayDesk
         AdminChecks.check(auction != null && !auction.isNegative() && auction.compareTo(Duration.ofDays(1)) <= 0,
             "auction " + auction + ": expected zero to a day");
         return operator.submit(message(new ResumeTradingEncoder())
-            .auctionNs(auction.toNanos()).instrumentId(instrumentId).why(operator.why()));
+            .auctionNs(auction.toNanos()).instrumentId(instrumentId).why(operator.why()).stopKey(
+            instrumentId == THE_MARKET ? operator.route().newStopKey(ResumeTradingEncoder.stopKeySinceVersion()) : 0));
     }
 }

@@ -476,7 +476,7 @@ public final class GavelClient implements AutoCloseable
         AdminChecks.check(accountId >= 0, "accountId " + accountId + ": expected an account, or 0 for all");
         final Scope scope = accountId == 0 ? Scope.PARTICIPANT : Scope.ACCOUNT;
         final long ownerId = accountId == 0 ? participantId() : accountId;
-        final long key = route.newStopKey();
+        final long key = route.newStopKey(KillEncoder.stopKeySinceVersion());
         return submit(isEngaged ?
             message(new KillEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED).stopKey(key) :
             message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED).stopKey(key),

@@ -60,7 +60,7 @@ public final class RiskDesk
     {
         AdminChecks.owner(scope, ownerId);
         return operator.submit(message(new KillEncoder()).ownerId(ownerId).scope(scope).why(operator.why())
-            .stopKey(operator.route().newStopKey()));
+            .stopKey(operator.route().newStopKey(KillEncoder.stopKeySinceVersion())));
     }
 
     /** Releases a kill switch, as {@link #kill} engages it; what it cancelled stays cancelled. */
@@ -68,7 +68,7 @@ public final class RiskDesk
     {
         AdminChecks.owner(scope, ownerId);
         return operator.submit(message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(operator.why())
-            .stopKey(operator.route().newStopKey()));
+            .stopKey(operator.route().newStopKey(KillEncoder.stopKeySinceVersion())));
     }
 
     /**

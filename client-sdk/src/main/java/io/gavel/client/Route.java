@@ -54,10 +54,10 @@ record Route(ClientCore core, Shards<ClientCore> router, int shardId)
     }
 
     /** For a halt or a kill switch that goes to all shards, each of which gets its copy too. Else 0. */
-    long newStopKey()
+    long newStopKey(final int sinceVersion)
     {
         final boolean isKnown = isSpread() && Stream.concat(Stream.of(core), router.cores().others().stream())
-            .allMatch((each) -> SchemaVersion.numberOf(each.session().behaviourVersion()) >= SchemaVersion.STOP_KEYS);
+            .allMatch((each) -> SchemaVersion.numberOf(each.session().behaviourVersion()) >= sinceVersion);
 
         return isKnown ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : 0;
     }

@@ -11,6 +11,7 @@ import io.gavel.schema.RemoveShardEncoder;
 import io.gavel.schema.SettleDebtEncoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.Asset;
+import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -184,8 +185,11 @@ public final class ShardDesk
     {
         final boolean isFilled = cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining);
 
-        return cores.askAll(ShardQueries::status).thenApply((all) -> isFilled &&
-            all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor()));
+        // Only operators may ask for unconfirmed stops, and only from behaviour 15 on.
+        return cores.askAll(() -> ShardQueries.copies(0, CopiedCommands.CONTROLS, 0, false))
+            .handle((pages, refusal) -> pages == null || pages.stream().allMatch((each) -> each.commands().length == 0))
+            .thenCompose((isAgreed) -> cores.askAll(ShardQueries::status).thenApply((all) -> isFilled && isAgreed &&
+            all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor())));
     }
 
     /**

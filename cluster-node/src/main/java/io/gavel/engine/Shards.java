@@ -20,6 +20,8 @@ import org.agrona.collections.Long2LongHashMap;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** The map of shards, and this shard's place in it. */
 public final class Shards
@@ -36,6 +38,9 @@ public final class Shards
     public long directHaltKey;
     /** By share that has moved here and was fetched since: what was sent less received while all of it was here. */
     public final Long2LongHashMap netSentAtHome = new Long2LongHashMap(Long.MAX_VALUE);
+    public final NavigableMap<Long, Long> controlVersions = new TreeMap<>();
+    /** By control: its last change, until the log of shard 0 has that. */
+    public final NavigableMap<Long, byte[]> unconfirmedControls = new TreeMap<>();
     public int ownId;
     /** The count of changes with which the move began that is under way; 0 where there is none. */
     public long moveId;
@@ -169,6 +174,28 @@ public final class Shards
         final long cursor = copies.cursor() + more;
         return 0 == ownId && isReady() &&
             0 == Ints.all(1, count(), (id) -> cursor - get(id).confirmedCopies > CopyLog.COMMANDS_MAX).length;
+    }
+
+    /** Shard 0 logs the changes of controls as soon as it can. */
+    public void confirmControls()
+    {
+        while (!unconfirmedControls.isEmpty() && isSharded() && mayLogCopy())
+        {
+            copies.add(unconfirmedControls.pollFirstEntry().getValue());
+        }
+    }
+
+    public boolean knowsStop(final long key)
+    {
+        return key > 0 && stopKeys.contains(key);
+    }
+
+    public void rememberStop(final long key)
+    {
+        if (key > 0 && !stopKeys.contains(key))
+        {
+            stopKeys.add(key, 0, 0);
+        }
     }
 
     /** The characters of all shards' lists of members. */

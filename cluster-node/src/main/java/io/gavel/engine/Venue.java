@@ -18,6 +18,8 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Sessions;
 import io.gavel.engine.trade.TradeHistory;
+import io.gavel.venue.Feature;
+
 import java.util.List;
 
 /**
@@ -137,6 +139,12 @@ public record Venue(
         restoreDay(day() + 1, date);
         fees.tiers().onRoll(timeNs(), matchId());
         beginClOrdIds();
+    }
+
+    /** Whether kill switches and the market's halt have versions, by which shards agree on them. */
+    public boolean hasVersionedControls()
+    {
+        return shards().isSharded() && behaviour.has(Feature.VERSIONED_CONTROLS);
     }
 
     /** The client order ids that were used until now are free again. */

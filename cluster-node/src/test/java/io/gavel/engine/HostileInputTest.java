@@ -102,7 +102,7 @@ class HostileInputTest
         { 3, SetCollarDecoder.TEMPLATE_ID, SetCollarDecoder.BLOCK_LENGTH, 0 },
         { 3, SetPhaseDecoder.TEMPLATE_ID, SetPhaseDecoder.BLOCK_LENGTH, 0 },
         { 3, HaltDecoder.TEMPLATE_ID, HaltDecoder.stopKeyEncodingOffset(), 0 },
-        { 3, ResumeTradingDecoder.TEMPLATE_ID, ResumeTradingDecoder.BLOCK_LENGTH, 0 },
+        { 3, ResumeTradingDecoder.TEMPLATE_ID, ResumeTradingDecoder.stopKeyEncodingOffset(), 0 },
         { 3, SetLimitDecoder.TEMPLATE_ID, SetLimitDecoder.BLOCK_LENGTH, 0 },
         { 3, KillDecoder.TEMPLATE_ID, KillDecoder.stopKeyEncodingOffset(), 0 },
         { 3, ReleaseDecoder.TEMPLATE_ID, ReleaseDecoder.stopKeyEncodingOffset(), 0 },

@@ -192,6 +192,7 @@
         <field name="auctionNs" id="2" type="int64" description="how long an auction lasts before continuous trading; 0 for none"/>
         <field name="instrumentId" id="3" type="int32" description="0 for the market"/>
         <field name="why" id="4" type="Why"/>
+        <field name="stopKey" id="5" type="int64" sinceVersion="16" description="as that of Halt"/>
     </sbe:message>
 
     <sbe:message name="SetLimit" id="14" description="Sets a limit of an account or a participant, for one instrument or for each">
@@ -421,6 +422,7 @@
         <field name="engagedBy" id="4" type="uint8" description="1 an operator or a risk officer, 2 the trader, 3 both"/>
         <field name="why" id="5" type="Why"/>
         <field name="stopKey" id="6" type="int64" sinceVersion="12" description="of the Kill or Release that it comes from"/>
+        <field name="holder" id="7" type="uint8" sinceVersion="16" description="the one bit of engagedBy that it sets; 0 for both"/>
     </sbe:message>
 
     <sbe:message name="EndMove" id="54" sinceVersion="10" description="Only as a copy: the asset has arrived, or the new shard is filled">

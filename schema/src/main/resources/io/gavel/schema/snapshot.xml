@@ -490,6 +490,12 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="SnapshotControl" id="75" sinceVersion="16" description="The version of a kill switch or of the market&apos;s halt">
+        <field name="control" id="1" type="int64"/>
+        <field name="controlVersion" id="2" type="int64"/>
+        <data name="command" id="3" type="varBytes" description="its last change; empty once shard 0 has confirmed that"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotPeerDebts" id="58" sinceVersion="14" description="What traders owe on another shard; for the own shard, the debts that it has announced">
         <field name="shardId" id="1" type="int32"/>
         <group name="debts" id="10" dimensionType="groupSizeEncoding" description="by ascending key">

@@ -149,6 +149,7 @@
         <validValue name="END_RESTORE" description="the shard is reconciled in this epoch">4</validValue>
         <validValue name="FIND_BLIND_TRADER" description="only asks: the result is the next trader behind this id who has a client that sees one shard, or 0">9</validValue>
         <validValue name="CONFIRM_DEBTS" description="on shard 0, from version 15: the shard has this version of its debts; with 0, it waits until the shard lacks an announced debt">10</validValue>
+        <validValue name="COUNT_DAY_ORDERS" description="from version 16, only asks: the result is the count of open orders for the day">15</validValue>
     </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">
         <validValue name="HMAC_SHA256">1</validValue>

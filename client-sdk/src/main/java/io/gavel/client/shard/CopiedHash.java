@@ -3,9 +3,6 @@ package io.gavel.client.shard;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
-import io.gavel.schema.HaltDecoder;
-import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.schema.SetPhaseDecoder;
 import io.gavel.venue.CopiedCommands;
 import org.agrona.DirectBuffer;
 
@@ -31,14 +28,9 @@ final class CopiedHash
             .thenApply((done) -> copied.hash.getValue());
     }
 
-    // Phases follow each shard's own clock, and a shard may be halted by itself.
     private boolean add(final long cursorAfter, final DirectBuffer page, final int offset, final int length)
     {
-        final int templateId = length == 0 ? 0 : new MessageHeaderDecoder().wrap(page, offset).templateId();
-        if (templateId != SetPhaseDecoder.TEMPLATE_ID && templateId != HaltDecoder.TEMPLATE_ID)
-        {
-            hash.update(page.byteArray(), offset, length);
-        }
+        hash.update(page.byteArray(), offset, length);
         cursor = cursorAfter;
 
         return true;

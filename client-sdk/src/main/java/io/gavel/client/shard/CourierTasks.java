@@ -156,10 +156,18 @@ public final class CourierTasks implements Shards.Tasks
             {
                 run("funds from shard " + id + " to shard " + shardId, Math.max(id, shardId),
                     new Carrying(id, shardId)::step);
+                startControls("stops", id, shardId, Duration.ZERO);
+                startControls("releases", id, shardId, ShardRouter.WAIT_MAX);
                 startVolumes(id, shardId);
                 startDebts(id, shardId);
             }
         }
+    }
+
+    private void startControls(final String what, final int sourceId, final int targetId, final Duration delay)
+    {
+        run(what + " from shard " + sourceId + " to shard " + targetId, Math.max(sourceId, targetId),
+            () -> deliveries.controls(sourceId, targetId, delay).thenCompose((done) -> links.after(PAUSE.plus(delay))));
     }
 
     // A venue that never had a debt or a restore is spared these tasks.

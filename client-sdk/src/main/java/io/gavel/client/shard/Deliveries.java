@@ -10,8 +10,10 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.CopiedCommands;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import static io.gavel.venue.CopiedCommands.CONTROLS;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Carries what one shard has for another. Each step may be repeated, and any number of callers may take it at once. */
@@ -108,6 +110,16 @@ public final class Deliveries
 
                 return true;
             }));
+    }
+
+    /** Offers unconfirmed changes of controls. Only with a delay are releases among them that go to all shards. */
+    CompletableFuture<?> controls(final int sourceId, final int targetId, final Duration delay)
+    {
+        // Shards refuse this before behaviour 15.
+        return ShardReads.unlessRefused(links.ask(sourceId, ShardQueries.copies(0, CONTROLS, delay.toMillis(), false))
+            .thenCompose((page) -> page.commands().length == 0 ? completedFuture(new Progress(0, RejectReason.NONE)) :
+            links.ask(targetId, ShardQueries.status()).thenCompose((target) -> links.after(delay)
+            .thenCompose((over) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, CONTROLS, 0))))));
     }
 
     /** Tells the target of all debts that the source has by now. The target then sends funds for them. */

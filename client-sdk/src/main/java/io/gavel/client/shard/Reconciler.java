@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import static java.time.Duration.ZERO;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -75,6 +76,7 @@ public final class Reconciler
                     // Receipts first, so that they can pay for the sendings. No shard opens before it has the debts.
                     return eachPair(now, this::repeatReceipts)
                         .thenCompose((done) -> eachPair(now, this::repeatSendings))
+                        .thenCompose((done) -> eachPair(now, (from, to) -> deliveries.controls(from, to, ZERO)))
                         .thenCompose((done) -> eachPair(now, deliveries::debts));
                 })
                 .thenCompose((done) -> Futures.all(restored.stream().map((each) -> links.ask(each.shardId(),

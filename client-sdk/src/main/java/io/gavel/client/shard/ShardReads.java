@@ -60,7 +60,7 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
             .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());
     }
 
-    private static <T> CompletableFuture<Optional<T>> unlessRefused(final CompletableFuture<T> answer)
+    static <T> CompletableFuture<Optional<T>> unlessRefused(final CompletableFuture<T> answer)
     {
         return answer.thenApply(Optional::of).exceptionallyCompose((failure) ->
             Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(Optional.empty()) :

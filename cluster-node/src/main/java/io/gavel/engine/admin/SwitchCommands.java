@@ -7,6 +7,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.shard.Commands;
+import io.gavel.engine.shard.Controls;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
@@ -25,10 +26,7 @@ import static io.gavel.engine.risk.KillSwitches.COPIED;
 import static io.gavel.engine.risk.KillSwitches.DIRECT_SHIFT;
 import static io.gavel.schema.RejectReason.*;
 
-/**
- * Engages and releases kill switches, and cancels orders without one. Shard 0 copies its own switches to the others,
- * and each of those has a second set.
- */
+/** Engages and releases kill switches, and cancels orders without one. */
 final class SwitchCommands
 {
     private final CommandContext context;
@@ -36,6 +34,7 @@ final class SwitchCommands
     private final Shards shards;
     private final KillSwitches switches;
     private final ParticipantCommands participants;
+    private final Controls controls;
     private final MassCancels massCancels;
 
     SwitchCommands(final CommandContext context, final ParticipantCommands participants, final MassCancels massCancels)
@@ -45,6 +44,7 @@ final class SwitchCommands
         this.massCancels = massCancels;
         venue = context.venue;
         shards = venue.shards();
+        controls = new Controls(venue);
         switches = venue.killSwitches();
     }
 
@@ -66,7 +66,9 @@ final class SwitchCommands
         final int id = command.ownerId();
         if (context.answer(0, LimitCommands.checkOwner(venue, scope, id)))
         {
-            set(scope, id, switches.engagedBy(scope, id) & ~COPIED | command.engagedBy() & COPIED);
+            final int holder = command.holder();
+            final int replaced = BY_VENUE == holder || BY_TRADER == holder ? holder | holder << DIRECT_SHIFT : COPIED;
+            set(scope, id, switches.engagedBy(scope, id) & ~replaced | command.engagedBy() & COPIED);
         }
     }
 
@@ -96,8 +98,8 @@ final class SwitchCommands
     {
         final int id = Scope.MARKET == scope ? 0 : (int)ownerId;
         final int all = switches.engagedBy(scope, id);
-        // Shard 0 engages its second set only while it can't log a copy. The next command makes one set of both.
-        final boolean isDirect = shards.isSharded() && !shards.mayLogCopy();
+        // Before behaviour 15, a shard that can't log a copy engages a second set. Any other command joins the two.
+        final boolean isDirect = shards.isSharded() && !venue.hasVersionedControls() && !shards.mayLogCopy();
         final int before = isDirect ? all >> DIRECT_SHIFT : (all | all >> DIRECT_SHIFT) & COPIED;
         // The venue releases its own hold first, and the trader's by a second release.
         final int by = context.isOfTrader() || !isEngaged && BY_TRADER == before ? BY_TRADER : BY_VENUE;
@@ -114,11 +116,16 @@ final class SwitchCommands
         if (context.answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
         {
             set(scope, id, after);
-            if (shards.isSharded() && !isDirect)
-            {
-                context.logCopy(Commands.bytes(Commands.begin(new SetSwitchEncoder())
-                    .scope(scope).ownerId(id).engagedBy((short)after).stopKey(Math.max(0, stopKey))));
-            }
+        }
+        final SetSwitchEncoder copy =
+            Commands.begin(new SetSwitchEncoder()).scope(scope).ownerId(id).stopKey(Math.max(0, stopKey));
+        if (venue.hasVersionedControls() && (NONE == reason || ALREADY_SO == reason))
+        {
+            controls.onCommand(Commands.bytes(copy.holder((short)by).engagedBy((short)(after & by))), all == after);
+        }
+        else if (NONE == reason && shards.isSharded() && !isDirect)
+        {
+            context.logCopy(Commands.bytes(copy.engagedBy((short)after)));
         }
     }
 

@@ -35,6 +35,7 @@ public enum Table
     public static final int PARTICIPANT_BYTES = 2_560;
     public static final int ACCOUNT_BYTES = 48;
     public static final int IDENTITY_CHECK_BYTES = 112;
+    public static final int CONTROL_BYTES = 320;
     public static final int LIMIT_BYTES = 320;
     public static final int API_KEY_BYTES = 512;
     public static final int REQUEST_KEY_BYTES = 112;

@@ -5,6 +5,8 @@ import io.gavel.venue.SchemaVersion;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** Writes commands that one shard makes for the others. */
@@ -24,6 +26,13 @@ public final class Commands
         command.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
 
         return command;
+    }
+
+    /** A copy has no use for a client's sequence. That field takes its version, negated to tell the two apart. */
+    static byte[] withVersion(final byte[] command, final long version)
+    {
+        return ByteBuffer.wrap(command.clone()).order(ByteOrder.LITTLE_ENDIAN)
+            .putLong(MessageHeaderEncoder.ENCODED_LENGTH, -version).array();
     }
 
     /** In the oldest version that holds it, so that every build makes the same bytes. */

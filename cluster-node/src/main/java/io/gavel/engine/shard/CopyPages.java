@@ -61,6 +61,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 
 /**
  * Writes pages of commands for another shard: the changes that it lacks, the first filling of a new shard, or the terms
@@ -99,6 +100,19 @@ final class CopyPages
         for (long at = cursor; at < shards.copies.cursor() && fits(List.of(shards.copies.after(at))); at++)
         {
             length = CopiedCommands.put(page, length, at + 1, shards.copies.after(at));
+        }
+
+        return Arrays.copyOf(page.byteArray(), length);
+    }
+
+    /** As many unconfirmed changes of controls as fit. The rest follow once these are confirmed. */
+    byte[] offers(final Predicate<byte[]> isWanted)
+    {
+        length = 0;
+        for (final byte[] each : shards.unconfirmedControls.values())
+        {
+            final boolean isPut = isWanted.test(each) && fits(List.of(each));
+            length = isPut ? CopiedCommands.put(page, length, CopiedCommands.CONTROLS, each) : length;
         }
 
         return Arrays.copyOf(page.byteArray(), length);

@@ -16,11 +16,11 @@ import io.gavel.venue.Reach;
  * Kill switches and the market's halt reach a further shard twice: directly from their sender, and as a copy from
  * shard 0, which may come much later. Both have the same stopKey. By that key this class leaves out the copies that
  * would do a command again, or end a newer halt. The last copy for each switch is still executed, so that all shards
- * end as shard 0 does.
+ * end as shard 0 does. From behaviour 15 on, copies have versions, and {@link Controls} decides on them.
  */
 final class DirectStops
 {
-    private static final long NO_SWITCH = -1;
+    static final long NO_SWITCH = -1;
     private static final long MARKET_HALT = -2;
 
     private final Venue venue;
@@ -41,10 +41,7 @@ final class DirectStops
             return;
         }
         final long key = key(command);
-        if (key > 0 && !shards.stopKeys.contains(key))
-        {
-            shards.stopKeys.add(key, 0, 0);
-        }
+        shards.rememberStop(key);
         if (ResumeTradingDecoder.TEMPLATE_ID == command.templateId())
         {
             shards.directHaltKey = 0;
@@ -78,7 +75,7 @@ final class DirectStops
             shards.directHaltKey = 0;
         }
 
-        return key <= 0 || !shards.stopKeys.contains(key) || !isChangedLater(switchId, page, offset);
+        return !shards.knowsStop(key) || !isChangedLater(switchId, page, offset);
     }
 
     private boolean isChangedLater(final long switchId, final byte[] page, final int afterOffset)
@@ -100,7 +97,7 @@ final class DirectStops
     }
 
     // Tells the kill switches and the market's halt apart.
-    private static long switchId(final InboundMessage copy)
+    static long switchId(final InboundMessage copy)
     {
         if (SetSwitchDecoder.TEMPLATE_ID == copy.templateId())
         {
@@ -113,11 +110,12 @@ final class DirectStops
     }
 
     /** 0 for a command that has none. */
-    private static long key(final InboundMessage command)
+    static long key(final InboundMessage command)
     {
         return Math.max(0, switch (command.templateId())
         {
             case HaltDecoder.TEMPLATE_ID -> command.decode(new HaltDecoder()).stopKey();
+            case ResumeTradingDecoder.TEMPLATE_ID -> command.decode(new ResumeTradingDecoder()).stopKey();
             case KillDecoder.TEMPLATE_ID -> command.decode(new KillDecoder()).stopKey();
             case ReleaseDecoder.TEMPLATE_ID -> command.decode(new ReleaseDecoder()).stopKey();
             case SetSwitchDecoder.TEMPLATE_ID -> command.decode(new SetSwitchDecoder()).stopKey();

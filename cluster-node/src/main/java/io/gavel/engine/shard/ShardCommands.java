@@ -19,6 +19,7 @@ import io.gavel.venue.AdminCommand;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
+import io.gavel.venue.Reach;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
 
@@ -45,6 +46,7 @@ public final class ShardCommands
     private static final List<AdminCommand> TERMS_OF_A_MOVE = List.of(
         AdminCommand.SET_LIMIT, AdminCommand.SET_INSTRUMENT, AdminCommand.SET_COLLAR, AdminCommand.RESUME_TRADING);
 
+    final Controls controls;
     private final CommandContext context;
     private final Venue venue;
     private final Shards shards;
@@ -93,6 +95,7 @@ public final class ShardCommands
         this.dispatch = dispatch;
         venue = context.venue;
         shards = venue.shards();
+        controls = new Controls(venue);
         stops = new DirectStops(venue);
     }
 
@@ -102,7 +105,10 @@ public final class ShardCommands
         return switch (command.reach())
         {
             case BY_INSTRUMENT -> changesArrivingTerms(command) ? ACTION_UNDER_WAY : NONE;
-            case LOCAL, BY_ASSET, BY_ORDER, BY_TRADE, EACH, URGENT -> NONE;
+            case LOCAL, BY_ASSET, BY_ORDER, BY_TRADE, EACH -> NONE;
+            // Its copy has come first, and maybe newer changes too.
+            case URGENT -> 0 != shards.ownId && venue.hasVersionedControls() &&
+                shards.knowsStop(DirectStops.key(command)) ? ALREADY_SO : NONE;
             case FIRST_ONLY -> 0 == shards.ownId ? NONE : RejectReason.WRONG_SHARD;
             case COPIED -> shards.isSharded() ? checkCopied(command.adminCommand()) : NONE;
             case ONLY_AS_COPY -> RejectReason.NOT_PERMITTED;
@@ -137,7 +143,14 @@ public final class ShardCommands
         {
             stops.onDirect(command);
         }
-        if (NONE == reason && !context.hasLoggedCopy() && shards.isSharded() && command.reach().crossesShards() &&
+        if (venue.hasVersionedControls() && Reach.URGENT == command.reach())
+        {
+            if (isSo(reason) && mayBeCopy(command))
+            {
+                controls.onCommand(command.bytes(), NONE != reason);
+            }
+        }
+        else if (NONE == reason && !context.hasLoggedCopy() && shards.isSharded() && command.reach().crossesShards() &&
             shards.mayLogCopy())
         {
             shards.copies.add(command.bytes());
@@ -198,12 +211,13 @@ public final class ShardCommands
         return reason;
     }
 
-    private RejectReason take(final byte[] page, final long sessionId, final BiConsumer<Long, byte[]> onTaken)
+    RejectReason take(final byte[] page, final long sessionId, final BiConsumer<Long, byte[]> onTaken)
     {
         refusal = NONE;
         final boolean isWhole = CopiedCommands.forEach(page, (cursorAfter, buffer, offset, length) ->
         {
-            refusal = 0 == length ? NONE : execute(page, buffer, offset, length, sessionId);
+            refusal = 0 == length ? NONE :
+                execute(page, buffer, offset, length, sessionId, CopiedCommands.CONTROLS == cursorAfter);
             if (NONE == refusal)
             {
                 onTaken.accept(cursorAfter, Arrays.copyOfRange(page, offset, offset + length));
@@ -215,11 +229,11 @@ public final class ShardCommands
         return isWhole || NONE != refusal ? refusal : RejectReason.MALFORMED_COMMAND;
     }
 
-    private RejectReason execute(
-        final byte[] page, final DirectBuffer buffer, final int offset, final int length, final long sessionId)
+    private RejectReason execute(final byte[] page, final DirectBuffer buffer, final int offset, final int length,
+        final long sessionId, final boolean isOffer)
     {
         copy.wrap(buffer, offset, length, venue.behaviour().schema());
-        if (NONE != copy.reason() || InboundMessage.Kind.ADMIN != copy.kind() || !mayBeCopy())
+        if (NONE != copy.reason() || InboundMessage.Kind.ADMIN != copy.kind() || !mayBeCopy(copy))
         {
             return NONE != copy.reason() ? copy.reason() : RejectReason.MALFORMED_COMMAND;
         }
@@ -230,13 +244,24 @@ public final class ShardCommands
         }
         context.events.flushIfHalfFull();
         context.beginCopy(copy, sessionId);
-        final RejectReason reason = stops.onCopy(copy, page, offset) ? dispatch.apply(copy) : NONE;
+        final boolean isControl = venue.hasVersionedControls() && DirectStops.NO_SWITCH != DirectStops.switchId(copy);
+        final boolean isDue = isControl && copy.firstField() < 0 || stops.onCopy(copy, page, offset);
+        if (isDue && isControl)
+        {
+            controls.onCopy(copy.bytes(), isOffer, () -> isSo(dispatch.apply(copy)));
+        }
+        final RejectReason reason = isDue && !isControl ? dispatch.apply(copy) : context.reason();
 
-        return ALREADY_SO == reason || RejectReason.NOT_HALTED == reason ? NONE : reason;
+        return isSo(reason) ? NONE : reason;
+    }
+
+    private static boolean isSo(final RejectReason reason)
+    {
+        return NONE == reason || ALREADY_SO == reason || RejectReason.NOT_HALTED == reason;
     }
 
     // The other commands need a sender. A kill switch is copied as SetSwitch.
-    private boolean mayBeCopy()
+    private boolean mayBeCopy(final InboundMessage copy)
     {
         final AdminCommand command = copy.adminCommand();
 

@@ -210,6 +210,11 @@ public final class ShardMessages
 
             return NONE;
         }
+        if (CopiedCommands.CONTROLS == query.moveId() && venue.hasVersionedControls())
+        {
+            replies.copies(asker, 0, pages.offers((each) -> 0 != cursor || commands.controls.isUrgent(each)));
+            return NONE;
+        }
         if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
             query.moveId() != shards.moveId || shards.moveSourceId != shards.ownId || !shards.isReady() :
             cursor >= 0 && (cursor < shards.copies.firstCursor() || cursor > shards.copies.cursor())))
@@ -249,7 +254,11 @@ public final class ShardMessages
         }
         final byte[] page = new byte[message.commandsLength()];
         message.getCommands(page, 0, page.length);
-        if (0 != message.moveId())
+        if (CopiedCommands.CONTROLS == message.moveId() && venue.hasVersionedControls())
+        {
+            replies.result(asker, 0, commands.take(page, asker.sessionId(), (cursorAfter, command) -> {}));
+        }
+        else if (0 != message.moveId())
         {
             final boolean isNext = message.moveId() == shards.moveId && message.cursor() == shards.termsCursor &&
                 shards.isHome(shards.movingAssetId);
@@ -324,6 +333,7 @@ public final class ShardMessages
         {
             return shards.isRestored() ? SHARD_NOT_READY : INVALID_SHARD;
         }
+        shards.confirmControls();
         replies.result(asker, result, NONE);
 
         return NONE;

@@ -8,6 +8,8 @@ import io.gavel.engine.SortedKeys;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Funds;
+import io.gavel.schema.SnapshotControlDecoder;
+import io.gavel.schema.SnapshotControlEncoder;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotCopyEncoder;
 import io.gavel.schema.SnapshotFundsDecoder;
@@ -45,6 +47,12 @@ final class ShardRecords
 
     void write(final RecordWriter writer)
     {
+        shards.controlVersions.forEach((control, version) ->
+        {
+            final byte[] command = shards.unconfirmedControls.getOrDefault(control, new byte[0]);
+            writer.send(writer.begin(new SnapshotControlEncoder()).control(control).controlVersion(version)
+                .putCommand(command, 0, command.length));
+        });
         if (!shards.isSharded())
         {
             return;
@@ -163,6 +171,16 @@ final class ShardRecords
     void load(final SnapshotHoldDecoder from)
     {
         debtors.hold(from.paymentId(), from.balanceKey());
+    }
+
+    void load(final SnapshotControlDecoder from)
+    {
+        final byte[] command = new byte[Math.min(from.commandLength(), from.buffer().capacity())];
+        shards.controlVersions.put(from.control(), from.controlVersion());
+        if (from.getCommand(command, 0, command.length) > 0)
+        {
+            shards.unconfirmedControls.put(from.control(), command);
+        }
     }
 
     void load(final SnapshotRunsDecoder from)

@@ -215,6 +215,7 @@ public final class SnapshotLoader
             case SnapshotShardsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardsDecoder()));
             case SnapshotShardDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardDecoder()));
             case SnapshotRunsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotRunsDecoder()));
+            case SnapshotControlDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotControlDecoder()));
             case SnapshotPeerDebtsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotPeerDebtsDecoder()));
             case SnapshotHoldDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHoldDecoder()));
             case SnapshotTradeEpochsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotTradeEpochsDecoder()));

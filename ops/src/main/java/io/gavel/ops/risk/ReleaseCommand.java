@@ -20,7 +20,7 @@ public final class ReleaseCommand extends SwitchCommand
         return RiskChanges.release(party());
     }
 
-    // A shard has two switches: the one that it was given itself, and the copy of shard 0's, which a courier releases.
+    // A shard that has missed the command stays stopped until it gets the copy.
     @Override
     protected void logOnAndRun() throws IOException, InterruptedException
     {

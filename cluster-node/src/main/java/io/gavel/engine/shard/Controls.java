@@ -1,0 +1,109 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.Shards;
+import io.gavel.engine.Venue;
+import io.gavel.engine.session.InboundMessage;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.SetSwitchDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * Gives versions to the controls: the market's halt, and each holder's part of a kill switch. Any shard takes a
+ * client's change, and offers it to the others until the log of shard 0 confirms it or has a newer one.
+ */
+public final class Controls
+{
+    // Clocks differ. So a release ends an unconfirmed stop only if it is this much newer.
+    private static final long CLOCK_MARGIN_NS = 1_000_000_000L;
+    private static final int HOLDERS = 4;
+
+    private final Venue venue;
+    private final Shards shards;
+    private final InboundMessage message = new InboundMessage();
+
+    private record Change(long control, boolean stops, long version, long key)
+    {
+    }
+
+    public Controls(final Venue venue)
+    {
+        this.venue = venue;
+        shards = venue.shards();
+    }
+
+    /** Notes a client's change, as a Halt, a ResumeTrading or a SetSwitch. */
+    public void onCommand(final byte[] command, final boolean wasSo)
+    {
+        final Change change = read(command);
+        // A shard that has missed a stop must still take its copy, which cancels the orders.
+        if (change.stops || !wasSo || 0 == shards.ownId)
+        {
+            keep(change.control, command, Math.max(venue.timeNs(), version(change) + 1));
+            shards.rememberStop(change.key);
+        }
+    }
+
+    /** Executes a change from the log of shard 0, or one that another shard offers, unless it is out of date. */
+    void onCopy(final byte[] command, final boolean isOffer, final BooleanSupplier execute)
+    {
+        final Change copy = read(command);
+        final byte[] own = shards.unconfirmedControls.get(copy.control);
+        if (isOffer)
+        {
+            if (!shards.knowsStop(copy.key) && copy.version > version(copy) && execute.getAsBoolean())
+            {
+                keep(copy.control, command, copy.version);
+            }
+        }
+        else if (null != own && copy.version > 0 && !replaces(copy, read(own)))
+        {
+            keep(copy.control, own, Math.max(version(copy), copy.version + 1));
+        }
+        else if (execute.getAsBoolean())
+        {
+            // A copy from before behaviour 15 has no version, and is for all holders.
+            shards.unconfirmedControls.subMap(copy.control, copy.control + (copy.version > 0 ? 1 : HOLDERS)).clear();
+            shards.controlVersions.put(copy.control, copy.version);
+            shards.rememberStop(copy.key);
+        }
+    }
+
+    private boolean replaces(final Change copy, final Change own)
+    {
+        final boolean isNewer = copy.version >= own.version + (own.stops && !copy.stops ? CLOCK_MARGIN_NS : 0);
+
+        return copy.key > 0 && copy.key == own.key || isNewer && !shards.knowsStop(copy.key);
+    }
+
+    /** A release with a key is on its way to every shard, and its offer should not overtake its sender's stop. */
+    boolean isUrgent(final byte[] command)
+    {
+        return read(command).stops || 0 == read(command).key;
+    }
+
+    private long version(final Change change)
+    {
+        return shards.controlVersions.getOrDefault(change.control, 0L);
+    }
+
+    private void keep(final long control, final byte[] command, final long version)
+    {
+        shards.controlVersions.put(control, version);
+        shards.unconfirmedControls.put(control, Commands.withVersion(command, version));
+        shards.confirmControls();
+    }
+
+    private Change read(final byte[] command)
+    {
+        message.wrap(new UnsafeBuffer(command), 0, command.length);
+        final SetSwitchDecoder set =
+            SetSwitchDecoder.TEMPLATE_ID == message.templateId() ? message.decode(new SetSwitchDecoder()) : null;
+        final long version = Math.max(0, -message.firstField());
+        final int holder = null == set || set.holder() >= HOLDERS ? 0 : set.holder();
+        final boolean stops = null == set ? HaltDecoder.TEMPLATE_ID == message.templateId() : 0 != set.engagedBy();
+
+        return new Change(DirectStops.switchId(message) * HOLDERS + holder, stops, version, DirectStops.key(message));
+    }
+}
