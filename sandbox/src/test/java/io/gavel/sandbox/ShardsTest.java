@@ -226,7 +226,9 @@ class ShardsTest extends TwoTradersOnShards
 
         sell("AAA", 1);
         buy("AAA", 1);
-        done(operator.ledger().bustTrade(2, "AAA"));
+        // The answer to a question comes behind the reports.
+        await(buyer.account(buyerAccount));
+        done(operator.ledger().bustTrade(reports.get(reports.size() - 1).matchId(), "AAA"));
     }
 
     @Test
