@@ -303,6 +303,12 @@ final class ClientCore implements ShardCore
     }
 
     @Override
+    public int behaviourVersion()
+    {
+        return session().behaviourVersion();
+    }
+
+    @Override
     public Runnable note(final byte[] command)
     {
         if (journal == null)

@@ -119,6 +119,12 @@ public record ExecutionReport(
         return this;
     }
 
+    /** Of a rejection as {@code SHARD_NOT_READY}: the shard whose funds are out of reach. Else -1. */
+    public int missingShardId()
+    {
+        return rejectReason == RejectReason.SHARD_NOT_READY ? (int)lastPxTicks - 1 : -1;
+    }
+
     /** Symbol of the instrument; empty where the report names none. */
     public String symbol()
     {

@@ -4,6 +4,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instruments;
+import io.gavel.engine.order.StopFunds;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
@@ -32,6 +33,7 @@ public final class Shards
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
 
     public final CopyLog copies = new CopyLog();
+    public final StopFunds stopFunds = new StopFunds();
     /** Of the newest halts and kill switches that this shard has taken from clients, beside their copies. */
     public final RequestKeys stopKeys = new RequestKeys(STOP_KEYS_MAX, 0);
     /** The key of the newest such halt of the market, until its copy has come or a client resumes; else 0. */

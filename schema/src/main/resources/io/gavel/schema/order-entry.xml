@@ -14,6 +14,11 @@
  command is never answered by NEEDS_FUNDS. The messages with ids from 32 to 46 are those of shards. Like queries they have no
  clientSeq, although some change the state: each is safe to send again.
 
+ From version 16 on an order or a replace may instead end with an int64 and a byte. The int64 is the eventSeq since which it
+ has waited at its sender, or 0. The byte is 2 for the first try, 3 for a further one, 4 for the last one, and 5 + n for the last
+ one while shard n is out of reach. In its NEEDS_FUNDS report, side is SELL if the base asset lacks and else BUY, lastPxTicks is
+ the amount wanted, and stopPriceTicks the least amount that is of use. In its SHARD_NOT_READY report, lastPxTicks is 1 + n.
+
  The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
  says so, and the fields from there on are not given.
 -->
@@ -569,7 +574,7 @@
         <field name="amountMinor" id="3" type="int64" description="at most so much, unless it is automatic"/>
         <field name="assetId" id="4" type="int32"/>
         <field name="targetShardId" id="5" type="int32"/>
-        <field name="automatic" id="6" type="uint8" description="1 sends at least half of what is available; but nothing from shard 0 for a trader with a connection that sees only this shard"/>
+        <field name="automatic" id="6" type="uint8" description="1 sends at least half of what is available; but nothing from shard 0 for a trader with a connection that sees only this shard. From version 16 on, 2 leaves what stops need, and 3 sends nothing if that leaves too little; nextCursor of the reply is what stays"/>
     </sbe:message>
 
     <sbe:message name="AwaitFunds" id="39" sinceVersion="10" description="Answered by FundsReply with the totals of a balance, once it has received so much from a shard or is asked again">

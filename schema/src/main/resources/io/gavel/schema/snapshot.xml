@@ -261,7 +261,7 @@
             <field name="connection" id="4" type="int32"/>
             <field name="accountId" id="5" type="int32"/>
             <field name="instrumentId" id="6" type="int32"/>
-            <field name="cursor" id="7" type="int32"/>
+            <field name="cursor" id="7" type="int32" description="-1 for one that is kept for orders that wait for funds"/>
             <field name="side" id="8" type="Side"/>
             <field name="execType" id="9" type="ExecType"/>
             <field name="reason" id="10" type="CancelReason" description="DAY_ENDED: of each instrument the orders that end with its day, whatever untilSeq says"/>

@@ -282,7 +282,7 @@
         <validValue name="POSITION_LIMIT" description="The order would exceed the limit MAX_POSITION_LOTS.">92</validValue>
         <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS.">93</validValue>
         <validValue name="INVALID_TIMEOUT" description="A grace (5 s to 1 h), a dead man's timer (1 s to 1 h) or an auction's length (up to a day) is neither 0 nor in its range.">94</validValue>
-        <validValue name="CANCEL_UNDER_WAY" description="The participant has a mass cancel under way, or the venue has too many.">95</validValue>
+        <validValue name="CANCEL_UNDER_WAY" description="The participant has a mass cancel under way, or the venue has too many. Or the order was cancelled while it waited for funds.">95</validValue>
         <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 of A-Z, 0-9, '.', '-' and '/'. From behaviour 8 on, all but the first may also be one of $+=^#*!@%~, p, r, w, or a single space before a suffix. No digit may follow a tilde.">50</validValue>
         <validValue name="DUPLICATE_SYMBOL" description="The symbol is taken. That of a delisted instrument which has traded is free only for the same two assets.">51</validValue>
         <validValue name="UNKNOWN_ASSET" description="There is no such asset, or base and quote are the same.">52</validValue>
@@ -329,7 +329,7 @@
         <validValue name="DUPLICATE_OUTSIDE_ID" description="Another asset has the outside id.">138</validValue>
         <validValue name="NEEDS_FUNDS" description="Too little is available on this shard, and others may have more. The SDK and the gateways fetch it, and send the command again.">139</validValue>
         <validValue name="WRONG_SHARD" description="The instrument, the asset or the command belongs to another shard. Or the command needs a client that uses all shards.">140</validValue>
-        <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data.">141</validValue>
+        <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data. Or its funds are out of reach.">141</validValue>
         <validValue name="INVALID_SHARD" description="There is no such shard; a new one is not empty, has malformed members, or finds no free order slots; or a delivery is of a lost epoch.">142</validValue>
         <validValue name="FUNDING_NOT_OFFERED" description="The asset has no funding terms, or they name no custodian.">143</validValue>
         <validValue name="INVALID_FUNDING_TERMS" description="The minimum or the fee is not 0 to 2^60; a limit or the threshold is below -1; or the waiting time is not 0 to 365 days.">144</validValue>

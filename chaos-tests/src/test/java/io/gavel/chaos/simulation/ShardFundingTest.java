@@ -70,7 +70,7 @@ class ShardFundingTest extends TwoShards
         final long startNs = scene.time.nowNs();
         for (int i = 0; i < 10; i++)
         {
-            assertEquals(RejectReason.INSUFFICIENT_BALANCE, await(buy(1)).rejectReason());
+            assertEquals(RejectReason.SHARD_NOT_READY, await(buy(1)).rejectReason());
         }
 
         assertTrue(scene.time.nowNs() - startNs < 6 * VirtualTime.SECOND);
@@ -87,7 +87,7 @@ class ShardFundingTest extends TwoShards
             answers.add(buy(1));
         }
 
-        answers.forEach((each) -> assertEquals(RejectReason.INSUFFICIENT_BALANCE, await(each).rejectReason()));
+        answers.forEach((each) -> assertEquals(RejectReason.SHARD_NOT_READY, await(each).rejectReason()));
         assertTrue(scene.time.nowNs() - startNs < 6 * VirtualTime.SECOND);
     }
 

@@ -16,6 +16,8 @@ public interface ShardCore extends AutoCloseable
 
     boolean hasEnded();
 
+    int behaviourVersion();
+
     InstrumentCache cache();
 
     Duration answerTimeout();

@@ -250,11 +250,11 @@ public final class ShardQueries
     }
 
     public static Query<?, ?, FundsPage> send(
-        final long accountId, final int assetId, final int targetId, final long amountMinor, final boolean isAutomatic)
+        final long accountId, final int assetId, final int targetId, final long amountMinor, final int mode)
     {
         return funds("sending funds to shard " + targetId,
             (id) -> message(new SendFundsEncoder()).correlationId(id).accountId(accountId).assetId(assetId)
-            .targetShardId(targetId).amountMinor(amountMinor).automatic(flag(isAutomatic)));
+            .targetShardId(targetId).amountMinor(amountMinor).automatic((short)mode));
     }
 
     /** A balance's totals, once it has received so much from a shard or some seconds have passed. */

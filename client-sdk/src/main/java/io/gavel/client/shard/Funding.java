@@ -8,18 +8,22 @@ import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.FundsTotal;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -60,7 +64,10 @@ final class Funding
         private final IntFunction<CompletableFuture<?>> executed;
         // By shard: its totals as they were last read. A shard that has none is left out.
         private volatile Map<Integer, List<FundsPage.Row>> seen = Map.of();
-        private volatile boolean hasLeftOut;
+        // Whether it takes the cash of stops too, as nothing else is left and that would do.
+        private volatile boolean insists;
+        /** A shard that the last round found silent or unable to send, or whose funds are in transit; else -1. */
+        volatile int missingId = -1;
 
         /**
          * @param executed says when a shard has executed the sender's commands. They may free funds, and a question
@@ -75,11 +82,14 @@ final class Funding
         /**
          * Has each other shard send an amount, as far as it has it, and waits for the credit. It never fails.
          *
-         * @param enoughMinor if one shard sends so much, the others are not waited for.
+         * @param leastMinor less is of no use to the command; 0 if it would be accepted without.
          * @return false once the time is up, or the last try is known to have had all that the account had.
          */
-        CompletableFuture<Boolean> gather(final Need need, final long wantedMinor, final long enoughMinor)
+        CompletableFuture<Boolean> gather(final Need need, final long wantedMinor, final long leastMinor)
         {
+            final int mode = insists ? FundsCodes.SEND_ANY :
+                leastMinor == 0 ? FundsCodes.SEND_SPARE : FundsCodes.SEND_SPARE_IF_ENOUGH;
+            final long amountMinor = insists && leastMinor > 1 ? leastMinor : wantedMinor;
             final CompletableFuture<Boolean> goesOn = new CompletableFuture<>();
             final Map<Integer, CompletableFuture<FundsPage>> questions = new TreeMap<>();
             for (int id = 0; id < links.count(); id++)
@@ -88,16 +98,17 @@ final class Funding
                 {
                     final int sourceId = id;
                     questions.put(id, executed.apply(id).thenCompose((done) -> ask(need, sourceId,
-                        ShardQueries.send(need.accountId, need.assetId, need.shardId, wantedMinor, true))));
+                        ShardQueries.send(need.accountId, need.assetId, need.shardId, amountMinor, mode))));
                 }
             }
-            hasLeftOut = questions.size() < links.count() - 1;
+            missingId = IntStream.range(0, links.count())
+                .filter((id) -> id != need.shardId && !questions.containsKey(id)).findFirst().orElse(-1);
             final List<CompletableFuture<Boolean>> fetches = new ArrayList<>();
             questions.forEach((sourceId, question) -> fetches.add(question.thenCompose((sent) ->
                 sent.amountMinor() == 0 ? completedFuture(false) :
                 credit(need, sourceId, sent.with(need.shardId).sent(), timeUp).thenApply((own) ->
                 {
-                    if (sent.amountMinor() >= enoughMinor)
+                    if (sent.amountMinor() >= amountMinor)
                     {
                         goesOn.complete(true);
                     }
@@ -105,14 +116,17 @@ final class Funding
                     return true;
                 })).exceptionally((failure) -> false)));
             Futures.all(fetches)
-                .thenCompose((haveSent) -> haveSent.contains(true) ? completedFuture(true) : judge(need, questions))
+                .thenCompose((haveSent) -> haveSent.contains(true) ? completedFuture(true) :
+                    judge(need, questions, leastMinor))
                 .whenComplete((isWorthIt, failure) -> goesOn.complete(failure != null || isWorthIt));
             final boolean hasTime = !timeUp.isDone();
             timeUp.thenRun(() ->
             {
-                if (hasTime && !goesOn.isDone())
+                if (!goesOn.isDone())
                 {
-                    questions.forEach(silent::put);
+                    missingId = questions.keySet().stream()
+                        .min(Comparator.comparing((id) -> questions.get(id).isDone())).orElse(missingId);
+                    silent.putAll(hasTime ? questions : Map.of());
                 }
                 goesOn.complete(false);
             });
@@ -120,45 +134,42 @@ final class Funding
             return goesOn;
         }
 
-        /** Whether the search has ended with a shard silent or unable to send for now, or with funds in transit. */
-        boolean isCutShort()
-        {
-            return timeUp.isDone() || hasLeftOut;
-        }
-
         // No shard had anything to send. But funds may be in transit, or may have come and gone since the last try.
         private CompletableFuture<Boolean> judge(
-            final Need need, final Map<Integer, CompletableFuture<FundsPage>> questions)
+            final Need need, final Map<Integer, CompletableFuture<FundsPage>> questions, final long leastMinor)
         {
-            final Map<Integer, FundsPage> totals = new TreeMap<>();
+            final Map<Integer, FundsPage> totals = new ConcurrentSkipListMap<>();
             // A shard that refuses gives nothing now. After any other failure that is not known.
             final List<CompletableFuture<Void>> answers = new ArrayList<>();
             questions.forEach(
                 (sourceId, question) -> answers.add(question.thenAccept((own) -> totals.put(sourceId, own))
-                .exceptionallyCompose(this::leaveOutIfRefused)));
+                .exceptionallyCompose((failure) -> leaveOutIfRefused(sourceId, failure))));
 
             return Futures.all(answers).thenCompose((told) -> totals.isEmpty() ? completedFuture(false) :
                 credit(need, totals.keySet().iterator().next(), FundsTotal.ZERO, timeUp).thenCompose((own) ->
                 {
+                    final long keptMinor = totals.values().stream().mapToLong(FundsPage::nextCursor).sum();
+                    insists = leastMinor > 0 && keptMinor >= leastMinor;
                     totals.put(need.shardId, own);
                     final Map<Integer, List<FundsPage.Row>> before = seen;
                     seen = totals.entrySet().stream().filter((each) -> !each.getValue().rows().isEmpty())
                         .collect(Collectors.toMap(Map.Entry::getKey, (each) -> each.getValue().rows()));
 
                     return awaitTransit(need, totals, timeUp)
-                        .thenApply((wasInTransit) -> wasInTransit || !before.equals(seen));
+                        .thenApply((wasInTransit) -> wasInTransit || insists || !before.equals(seen));
                 })).exceptionallyCompose((failure) -> links.after(RETRY).thenApply((over) -> true));
         }
 
-        private CompletableFuture<Void> leaveOutIfRefused(final Throwable failure)
+        private CompletableFuture<Void> leaveOutIfRefused(final int sourceId, final Throwable failure)
         {
             if (!(Futures.cause(failure) instanceof QueryRejectedException refusal))
             {
                 return failedFuture(failure);
             }
-            if (refusal.reason() == RejectReason.SHARD_NOT_READY || refusal.reason() == RejectReason.ACTION_UNDER_WAY)
+            if (refusal.reason() == RejectReason.SHARD_NOT_READY || refusal.reason() == RejectReason.TOO_MANY ||
+                refusal.reason() == RejectReason.ACTION_UNDER_WAY)
             {
-                hasLeftOut = true;
+                missingId = sourceId;
             }
 
             return completedFuture(null);

@@ -44,12 +44,10 @@ public final class Routing
     /** Of an account that is to be closed; else 0. */
     long closedAccountId;
     boolean cancelsMany;
+    boolean setsTerms;
     /** Whether a debt may hold it back on a further shard. */
     boolean mayPayOut;
     boolean settlesDebt;
-    /** What a buy of this price and quantity costs is about what it needs. 0 where the command does not tell. */
-    long priceTicks;
-    long lots;
 
     private final DirectBuffer message;
     private final MessageHeaderDecoder header;
@@ -88,8 +86,7 @@ public final class Routing
             {
                 final NewOrderSingleDecoder order = read(new NewOrderSingleDecoder());
                 byInstrument(order.instrumentId(), Reach.LOCAL);
-                priceTicks = order.priceTicks();
-                lots = order.quantityLots();
+                setsTerms = true;
                 newClOrdId = order.clOrdId();
             }
             case OrderCancelRequestDecoder.TEMPLATE_ID ->
@@ -102,8 +99,7 @@ public final class Routing
             {
                 final OrderCancelReplaceRequestDecoder replace = read(new OrderCancelReplaceRequestDecoder());
                 byOrder(replace.orderId(), replace.origClOrdId());
-                priceTicks = replace.priceTicks();
-                lots = replace.orderQtyLots();
+                setsTerms = true;
                 newClOrdId = replace.clOrdId();
             }
             case MassCancelRequestDecoder.TEMPLATE_ID ->

@@ -118,7 +118,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     {
         final Funding.Need need = new Funding.Need(onBehalfOf, accountId, assetId, targetId);
 
-        return reads.ask(sourceId, onBehalfOf, ShardQueries.send(accountId, assetId, targetId, amountMinor, false))
+        return reads.ask(sourceId, onBehalfOf, ShardQueries.send(accountId, assetId, targetId, amountMinor, 0))
             .thenCompose((sent) -> funding.credit(need, sourceId, sent.with(targetId).sent(), cores.after(CREDIT_WAIT))
             .thenApply((credited) -> sent.amountMinor()));
     }

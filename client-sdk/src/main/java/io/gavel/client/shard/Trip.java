@@ -20,10 +20,13 @@ import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCancelOnDisconnectDecoder;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Reach;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,6 +36,7 @@ import java.util.stream.IntStream;
 
 import static io.gavel.client.query.Shards.ANY;
 import static io.gavel.client.shard.ShardRouter.WAIT_MAX;
+import static io.gavel.venue.FundsCodes.FIRST_TRY;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -40,7 +44,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 final class Trip<T extends Report> implements Lanes.Step
 {
     private static final int FUNDINGS_MAX = 16;
-    private static final int FEE_MARGIN = 100;
     private static final CompletableFuture<Void> SENT = completedFuture(null);
 
     private final ShardRouter<?> router;
@@ -59,6 +62,8 @@ final class Trip<T extends Report> implements Lanes.Step
     private volatile Runnable noteDropper;
     // A transfer before it may bring its cash, and be answered later on another shard.
     private volatile CompletableFuture<?> transferred = SENT;
+    // The event of its shard since which an order waits here, or 0. The shard applies later mass cancels to it.
+    private volatile long waitsSinceSeq;
 
     Trip(final ShardRouter<?> router, final UnsafeBuffer message, final Listing instrument, final int onBehalfOf,
         final int givenShardId, final CommandFuture<T> answer)
@@ -130,7 +135,7 @@ final class Trip<T extends Report> implements Lanes.Step
                 return startSlowly();
             }
             waitFor(shardId);
-            send(shardId, false).whenComplete((report, failure) ->
+            send(shardId, FIRST_TRY).whenComplete((report, failure) ->
             {
                 if (failure != null || router.merged == null && report.rejectReason() != RejectReason.NEEDS_FUNDS)
                 {
@@ -288,9 +293,9 @@ final class Trip<T extends Report> implements Lanes.Step
             {
                 if (reason != RejectReason.NONE)
                 {
-                    return completedFuture(refusal(reason));
+                    return completedFuture(refusal(reason, ""));
                 }
-                final CompletableFuture<T> first = send(shardId, false);
+                final CompletableFuture<T> first = send(shardId, FIRST_TRY);
                 sent.complete(null);
 
                 return first.thenCompose((report) -> afterFirstTry(shardId, report));
@@ -338,16 +343,22 @@ final class Trip<T extends Report> implements Lanes.Step
     }
 
     @SuppressWarnings("unchecked")
-    private T refusal(final RejectReason reason)
+    private T refusal(final RejectReason reason, final String why)
     {
-        return (T)new AdminReport(0, 0, 0, 0, 0, routing.templateId(), reason, "");
+        return (T)new AdminReport(0, 0, 0, 0, 0, routing.templateId(), reason, why);
     }
 
-    private CompletableFuture<T> send(final int shardId, final boolean isFunded)
+    private CompletableFuture<T> send(final int shardId, final int tryCode)
     {
         final ShardCore core = cores.core(shardId);
-        final byte[] message = Arrays.copyOf(bytes, bytes.length + (isFunded ? 1 : 0));
-        Arrays.fill(message, bytes.length, message.length, (byte)1);
+        final boolean namesTry = routing.setsTerms && core.behaviourVersion() >= Feature.NEEDED_FUNDS.behaviour();
+        final int tail = namesTry ? Long.BYTES + 1 : tryCode >= FundsCodes.LAST_TRY ? 1 : 0;
+        final UnsafeBuffer message = new UnsafeBuffer(Arrays.copyOf(bytes, bytes.length + tail));
+        Arrays.fill(message.byteArray(), bytes.length, message.capacity(), (byte)(namesTry ? tryCode : 1));
+        if (namesTry)
+        {
+            message.putLong(bytes.length, waitsSinceSeq, ByteOrder.LITTLE_ENDIAN);
+        }
         // The caller's listing may be one that a restore has lost, so only shard 0's is passed on.
         final Listing listed = instrument == null ? null : cores.core(0).cache().get(instrument.instrumentId());
         if (listed != null && core.cache().get(listed.instrumentId()) == null)
@@ -361,11 +372,12 @@ final class Trip<T extends Report> implements Lanes.Step
         }
         dropNote();
 
-        return lane.sent(shardId, core.submit(new UnsafeBuffer(message), instrument, attempt));
+        return lane.sent(shardId, core.submit(message, instrument, attempt));
     }
 
     private CompletableFuture<T> fund(final int shardId, final T first)
     {
+        waitsSinceSeq = first.eventSeq();
         onQueued();
 
         return transferred.thenCompose(
@@ -382,38 +394,39 @@ final class Trip<T extends Report> implements Lanes.Step
             // So an operator needs no courier for a debt. If this fails, as a custodian's does, the search waits.
             cores.filled().filter((id) -> id > 0 && cores.isConnected(id)).forEach(new Deliveries(cores)::confirmDebts);
         }
-        final Funding.Need need = need(shardId, report);
-        final long worthMinor =
-            need != null && round == 1 && report instanceof ExecutionReport order ? worthMinor(order) : Funding.ALL;
-        // The shard has checked that the order's worth fits in a long, also with the highest fee.
-        final long wantedMinor = worthMinor == Funding.ALL ? worthMinor : worthMinor + worthMinor / FEE_MARGIN;
 
-        return (need == null ? completedFuture(false) : search.gather(need, wantedMinor, worthMinor))
-            .thenCompose((goesOn) -> routing.mayLend() && (goesOn ? round == FUNDINGS_MAX : search.isCutShort()) ?
-            completedFuture(refusal(RejectReason.SHARD_NOT_READY)) : send(shardId, !goesOn || round == FUNDINGS_MAX))
-            .thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
+        return gather(shardId, report, round, search).thenCompose((goesOn) ->
+        {
+            final int missingId = !goesOn ? search.missingId : round == FUNDINGS_MAX ? shardId : -1;
+
+            return missingId < 0 ? send(shardId, goesOn ? FundsCodes.NEXT_TRY : FundsCodes.LAST_TRY) :
+                routing.setsTerms || routing.settlesDebt ?
+                send(shardId, FundsCodes.TRY_WITHOUT_SHARD + missingId) :
+                completedFuture(refusal(RejectReason.SHARD_NOT_READY, "shard " + missingId + " is out of reach"));
+        }).thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
             fund(shardId, next, round + 1, search) : completedFuture(next));
     }
 
-    // Null where the report was lost, and only the outcome is known.
-    private Funding.Need need(final int shardId, final T report)
+    // For a payment, and before behaviour 15, a shard names no amount. It gets half of what there is, and then all.
+    private CompletableFuture<Boolean> gather(
+        final int shardId, final T report, final int round, final Funding.Search search)
     {
-        if (report instanceof ExecutionReport order)
+        final long guessMinor = round == 1 ? 1 : Funding.ALL;
+        if (report instanceof AdminReport admin)
         {
-            final Listing listed = order.instrument();
-
-            return listed == null || order.accountId() == 0 ? null : new Funding.Need(onBehalfOf, order.accountId(),
-                (order.side() == Side.SELL ? listed.base() : listed.quote()).assetId(), shardId);
+            return search.gather(
+                new Funding.Need(onBehalfOf, admin.resultId() >>> Integer.SIZE, (int)admin.resultId(), shardId),
+                guessMinor, 1);
         }
-        final long balance = ((AdminReport)report).resultId();
+        final ExecutionReport order = (ExecutionReport)report;
+        final Listing listed = order.instrument();
+        final boolean isNamed = order.lastPxTicks() > 0;
 
-        return new Funding.Need(onBehalfOf, balance >>> Integer.SIZE, (int)balance, shardId);
-    }
-
-    private long worthMinor(final ExecutionReport order)
-    {
-        return order.side() == Side.SELL || routing.priceTicks <= 0 || routing.lots <= 0 ? Funding.ALL :
-            order.instrument().notionalMinor(routing.priceTicks, routing.lots);
+        // Where the report was lost, the next try brings another.
+        return listed == null || order.isReconstructed() ? completedFuture(true) :
+            search.gather(new Funding.Need(onBehalfOf, order.accountId(),
+            (order.side() == Side.SELL ? listed.base() : listed.quote()).assetId(), shardId),
+            isNamed ? order.lastPxTicks() : guessMinor, isNamed ? order.stopPriceTicks() : 1);
     }
 
     private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)
@@ -424,7 +437,7 @@ final class Trip<T extends Report> implements Lanes.Step
             router.onCancelOnDisconnect(bytes);
         }
         final List<CompletableFuture<T>> each = cores.filled().mapToObj((id) ->
-            cores.coreSoon(id).thenCompose((core) -> send(id, false))
+            cores.coreSoon(id).thenCompose((core) -> send(id, FIRST_TRY))
             .thenCompose((report) -> isUrgent ? completedFuture(report) : placed(id, report))).toList();
         sent.complete(null);
         if (!isUrgent)

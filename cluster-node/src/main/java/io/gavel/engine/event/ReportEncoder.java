@@ -46,7 +46,7 @@ public final class ReportEncoder
 
     /**
      * Begins a report on an order, with price, quantities and status as it stands; clientSeq 0 answers nothing. It has
-     * to stay a {@link UsualReport}: the caller sets no stop price, no quantity beyond 32 bits, and a fill only where
+     * to stay a {@link UsualReport}: the caller sets no quantity beyond 32 bits, and a fill only where
      * clientSeq is 0.
      */
     public ReportEncoder order(
@@ -332,6 +332,7 @@ public final class ReportEncoder
 
     public ReportEncoder stopPriceTicks(final long value)
     {
+        isUsual = false;
         return putLong(stopPriceTicksEncodingOffset(), value);
     }
 

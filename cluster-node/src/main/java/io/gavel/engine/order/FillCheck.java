@@ -19,6 +19,8 @@ import java.util.Arrays;
  */
 final class FillCheck
 {
+    /** A balance that pays for all the lots that {@link #lotsPaidFor} has last found paid. */
+    long enoughMinor;
     private final Venue venue;
     private final OpenOrders openOrders;
     private final MassCancels massCancels;
@@ -211,6 +213,7 @@ final class FillCheck
         final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate, final long balanceMinor)
     {
         long leftMinor = balanceMinor;
+        enoughMinor = 0;
         int lots = 0;
         int resting = ofOrder.book().first(Side.SELL);
         for (int looked = 0; Orders.NIL != resting && lots < form.lots && looked < Limits.DRY_RUN_MAX; looked++)
@@ -225,6 +228,8 @@ final class FillCheck
                     return lots + (int)paid;
                 }
                 lots += wanted;
+                enoughMinor = Math.max(
+                    enoughMinor, balanceMinor - leftMinor + wanted * OpenOrders.lotCostMinor(lotMinor, feeRate));
                 leftMinor -= lotMinor * wanted + FeeSchedule.feeMinor(lotMinor * wanted, feeRate);
             }
             resting = ofOrder.book().next(resting);

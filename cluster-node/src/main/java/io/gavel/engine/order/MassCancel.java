@@ -92,12 +92,16 @@ public final class MassCancel
             return orders.endsWithDay(slot) &&
                 orders.entrySeq(slot) <= venue.instruments().get(orders.instrumentId(slot)).trading().dayEndSeq;
         }
-        return orders.entrySeq(slot) <= untilSeq &&
-            (ANY == participantId || participantId == orders.participantId(slot) ||
-                participantId == venue.participants().ids().id(Connection.participantIndex(orders.connection(slot)))) &&
-            (ANY == connection || connection == orders.connection(slot)) &&
-            (ANY == accountId || accountId == venue.accountId(slot)) &&
-            (ANY == instrumentId || instrumentId == orders.instrumentId(slot)) &&
-            (Side.NULL_VAL == side || side == orders.side(slot));
+        return orders.entrySeq(slot) <= untilSeq && matches(venue, orders.participantId(slot), orders.connection(slot),
+            ANY == accountId ? ANY : venue.accountId(slot), orders.instrumentId(slot), orders.side(slot));
+    }
+
+    boolean matches(
+        final Venue venue, final int owner, final int handle, final int account, final int instrument, final Side of)
+    {
+        return (ANY == participantId || participantId == owner ||
+            participantId == venue.participants().ids().id(Connection.participantIndex(handle))) &&
+            (ANY == connection || connection == handle) && (ANY == accountId || accountId == account) &&
+            (ANY == instrumentId || instrumentId == instrument) && (Side.NULL_VAL == side || side == of);
     }
 }

@@ -3,10 +3,12 @@ package io.gavel.engine.order;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +25,12 @@ public final class MassCancels
     private static final int SLOTS_PER_SLICE = 65_536;
     /** Those that participants and operators asked for: what the venue cancels of its own accord is not bounded. */
     private static final int ASKED_MAX = 1_024;
+    private static final int RECENT_MAX = 1_024;
 
     /** What is under way, and behind it what waits. */
     public final List<MassCancel> queue = new ArrayList<>();
+    /** With shards: the last ones, oldest first. They also mean the orders that were waiting for funds. */
+    public final List<MassCancel> recent = new ArrayList<>();
     private final Venue venue;
     private final EngineOutput output;
     private final OpenOrders openOrders;
@@ -84,6 +89,7 @@ public final class MassCancels
             if (massCancel.isLike(queue.get(i)))
             {
                 queue.get(i).from(venue.eventSeq(), 0);
+                remember(massCancel);
                 return;
             }
         }
@@ -101,7 +107,35 @@ public final class MassCancels
     public void begin(final MassCancel massCancel)
     {
         queue.add(massCancel.from(venue.eventSeq(), 0));
+        remember(massCancel);
         start();
+    }
+
+    /** Has it cancel the orders that wait for funds at their senders, when they come again. */
+    public void remember(final MassCancel massCancel)
+    {
+        if (venue.shards().isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS))
+        {
+            if (!recent.removeIf(massCancel::isLike) && RECENT_MAX == recent.size())
+            {
+                recent.remove(0);
+            }
+            recent.add(massCancel.from(venue.eventSeq(), 0));
+        }
+    }
+
+    /** Whether a new order was cancelled while it waited, or so many others were that this is no longer known. */
+    boolean hasOvertaken(final long sinceSeq, final OrderRows rows, final int handle, final Side side)
+    {
+        for (int i = recent.size() - 1; sinceSeq > 0 && i >= 0 && recent.get(i).untilSeq > sinceSeq; i--)
+        {
+            if (0 == i && RECENT_MAX == recent.size() || recent.get(i)
+                .matches(venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), side))
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

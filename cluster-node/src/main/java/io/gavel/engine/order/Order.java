@@ -187,6 +187,10 @@ public final class Order
     {
         owner.addOpenOrders(delta);
         venue.accounts().addOpenOrders(accountId, delta);
+        if (!isPlain)
+        {
+            venue.shards().stopFunds.onListed(orders, slot, delta > 0);
+        }
     }
 
     private boolean isCurrent()

@@ -22,6 +22,7 @@ import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -50,6 +51,7 @@ public final class OrderEntry
     private final OrderForm commandForm = new OrderForm();
     private final OrderForm exitForm = new OrderForm();
     private final ExitReserve exitReserve;
+    private final NeededFunds needs;
     private final UnsafeBuffer exitId = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId origClOrdId = new ClOrdId();
@@ -83,6 +85,7 @@ public final class OrderEntry
         accounts = venue.accounts();
         order = new Order(venue);
         exitReserve = new ExitReserve(venue);
+        needs = new NeededFunds(venue);
     }
 
     /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
@@ -100,13 +103,16 @@ public final class OrderEntry
         {
             findRows((int)accountId, participant.participantId(), instrumentId);
         }
-        final RejectReason reason =
+        final RejectReason own =
             check(accountId, participant, connection.participantId(), command.isLate(venue.timeNs()));
+        final RejectReason reason =
+            NONE == own && 0 == command.attempt() ? NONE : withOtherShards(own, command, connection, Orders.NIL);
         if (NONE != reason)
         {
-            final RejectReason told = orNeedsFunds(reason, command, participant, connection, (int)accountId);
-            answer.set(0, venue.eventSeq() + 1, told);
-            reject(participant, connection, command.clientSeq(), accountId, instrumentId, told);
+            answer.set(0, venue.eventSeq() + 1, reason);
+            needs.explain(reason, command.attempt(),
+                rejection(participant, connection, command.clientSeq(), accountId, instrumentId, reason));
+            reports.end(connection);
             return;
         }
         // After this point the order must be accepted.
@@ -121,19 +127,48 @@ public final class OrderEntry
         return venue.shards().isSharded() && venue.shards().usesAllShards(connection) && !command.isFunded();
     }
 
-    // The command comes again with what other shards have, and counts against the rates only then.
-    private RejectReason orNeedsFunds(
-        final RejectReason reason, final InboundMessage command, final Participant participant,
-        final Connection connection, final int accountId)
+    // What becomes of the checks' reason, as other shards may have funds. The slot is NIL for a new order.
+    private RejectReason withOtherShards(
+        final RejectReason own, final InboundMessage command, final Connection connection, final int slot)
     {
-        if (RejectReason.INSUFFICIENT_BALANCE != reason || !mayAskForFunds(command, connection))
+        final boolean lacksFunds = RejectReason.INSUFFICIENT_BALANCE == own;
+        RejectReason reason = lacksFunds && mayAskForFunds(command, connection) ? RejectReason.NEEDS_FUNDS : own;
+        if (command.attempt() >= FundsCodes.FIRST_TRY && venue.shards().isSharded() && (NONE == own || lacksFunds))
         {
-            return reason;
+            noteNeeds(slot);
+            reason = Orders.NIL == slot &&
+                massCancels.hasOvertaken(command.waitsSinceSeq(), rows, connection.handle(), form.side) ?
+                RejectReason.CANCEL_UNDER_WAY : needs.decide(own, command.attempt(), rows, slot);
         }
-        venue.participantLimits().release(participant.participantId());
-        venue.accountLimits().release(accountId);
+        if (RejectReason.NEEDS_FUNDS == reason)
+        {
+            // The command comes again, and counts against the rates only then.
+            venue.participantLimits().release(rows.participantId);
+            venue.accountLimits().release(rows.accountId);
+        }
 
-        return RejectReason.NEEDS_FUNDS;
+        return reason;
+    }
+
+    // Adds to what checkMeans has noted.
+    private void noteNeeds(final int slot)
+    {
+        final boolean isNew = Orders.NIL == slot;
+        final boolean isBuy = isNew ? Side.BUY == form.side : order.isBuy();
+        final int rate = form.isPlain ? 0 : venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
+        final long lots = form.lots;
+        final long oldTicks = isNew ? 0 : StopFunds.stopTicks(orders, slot);
+        final long stopTicks = isNew ? form.unheldBuyTicks() : isBuy && 0 != oldTicks ? form.stopTicks : oldTicks;
+        needs.laterMinor = 0 == stopTicks ? 0 : Math.max(0,
+            StopFunds.costMinor(instrument, stopTicks, lots, rate) - instrument.notionalMinor(priceTicks, lots));
+        needs.takesPart = false;
+        if (isNew && isBuy && OrdType.MARKET == form.ordType && 0 == priceTicks)
+        {
+            final int paid = fillCheck.lotsPaidFor(form, instrument, rows.accountId, rate, Ledger.TOTAL_MAX);
+            needs.baseMinor = 0;
+            needs.cashMinor = paid < form.lots ? Ledger.TOTAL_MAX : Math.max(fillCheck.enoughMinor, form.amountMinor);
+            needs.takesPart = 0 != form.amountMinor || !form.areFundsRequired && TimeInForce.FOK != form.timeInForce;
+        }
     }
 
     // Before any check, so that all that the order needs from memory is waited for at once.
@@ -185,7 +220,7 @@ public final class OrderEntry
             check(exit, owner, connection.participantId());
         if (NONE != reason)
         {
-            reject(owner, connection, 0, exit.accountId, exit.instrumentId, reason);
+            rejection(owner, connection, 0, exit.accountId, exit.instrumentId, reason).end(connection);
             return;
         }
         accept(owner, connection, 0);
@@ -212,15 +247,14 @@ public final class OrderEntry
         return NONE != reason ? reason : checkMeansAndRoom(owner);
     }
 
-    private void reject(
+    private ReportEncoder rejection(
         final Participant participant, final Connection connection, final long clientSeq, final long accountId,
         final int instrumentId, final RejectReason reason)
     {
-        reports.rejected(connection, participant.participantId(), clientSeq, ExecType.REJECTED, reason)
+        return reports.rejected(connection, participant.participantId(), clientSeq, ExecType.REJECTED, reason)
             .accountId(accountId).clOrdId(clOrdId).priceTicks(form.priceTicks).orderQtyLots(form.lots)
             .instrumentId(instrumentId).side(form.side).ordType(OrderForm.reported(form.ordType, form.isIfTouched))
             .timeInForce(form.timeInForce).stopPriceTicks(form.stopTicks);
-        reports.end(connection);
     }
 
     // Makes the order, which is in no book yet.
@@ -500,10 +534,12 @@ public final class OrderEntry
         feeRate =
             isReduction ? order.feeRate : venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
         final Ledger ledger = accounts.balances();
-        final boolean isPaidFor = Side.SELL == side ?
-            PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize()) <= ledger.available(rows.base) :
-            OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor) <=
-                ledger.available(rows.quote);
+        final boolean isSell = Side.SELL == side;
+        needs.baseMinor = isSell ? PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize()) : 0;
+        needs.cashMinor =
+            isSell ? 0 : OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor);
+        final boolean isPaidFor =
+            isSell ? needs.baseMinor <= ledger.available(rows.base) : needs.cashMinor <= ledger.available(rows.quote);
         return !isPaidFor ? RejectReason.INSUFFICIENT_BALANCE :
             form.isPlain ? NONE : checkMeansOfExit(isNew, addedLots, addedMinor);
     }
@@ -530,6 +566,7 @@ public final class OrderEntry
             RejectReason.NOTIONAL_OVERFLOW :
             risk.checkLimitsWithExit(rows, instrument.notionalMinor(exit.limitTicks, lots), addedLots, bothMinor);
         // Only a sell can need more than it holds.
+        needs.cashMinor += exit.heldMinor() - heldBefore;
         return NONE != reason || exit.heldMinor() - heldBefore <= accounts.balances().available(rows.quote) ?
             reason : RejectReason.INSUFFICIENT_BALANCE;
     }
@@ -577,20 +614,21 @@ public final class OrderEntry
         final long orderId = command.field(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset());
         final long askedTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
         final boolean isFound = find(participant, orderId, askedTicks);
-        final RejectReason reason = check(command, participant, connection, isFound);
+        final RejectReason own = check(command, participant, connection, isFound);
+        final boolean isDecided = NONE == own && (0 == command.attempt() || isReduction || form.lots == order.cumQty);
+        final RejectReason reason = isDecided ? NONE : withOtherShards(own, command, connection, order.slot);
         if (NONE == reason)
         {
             // After this point the order must be replaced.
             replace(participant, connection, clientSeq, answer);
             return;
         }
-        final RejectReason told =
-            isFound ? orNeedsFunds(reason, command, participant, connection, order.accountId) : reason;
-        answer.set(0, venue.eventSeq() + 1, told);
+        answer.set(0, venue.eventSeq() + 1, reason);
         if (isFound)
         {
             reports.order(connection, clientSeq, order, ExecType.REPLACE_REJECTED, order.status(), order.leavesQty())
-                .rejectReason(told);
+                .rejectReason(reason);
+            needs.explain(reason, command.attempt(), reports);
         }
         else
         {

@@ -89,6 +89,14 @@ final class OrderForm
         }
     }
 
+    /** Of a new order: the price at which it or its exit may buy with cash that it does not hold; else 0. */
+    long unheldBuyTicks()
+    {
+        return Side.BUY == side ? (OrdType.STOP_LIMIT != ordType && 0 == stopLimitTicks ? stopTicks : 0) :
+            0 == priceTicks ? Math.max(takeProfitTicks, Math.max(stopLossTicks, stopLossLimitTicks)) :
+            0 == stopLossLimitTicks ? stopLossTicks : 0;
+    }
+
     // The rare terms stay unset from one plain command to the next.
     private void makePlain()
     {

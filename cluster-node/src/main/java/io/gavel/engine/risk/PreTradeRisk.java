@@ -1,5 +1,6 @@
 package io.gavel.engine.risk;
 
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
@@ -9,6 +10,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
+import org.agrona.collections.IntArrayList;
 
 import static io.gavel.engine.risk.Exposures.sum;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_LOTS;
@@ -161,6 +163,18 @@ public final class PreTradeRisk
             {
                 final int row = exposures.find(isOfAccount ? rows.accountId : rows.participantId, other.instrumentId());
                 mostMinor = sum(mostMinor, product(exposures.openBuyLots(row), other.lotSize()));
+            }
+        }
+        final Shards shards = venue.shards();
+        if (shards.isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS) &&
+            !shards.staysAtHome(instrument.baseAssetId(), venue.instruments()))
+        {
+            final IntArrayList accountIds = venue.participants().get(rows.participantId).accountIds();
+            for (int i = 0; i < (isOfAccount ? 1 : accountIds.size()); i++)
+            {
+                final int accountId = isOfAccount ? rows.accountId : accountIds.getInt(i);
+                mostMinor = sum(mostMinor, Math.max(0,
+                    venue.accounts().funds().netSentMinor(accountId, instrument.baseAssetId(), shards.count())));
             }
         }
         return mostMinor;

@@ -269,12 +269,14 @@ public final class Connections implements ExpiryQueue.Terms
             events.begin(new ConnectionTimedOutEncoder()).participantId(participantId)
                 .connectionId(isOfTrader ? EVERY_CONNECTION : Connection.connectionId(id / 2))
                 .deadMan((short)(isDeadMan ? 1 : 0));
+            final MassCancel orders = new MassCancel()
+                .participant(isOfTrader ? participantId : MassCancel.ANY)
+                .connection(isOfTrader ? MassCancel.ANY : id / 2)
+                .because(ExecType.CANCELED, isDeadMan ? CancelReason.DEAD_MAN : CancelReason.DISCONNECTED);
+            massCancels.remember(orders);
             if (venue.participants().get(participantId).mayHaveEntered())
             {
-                massCancels.beginOrExtend(new MassCancel()
-                    .participant(isOfTrader ? participantId : MassCancel.ANY)
-                    .connection(isOfTrader ? MassCancel.ANY : id / 2)
-                    .because(ExecType.CANCELED, isDeadMan ? CancelReason.DEAD_MAN : CancelReason.DISCONNECTED));
+                massCancels.beginOrExtend(orders);
             }
         }
         wantTimer(venue.timeNs() + Timers.SLICE_PAUSE_NS);

@@ -4,6 +4,7 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Words;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Reach;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.BufferUtil;
@@ -47,6 +48,7 @@ public final class InboundMessage
     // 0 where it names nobody.
     private int onBehalfOf;
     private long deadlineNs;
+    private int attempt;
     private int readPageEnd;
     // Keeps the compiler from leaving the reads out. It has no meaning.
     private int readSum;
@@ -84,6 +86,7 @@ public final class InboundMessage
         bodyLength = length - HEADER;
         onBehalfOf = 0;
         deadlineNs = 0;
+        attempt = 0;
         isLengthRight = RejectReason.NONE == form.reason && readTail(end());
     }
 
@@ -113,7 +116,9 @@ public final class InboundMessage
         {
             return from == bodyLength;
         }
-        final int end = isFunded() ? bodyLength - 1 : bodyLength;
+        final int last = 1 == (bodyLength - from) % Integer.BYTES ? buffer.getByte(bodyOffset + bodyLength - 1) : 0;
+        attempt = last > 0 && last <= form.attemptMax ? last : 0;
+        final int end = bodyLength - (attempt >= FundsCodes.FIRST_TRY ? 1 + Long.BYTES : attempt);
         // Zeros are what lies behind a frame whose length is wrong: they are no deadline, and name nobody.
         deadlineNs = form.mayHaveDeadline && end - from >= Long.BYTES ?
             buffer.getLong(bodyOffset + from, ByteOrder.LITTLE_ENDIAN) : 0;
@@ -212,8 +217,19 @@ public final class InboundMessage
     /** Whether a command ends with the byte by which its sender says that he has gathered what funds there are. */
     public boolean isFunded()
     {
-        return form.mayBeFunded && 1 == (bodyLength - end()) % Integer.BYTES &&
-            1 == buffer.getByte(bodyOffset + bodyLength - 1);
+        return 1 == attempt || FundsCodes.LAST_TRY == attempt;
+    }
+
+    /** Which try an order is, as one of {@link FundsCodes}; below those where it does not say. */
+    public int attempt()
+    {
+        return attempt;
+    }
+
+    /** Of an order that says which try it is: the event since which it has waited at its sender, or 0. */
+    public long waitsSinceSeq()
+    {
+        return buffer.getLong(bodyOffset + bodyLength - 1 - Long.BYTES, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** A whole message with its header, and without what follows it. */

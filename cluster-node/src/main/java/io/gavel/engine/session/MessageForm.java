@@ -3,6 +3,7 @@ package io.gavel.engine.session;
 import io.gavel.engine.session.InboundMessage.Kind;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -58,7 +59,7 @@ final class MessageForm
     int clOrdIds;
     int firstFieldOffset;
     boolean mayHaveDeadline;
-    boolean mayBeFunded;
+    int attemptMax;
 
     private long header;
     private SchemaVersion inForce;
@@ -105,7 +106,10 @@ final class MessageForm
         clOrdIds = shape.clOrdIds;
         firstFieldOffset = Kind.RESUME == kind ? ResumeDecoder.correlationIdEncodingOffset() : 0;
         mayHaveDeadline = version.number() >= SchemaVersion.CONDITIONS && (Kind.ORDER == kind || Kind.ADMIN == kind);
-        mayBeFunded = inForce.number() >= SchemaVersion.SHARDS && (Kind.ORDER == kind || Kind.ADMIN == kind);
+        attemptMax =
+            Kind.ORDER == kind && inForce.number() >= SchemaVersion.numberOf(Feature.NEEDED_FUNDS.behaviour()) ?
+            Byte.MAX_VALUE :
+            inForce.number() >= SchemaVersion.SHARDS && (Kind.ORDER == kind || Kind.ADMIN == kind) ? 1 : 0;
         reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
             version.blockLength(schemaId, templateId, shape.blockLength) == blockLength || isOtherForm() ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;

@@ -8,6 +8,7 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.DebtChangedEncoder;
 import io.gavel.schema.FundsReceivedEncoder;
@@ -15,6 +16,7 @@ import io.gavel.schema.FundsSentEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.FundsTotal;
 
 /** Moves funds between this shard and the others. */
@@ -68,17 +70,17 @@ public final class FundsMoves
     }
 
     /** Sends what a SendFunds asks for, as far as it is available, and gives that amount. Emits FundsSent. */
-    long send(final int accountId, final int assetId, final int targetId, final long wantedMinor,
-        final boolean isAutomatic)
+    long send(final int accountId, final int assetId, final int targetId, final long wantedMinor, final int mode)
     {
-        final long availableMinor = ledger.available(ledger.find(accountId, assetId));
-        final Participant owner = owner(accountId);
-        final boolean staysHere =
-            isAutomatic && 0 == shards.ownId && !shards.staysAtHome(assetId, venue.instruments()) &&
-            Role.TRADER == owner.role() && shards.hasBlindClient(owner, venue.timeNs());
+        final int balance = ledger.find(accountId, assetId);
+        final long availableMinor = 0 == mode ? ledger.available(balance) : offeredMinor(accountId, assetId);
+        final long spareMinor = !venue.behaviour().has(Feature.NEEDED_FUNDS) ? availableMinor :
+            Math.max(0, availableMinor - shards.stopFunds.neededMinor(venue, balance, Orders.NIL));
         // With half, the next orders on either shard are unlikely to need funds again.
-        final long amountMinor =
-            staysHere ? 0 : Math.min(availableMinor, Math.max(wantedMinor, isAutomatic ? availableMinor / 2 : 0));
+        final long amountMinor = mode <= FundsCodes.SEND_ANY ?
+            Math.min(availableMinor, Math.max(wantedMinor, 0 == mode ? 0 : spareMinor / 2)) :
+            wantedMinor <= spareMinor ? wantedMinor + (spareMinor - wantedMinor) / 2 :
+            FundsCodes.SEND_SPARE == mode || spareMinor == availableMinor ? spareMinor : 0;
         if (amountMinor > 0)
         {
             if (0 != shards.formerHomesOf(assetId) && shards.isHome(assetId) &&
@@ -91,6 +93,15 @@ public final class FundsMoves
         }
 
         return amountMinor;
+    }
+
+    /** The most that may be sent without the trader's own word. */
+    long offeredMinor(final int accountId, final int assetId)
+    {
+        final boolean staysHere = 0 == shards.ownId && !shards.staysAtHome(assetId, venue.instruments()) &&
+            Role.TRADER == owner(accountId).role() && shards.hasBlindClient(owner(accountId), venue.timeNs());
+
+        return staysHere ? 0 : ledger.available(ledger.find(accountId, assetId));
     }
 
     /**

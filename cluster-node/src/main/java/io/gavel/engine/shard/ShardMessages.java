@@ -36,6 +36,7 @@ import io.gavel.schema.TotalsQueryDecoder;
 import io.gavel.schema.VolumeQueryDecoder;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.Feature;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.FundsTotal;
 
 import java.util.Arrays;
@@ -377,11 +378,13 @@ public final class ShardMessages
         final RejectReason reason = NONE != own ? own : message.amountMinor() < 0 ? RejectReason.INVALID_AMOUNT :
             moves.checkSend(accountId, assetId, message.targetShardId(),
             Role.OPERATOR == sender.role() && 0 != message.automatic());
+        final int mode =
+            venue.behaviour().has(Feature.NEEDED_FUNDS) ? message.automatic() : Math.min(1, message.automatic());
         if (NONE == reason)
         {
             replies.totalsOf(asker, accountId, assetId,
-                moves.send(accountId, assetId, message.targetShardId(), message.amountMinor(),
-                0 != message.automatic()));
+                moves.send(accountId, assetId, message.targetShardId(), message.amountMinor(), mode),
+                mode > FundsCodes.SEND_ANY ? moves.offeredMinor(accountId, assetId) : 0);
         }
 
         return reason;
@@ -402,7 +405,7 @@ public final class ShardMessages
             final boolean mayLend = Role.TRADER != sender.role();
             await(() -> (!mayLend || debts.areConfirmed()) &&
                 0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
-                (to) -> replies.totalsOf(to, accountId, assetId, 0));
+                (to) -> replies.totalsOf(to, accountId, assetId, 0, 0));
         }
 
         return reason;

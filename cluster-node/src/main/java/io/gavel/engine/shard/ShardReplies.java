@@ -146,11 +146,11 @@ final class ShardReplies
     }
 
     /** The totals of one balance with each other shard. */
-    void totalsOf(final Asker asker, final int accountId, final int assetId, final long sentMinor)
+    void totalsOf(final Asker asker, final int accountId, final int assetId, final long sentMinor, final long cursor)
     {
         final int[] rows = Ints.all(0, shards.count(), (id) -> Funds.NIL != funds.find(accountId, assetId, id));
         Arrays.setAll(rows, (i) -> funds.find(accountId, assetId, rows[i]));
-        funds(asker, beginFunds(0, false).amountMinor(sentMinor), rows);
+        funds(asker, beginFunds(cursor, false).amountMinor(sentMinor), rows);
     }
 
     void sendings(final Asker asker, final Peer target, final long afterSeq)

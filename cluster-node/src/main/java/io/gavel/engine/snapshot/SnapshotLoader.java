@@ -541,7 +541,8 @@ public final class SnapshotLoader
         for (final SnapshotMassCancelsDecoder.MassCancelsDecoder row :
             read(new SnapshotMassCancelsDecoder()).massCancels())
         {
-            trading.massCancels().queue.add(new MassCancel().participant(row.participantId())
+            (row.cursor() < 0 ? trading.massCancels().recent : trading.massCancels().queue)
+                .add(new MassCancel().participant(row.participantId())
                 .connection(row.connection()).account(row.accountId()).instrument(row.instrumentId()).side(row.side())
                 .because(row.execType(), row.reason()).from(row.untilSeq(), row.cursor()));
         }

@@ -148,7 +148,8 @@ public final class SnapshotWriter extends RecordWriter
         writeTrading();
         writeStatistics();
         writeIndicatives();
-        writeMassCancels();
+        writeMassCancels(massCancels.queue);
+        writeMassCancels(massCancels.recent);
         writeLimits(Scope.ACCOUNT, venue.accountLimits());
         writeLimits(Scope.PARTICIPANT, venue.participantLimits());
         writeKilled(Scope.ACCOUNT, venue.accounts().ids());
@@ -412,17 +413,16 @@ public final class SnapshotWriter extends RecordWriter
             (rows, i) -> rows.next().instrumentId(indicatives.instrumentId(i)));
     }
 
-    private void writeMassCancels()
+    private void writeMassCancels(final List<MassCancel> queue)
     {
-        final List<MassCancel> queue = massCancels.queue;
         writeRows(new SnapshotMassCancelsEncoder(), SnapshotMassCancelsEncoder::massCancelsCount, queue.size(),
             (rows, i) ->
         {
             final MassCancel massCancel = queue.get(i);
             rows.next().untilSeq(massCancel.untilSeq).participantId(massCancel.participantId)
                 .connection(massCancel.connection).accountId(massCancel.accountId)
-                .instrumentId(massCancel.instrumentId).cursor(massCancel.cursor).side(massCancel.side)
-                .execType(massCancel.execType).reason(massCancel.reason);
+                .instrumentId(massCancel.instrumentId).cursor(queue == massCancels.recent ? -1 : massCancel.cursor)
+                .side(massCancel.side).execType(massCancel.execType).reason(massCancel.reason);
         });
     }
 

@@ -102,7 +102,7 @@ public final class ReportedShards implements ShardLinks
     /** Sends what is available of an amount, and leaves it in transit. */
     public void send(final int accountId, final int assetId, final long minor, final int fromId, final int toId)
     {
-        finish(ask(fromId, ShardQueries.send(accountId, assetId, toId, minor, false)));
+        finish(ask(fromId, ShardQueries.send(accountId, assetId, toId, minor, 0)));
     }
 
     /** Brings all that an account has available of an asset to a shard. */

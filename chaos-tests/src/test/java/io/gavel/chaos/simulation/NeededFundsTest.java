@@ -1,0 +1,233 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.MassCancel;
+import io.gavel.client.NewOrder;
+import io.gavel.client.ReplaceOrder;
+import io.gavel.client.RiskLimit;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.schema.RejectReason.CANCEL_UNDER_WAY;
+import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.POSITION_LIMIT;
+import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
+import static io.gavel.schema.Side.BUY;
+import static io.gavel.schema.Side.SELL;
+import static java.math.BigDecimal.valueOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Account 1 has 10,000 USD on shard 0 and 100 BBB. Account 3 has plenty, and takes the other side. */
+class NeededFundsTest extends TwoShards
+{
+    @BeforeEach
+    void giveRoundAmounts()
+    {
+        for (final String asset : List.of("USD", "AAA", "BBB"))
+        {
+            load.done(load.admin().withdraw(1, asset, await(trader().account(1)).balance(asset).balance()));
+            load.done(load.admin().deposit(3, asset, valueOf(1_000_000)));
+        }
+        load.done(load.admin().deposit(1, "USD", valueOf(10_000)));
+        load.done(load.admin().deposit(1, "BBB", valueOf(100)));
+    }
+
+    @AfterEach
+    void compareNodes()
+    {
+        scene.shards.forEach(SimulatedShard::compare);
+    }
+
+    private CompletableFuture<ExecutionReport> send(final NewOrder order)
+    {
+        return trader().placeOrder(order.account(1));
+    }
+
+    private ExecutionReport expect(final RejectReason reason, final NewOrder order)
+    {
+        final ExecutionReport answer = await(send(order));
+        assertEquals(reason, answer.rejectReason());
+
+        return answer;
+    }
+
+    private void other(final NewOrder order)
+    {
+        assertEquals(NONE, await(load.trader(3).placeOrder(order.account(3))).rejectReason());
+    }
+
+    private long has(final String asset)
+    {
+        return await(trader().account(1)).balance(asset).balance().longValue();
+    }
+
+    private long boughtWhenPriceIs(final String symbol, final String price)
+    {
+        final long before = has(symbol);
+        other(NewOrder.limit(symbol, SELL, 1_000, price));
+        other(NewOrder.limit(symbol, BUY, 1, price));
+
+        return has(symbol) - before;
+    }
+
+    private GavelClient program(final int connectionId)
+    {
+        final ShardClient client = new ShardClient(scene, first, 1, connectionId, false);
+        await(client.driven.connected());
+        await(client.api().listings());
+        await(client.api().shards().connected());
+
+        return client.api();
+    }
+
+    @Test
+    void shouldMoveCashOnceForSmallMarketBuysOnBothShards()
+    {
+        List.of("AAA", "BBB").forEach((symbol) -> other(NewOrder.limit(symbol, SELL, 20, "1")));
+        for (int i = 0; i < 20; i++)
+        {
+            expect(NONE, NewOrder.market("BBB", BUY, 1));
+            expect(NONE, NewOrder.market("AAA", BUY, 1));
+        }
+
+        assertEquals(140, has("AAA") + has("BBB"));
+        faults.killCourier(0);
+        expect(NONE, NewOrder.limit("AAA", BUY, 49, "100"));
+        expect(NONE, NewOrder.limit("BBB", BUY, 49, "100"));
+    }
+
+    @Test
+    void shouldLeaveAStopItsCashAfterASmallBuyAndARefusedOne()
+    {
+        expect(NONE, NewOrder.stop("AAA", BUY, 80, valueOf(100)));
+        first.restart();
+        other(NewOrder.limit("BBB", SELL, 1, "1"));
+        expect(NONE, NewOrder.market("BBB", BUY, 1));
+        expect(INSUFFICIENT_BALANCE, NewOrder.limit("BBB", BUY, 500, "100"));
+
+        assertEquals(80, boughtWhenPriceIs("AAA", "110"));
+    }
+
+    @Test
+    void shouldFetchCashForStopsOnBothShards()
+    {
+        expect(NONE, NewOrder.stop("BBB", BUY, 10, valueOf(100)));
+        expect(NONE, NewOrder.stop("AAA", BUY, 60, valueOf(100)));
+        expect(NONE, NewOrder.stop("BBB", BUY, 29, valueOf(100)));
+
+        assertEquals(60, boughtWhenPriceIs("AAA", "100"));
+        assertEquals(39, boughtWhenPriceIs("BBB", "100"));
+    }
+
+    @Test
+    void shouldFetchMoreWhenAStopGrowsOrAnOrderTakesItsCash()
+    {
+        final long orderId = expect(NONE, NewOrder.stop("BBB", BUY, 1, valueOf(100))).orderId();
+        final ReplaceOrder larger = ReplaceOrder.of(orderId).stopPrice(valueOf(100)).quantity(valueOf(60));
+        assertEquals(NONE, await(trader().replaceOrder(larger)).rejectReason());
+        expect(NONE, NewOrder.limit("BBB", BUY, 3_900, "1"));
+
+        assertEquals(60, boughtWhenPriceIs("BBB", "100"));
+    }
+
+    @Test
+    void shouldLetAnOrderSpendTheCashOfAStopAsOneEngineDoes()
+    {
+        expect(NONE, NewOrder.stop("AAA", BUY, 200, valueOf(100)));
+        expect(NONE, NewOrder.limit("BBB", BUY, 90, "100"));
+
+        assertEquals(9, boughtWhenPriceIs("AAA", "100"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFetchCashForTheExitOfASellingBracket(final boolean hasLimit)
+    {
+        final BigDecimal limit = hasLimit ? valueOf(191) : null;
+        expect(NONE, NewOrder.limit("BBB", SELL, 100, "100").bracket(valueOf(90), valueOf(190), limit));
+        second.restart();
+        expect(NONE, NewOrder.limit("AAA", BUY, 7, "100"));
+        other(NewOrder.limit("BBB", BUY, 100, "100"));
+
+        assertEquals(100, boughtWhenPriceIs("BBB", "190"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"timer", "kill", "mass cancel", "mass cancel of sells"})
+    void shouldCancelAnOrderThatWaitsForFunds(final String cause)
+    {
+        final GavelClient program = program(1);
+        await(trader().deadMansTimer(Duration.ofSeconds("timer".equals(cause) ? 1 : 60)));
+        faults.killCourier(0);
+        final CompletableFuture<ExecutionReport> waiting = send(NewOrder.limit("BBB", BUY, 1, "10"));
+        scene.pass(100 * VirtualTime.MILLISECOND);
+        if ("kill".equals(cause))
+        {
+            load.done(load.admin().risk().kill(Scope.ACCOUNT, 1));
+            load.admin().risk().release(Scope.ACCOUNT, 1);
+        }
+        else if (cause.startsWith("mass"))
+        {
+            await(program.massCancel(MassCancel.all().side(cause.endsWith("sells") ? SELL : BUY)));
+        }
+        scene.pass(VirtualTime.SECOND);
+        second.restart();
+        faults.startCourier(0);
+
+        assertEquals(cause.endsWith("sells") ? NONE : CANCEL_UNDER_WAY, await(waiting).rejectReason());
+        expect(NONE, NewOrder.limit("BBB", BUY, 90, "100"));
+    }
+
+    @Test
+    void shouldNameTheShardWhoseCashIsOutOfReach()
+    {
+        other(NewOrder.limit("AAA", SELL, 10, "100"));
+        await(shards().moveFunds(1, "USD", valueOf(9_500), 0, 1));
+        second.goDown(60 * VirtualTime.SECOND);
+
+        assertEquals(1, expect(SHARD_NOT_READY, NewOrder.market("AAA", BUY, 10)).missingShardId());
+        assertEquals(1, expect(SHARD_NOT_READY, NewOrder.stop("AAA", BUY, 10, valueOf(200))).missingShardId());
+        expect(INSUFFICIENT_BALANCE, NewOrder.limit("AAA", SELL, 1, "100"));
+        final AdminReport payment = await(load.admin().withdraw(1, "USD", valueOf(600)));
+        assertEquals(SHARD_NOT_READY, payment.rejectReason());
+        assertTrue(payment.why().contains("shard 1"), payment.why());
+        expect(NONE, NewOrder.limit("AAA", BUY, 4, "100"));
+    }
+
+    // EUR trades on shard 0, and pays for BBB on shard 1.
+    private void limitEuros(final Scope scope)
+    {
+        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().deposit(3, "EUR", valueOf(100)));
+        await(trader().listings());
+        await(load.operator.api().listings());
+        load.done(load.admin().risk().setLimit(RiskLimit.of(scope, 1, LimitType.MAX_POSITION_LOTS, 10).on("EUR")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ACCOUNT", "PARTICIPANT"})
+    void shouldCountAPositionThatHasTravelled(final Scope scope)
+    {
+        limitEuros(scope);
+        load.done(load.admin().deposit(1, "EUR", valueOf(9)));
+        expect(NONE, NewOrder.limit("BBB/EUR", BUY, 8, "1"));
+
+        expect(POSITION_LIMIT, NewOrder.limit("EUR", BUY, 2, "1"));
+        expect(NONE, NewOrder.limit("EUR", BUY, 1, "1"));
+    }
+}

@@ -1,0 +1,78 @@
+package io.gavel.engine.order;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.schema.Side;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+
+/**
+ * The cash that open orders will need and do not hold: buy stops without a limit, and sells whose exit is one. It
+ * follows from the orders, so no snapshot has it.
+ */
+public final class StopFunds
+{
+    /** A balance with more such orders is taken to need all that there is. */
+    private static final int COUNTED_MAX = 256;
+    private static final long ALL_MINOR = Ledger.TOTAL_MAX / 2;
+
+    private final Int2ObjectHashMap<IntHashSet> slotsByBalance = new Int2ObjectHashMap<>();
+
+    /** An order that is not plain has become open, or has ended. */
+    void onListed(final Orders orders, final int slot, final boolean isListed)
+    {
+        // A snapshot has the prices of a bracket behind its order.
+        if (isListed && (Side.SELL == orders.side(slot) ? orders.reservesExit(slot) : 0 != stopTicks(orders, slot)))
+        {
+            slotsByBalance.computeIfAbsent(orders.quoteRow(slot), (row) -> new IntHashSet()).add(slot);
+        }
+        else if (slotsByBalance.containsKey(orders.quoteRow(slot)))
+        {
+            slotsByBalance.get(orders.quoteRow(slot)).remove(slot);
+        }
+    }
+
+    /** The price from which an order or its exit buys without a limit; else 0. */
+    static long stopTicks(final Orders orders, final int slot)
+    {
+        return Side.SELL == orders.side(slot) ?
+            (0 == orders.stopLossLimitTicks(slot) ? orders.stopLossTicks(slot) : 0) :
+            orders.isMarket(slot) || orders.isOneCancelsOther(slot) && 0 == orders.stopLimitTicks(slot) ?
+            orders.stopTicks(slot) : 0;
+    }
+
+    /** What the orders of a row of the ledger need, but for one. The sum does not depend on the order of the walk. */
+    public long neededMinor(final Venue venue, final int balance, final int exceptSlot)
+    {
+        final IntHashSet slots = slotsByBalance.get(balance);
+        if (null == slots || slots.size() > COUNTED_MAX)
+        {
+            return null == slots ? 0 : ALL_MINOR;
+        }
+        final Orders orders = venue.orders();
+        long sum = 0;
+        for (final IntHashSet.IntIterator each = slots.iterator(); each.hasNext(); )
+        {
+            final int slot = each.nextValue();
+            final Instrument instrument = venue.instruments().get(orders.instrumentId(slot));
+            instrument.trading().watched().refresh(slot);
+            final int lots = Side.BUY == orders.side(slot) ? orders.leavesQty(slot) : orders.orderQty(slot);
+            final long coveredMinor = orders.priceTicks(slot) * instrument.tickLotMinor() * orders.leavesQty(slot);
+            final long costMinor = costMinor(instrument, stopTicks(orders, slot), lots, orders.feeRate(slot));
+            sum = Math.min(ALL_MINOR, sum + (slot == exceptSlot ? 0 : Math.max(0, costMinor - coveredMinor)));
+        }
+
+        return sum;
+    }
+
+    /** What lots cost at a stop price, or at the last price if that is higher. 0 without a stop price. */
+    static long costMinor(final Instrument instrument, final long stopTicks, final long lots, final int feeRate)
+    {
+        final long ticks = Math.max(stopTicks, instrument.trading().lastTicks);
+        final long worthMinor = OpenOrders.notionalMinor(instrument, ticks, lots);
+
+        return 0 == stopTicks ? 0 : worthMinor < 0 || worthMinor > ALL_MINOR / 4 ? ALL_MINOR :
+            lots * OpenOrders.lotCostMinor(ticks * instrument.tickLotMinor(), feeRate);
+    }
+}

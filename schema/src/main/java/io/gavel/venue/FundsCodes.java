@@ -1,0 +1,20 @@
+package io.gavel.venue;
+
+/** What clients and shards tell each other about funds from behaviour 15 on. The order entry schema explains it. */
+public final class FundsCodes
+{
+    /** The last byte of an order. {@code TRY_WITHOUT_SHARD} has the id of the missing shard added to it. */
+    public static final int FIRST_TRY = 2;
+    public static final int NEXT_TRY = 3;
+    public static final int LAST_TRY = 4;
+    public static final int TRY_WITHOUT_SHARD = 5;
+
+    /** The field {@code automatic} of SendFunds. */
+    public static final int SEND_ANY = 1;
+    public static final int SEND_SPARE = 2;
+    public static final int SEND_SPARE_IF_ENOUGH = 3;
+
+    private FundsCodes()
+    {
+    }
+}
