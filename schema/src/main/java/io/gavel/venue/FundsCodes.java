@@ -13,6 +13,12 @@ public final class FundsCodes
     public static final int SEND_ANY = 1;
     public static final int SEND_SPARE = 2;
     public static final int SEND_SPARE_IF_ENOUGH = 3;
+    public static final int SEND_POSITIONS = 4;
+
+    /** The high half of a total that is about a position. It lies below every real total, so it credits nothing. */
+    public static final long POSITION = -1;
+    /** In place of a shard, a FundsQuery names this for the balances whose stops lack cash. */
+    public static final int SHORT_STOPS = -1;
 
     private FundsCodes()
     {

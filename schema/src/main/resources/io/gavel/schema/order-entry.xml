@@ -18,6 +18,9 @@
  has waited at its sender, or 0. The byte is 2 for the first try, 3 for a further one, 4 for the last one, and 5 + n for the last
  one while shard n is out of reach. In its NEEDS_FUNDS report, side is SELL if the base asset lacks and else BUY, lastPxTicks is
  the amount wanted, and stopPriceTicks the least amount that is of use. In its SHARD_NOT_READY report, lastPxTicks is 1 + n.
+ A lastQtyLots of 1 in the former asks for positions. A SendFunds whose automatic is 4 then makes a sending for each account of
+ the owner. Its row comes a second time with -1 as the total's high half, and balance + sent - received as the low half. An
+ AwaitFunds with that high half waits for the sendSeq in its low half. An AdminReport with NEEDS_FUNDS has the why "lacks N".
 
  The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
  says so, and the fields from there on are not given.
@@ -589,7 +592,7 @@
     <sbe:message name="FundsQuery" id="40" sinceVersion="10" description="Asks for the totals with another shard; for operators and risk officers; answered by FundsReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="cursor" id="2" type="int64" description="a sendSeq, for the totals that were raised after it; or a row, from 0"/>
-        <field name="shardId" id="3" type="int32"/>
+        <field name="shardId" id="3" type="int32" description="from version 16 on, -1 asks for the balances whose stops lack cash, with the lack as debtMinor"/>
         <field name="all" id="4" type="uint8" description="1 where the cursor is a row"/>
         <field name="waits" id="5" type="uint8" description="1 waits for news, or until it is asked again"/>
     </sbe:message>

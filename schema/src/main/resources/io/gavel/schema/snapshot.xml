@@ -534,6 +534,7 @@
             <field name="accountId" id="8" type="int32"/>
             <field name="assetId" id="9" type="int32"/>
             <field name="shardId" id="10" type="int32"/>
+            <field name="partMinor" id="11" type="int64" sinceVersion="16" description="that shard&apos;s balance + sent - received, as last told"/>
         </group>
     </sbe:message>
 

@@ -146,12 +146,31 @@ class NeededFundsTest extends TwoShards
     }
 
     @Test
+    void shouldLeaveAStopItsCashAfterAWithdrawal()
+    {
+        expect(NONE, NewOrder.stop("BBB", BUY, 60, valueOf(100)));
+        load.done(load.admin().withdraw(1, "USD", valueOf(3_000)));
+
+        assertEquals(60, boughtWhenPriceIs("BBB", "100"));
+    }
+
+    @Test
     void shouldLetAnOrderSpendTheCashOfAStopAsOneEngineDoes()
     {
         expect(NONE, NewOrder.stop("AAA", BUY, 200, valueOf(100)));
         expect(NONE, NewOrder.limit("BBB", BUY, 90, "100"));
 
         assertEquals(9, boughtWhenPriceIs("AAA", "100"));
+    }
+
+    @Test
+    void shouldGiveAStopItsCashBackWhenTheOrderThatTookItIsCancelled()
+    {
+        expect(NONE, NewOrder.stop("BBB", BUY, 90, valueOf(100)));
+        await(trader().cancelOrder(expect(NONE, NewOrder.limit("AAA", BUY, 90, "100")).orderId()));
+        scene.pass(VirtualTime.SECOND);
+
+        assertEquals(90, boughtWhenPriceIs("BBB", "100"));
     }
 
     @ParameterizedTest
@@ -176,6 +195,8 @@ class NeededFundsTest extends TwoShards
         faults.killCourier(0);
         final CompletableFuture<ExecutionReport> waiting = send(NewOrder.limit("BBB", BUY, 1, "10"));
         scene.pass(100 * VirtualTime.MILLISECOND);
+        final CompletableFuture<ExecutionReport> behind = send(NewOrder.limit("BBB", BUY, 1, "10"));
+        scene.pass(100 * VirtualTime.MILLISECOND);
         if ("kill".equals(cause))
         {
             load.done(load.admin().risk().kill(Scope.ACCOUNT, 1));
@@ -190,6 +211,7 @@ class NeededFundsTest extends TwoShards
         faults.startCourier(0);
 
         assertEquals(cause.endsWith("sells") ? NONE : CANCEL_UNDER_WAY, await(waiting).rejectReason());
+        assertEquals(cause.startsWith("mass") ? NONE : CANCEL_UNDER_WAY, await(behind).rejectReason());
         expect(NONE, NewOrder.limit("BBB", BUY, 90, "100"));
     }
 
@@ -229,5 +251,20 @@ class NeededFundsTest extends TwoShards
 
         expect(POSITION_LIMIT, NewOrder.limit("EUR", BUY, 2, "1"));
         expect(NONE, NewOrder.limit("EUR", BUY, 1, "1"));
+    }
+
+    @Test
+    void shouldCountWhatAnotherAccountEarnsAndSpendsOnAnotherShard()
+    {
+        limitEuros(Scope.PARTICIPANT);
+        other(NewOrder.limit("BBB/EUR", BUY, 1, "10"));
+        await(trader().placeOrder(NewOrder.limit("BBB/EUR", SELL, 1, "10").account(2)));
+        expect(POSITION_LIMIT, NewOrder.limit("EUR", BUY, 1, "1"));
+        first.restart();
+        other(NewOrder.limit("BBB/EUR", SELL, 1, "5"));
+        await(trader().placeOrder(NewOrder.limit("BBB/EUR", BUY, 1, "5").account(2)));
+
+        expect(POSITION_LIMIT, NewOrder.limit("EUR", BUY, 6, "1"));
+        expect(NONE, NewOrder.limit("EUR", BUY, 5, "1"));
     }
 }

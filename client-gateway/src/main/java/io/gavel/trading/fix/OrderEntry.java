@@ -280,7 +280,7 @@ final class OrderEntry
         }
         if (answer.isRejected())
         {
-            return refuse(request, new Refusal(answer.rejectReason(), answer.eventSeq()), afterSeq);
+            return refuse(request, Refusal.of(answer), afterSeq);
         }
         if (answer instanceof ExecutionReport report)
         {

@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.Report;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
@@ -80,6 +81,13 @@ final class Reports
         Refusal(final RejectReason reason, final long eventSeq)
         {
             this(reason, reason.name().toLowerCase(Locale.ROOT).replace('_', ' '), eventSeq);
+        }
+
+        static Refusal of(final Report answer)
+        {
+            return answer instanceof ExecutionReport order && order.missingShardId() >= 0 ? new Refusal(
+                order.rejectReason(), "shard " + order.missingShardId() + " is out of reach", order.eventSeq()) :
+                new Refusal(answer.rejectReason(), answer.eventSeq());
         }
     }
 
@@ -296,7 +304,7 @@ final class Reports
         if (last.isRejected())
         {
             Mapping.ORD_REJ_REASON.write(report, last.rejectReason(), version);
-            explained(report, new Refusal(last.rejectReason(), last.eventSeq()));
+            explained(report, Refusal.of(last));
         }
         return report;
     }

@@ -2,6 +2,7 @@ package io.gavel.trading.link;
 
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.CorporateActionNotice;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
@@ -318,6 +319,10 @@ public final class VenueLink
 
     public static <T extends Report> T accepted(final T answer)
     {
+        if (answer instanceof ExecutionReport order && order.missingShardId() >= 0)
+        {
+            throw new OutOfReachException(order.missingShardId(), false, () -> true);
+        }
         if (answer.isRejected())
         {
             throw rejected(answer.rejectReason());

@@ -146,6 +146,7 @@ public final class CourierTasks implements Shards.Tasks
     private void start(final int shardId)
     {
         run("tending shard " + shardId, shardId, () -> tend(shardId));
+        run("cash for stops on shard " + shardId, shardId, new StopFunding(links, shardId)::step);
         if (shardId > 0)
         {
             run("copies to shard " + shardId, shardId, new Copying(shardId)::step);

@@ -4,7 +4,6 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.client.query.FundsPage;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.Query;
-import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.RejectReason;
@@ -39,7 +38,7 @@ final class Funding
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration RETRY = Duration.ofMillis(500);
 
-    private final ShardLinks links;
+    private final ShardCores<?> links;
     // The shards for which a command has waited in vain, each with the question that it was asked.
     private final Map<Integer, CompletableFuture<?>> silent = new ConcurrentHashMap<>();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -49,7 +48,7 @@ final class Funding
     {
     }
 
-    Funding(final ShardLinks links)
+    Funding(final ShardCores<?> links)
     {
         this.links = links;
     }
@@ -134,6 +133,28 @@ final class Funding
             return goesOn;
         }
 
+        /** Has the other shards tell what the account's owner has there. Gives false if one of them is missing. */
+        CompletableFuture<Boolean> tellPositions(final Need need)
+        {
+            return Futures.all(IntStream.range(0, links.count()).filter((id) -> id != need.shardId).mapToObj((id) ->
+                CompletableFuture.anyOf(timeUp, isWorthAsking(id) ? tellPositions(need, id) : completedFuture(false))
+                .handle((isTold, refusal) -> Boolean.TRUE.equals(isTold) ? -1 : id)).toList()).thenApply((ids) ->
+                {
+                    missingId = ids.stream().reduce(-1, Math::max);
+
+                    return missingId < 0;
+                });
+        }
+
+        private CompletableFuture<Boolean> tellPositions(final Need need, final int sourceId)
+        {
+            return executed.apply(sourceId).thenCompose((done) -> ask(need, sourceId,
+                ShardQueries.send(need.accountId, need.assetId, need.shardId, 0, FundsCodes.SEND_POSITIONS)))
+                .thenCompose((sent) -> sent.nextCursor() <= 0 ? completedFuture(sent.nextCursor() == 0) :
+                credit(need, sourceId, new FundsTotal(FundsCodes.POSITION, sent.nextCursor()), timeUp)
+                .thenApply((own) -> own.nextCursor() >= sent.nextCursor()));
+        }
+
         // No shard had anything to send. But funds may be in transit, or may have come and gone since the last try.
         private CompletableFuture<Boolean> judge(
             final Need need, final Map<Integer, CompletableFuture<FundsPage>> questions, final long leastMinor)
@@ -185,7 +206,7 @@ final class Funding
             silent.remove(shardId, question);
         }
 
-        return !silent.containsKey(shardId);
+        return !silent.containsKey(shardId) && !links.presence(shardId).isAway();
     }
 
     // Another command may have sent the funds on their way to some other shard.
@@ -219,7 +240,8 @@ final class Funding
             ShardQueries.awaitFunds(need.accountId, need.assetId, sourceId, mayWait ? total : FundsTotal.ZERO))
             .whenComplete((own, failure) -> waiting.decrementAndGet())
             .thenCompose(
-            (own) -> total.above(own.with(sourceId).received()) == 0 || timeUp.isDone() ? completedFuture(own) :
+            (own) -> (total.high() == FundsCodes.POSITION ? own.nextCursor() >= total.low() :
+            total.above(own.with(sourceId).received()) == 0) || timeUp.isDone() ? completedFuture(own) :
             links.after(POLL).thenCompose((over) -> credit(need, sourceId, total, timeUp)));
     }
 

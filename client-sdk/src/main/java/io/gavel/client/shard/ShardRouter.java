@@ -1,8 +1,10 @@
 package io.gavel.client.shard;
 
 import io.gavel.client.CommandFuture;
+import io.gavel.client.Identity;
 import io.gavel.client.Report;
 import io.gavel.client.query.Places;
+import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardCore;
 import io.gavel.client.query.ShardQueries;
@@ -10,6 +12,7 @@ import io.gavel.client.query.Shards;
 import io.gavel.client.query.SharedQuestion;
 import io.gavel.client.query.SpreadQueries;
 import io.gavel.venue.Listing;
+import io.gavel.venue.ShardMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -36,6 +40,8 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     // A dead man's timer would run out while its renewal waits behind an order without funds.
     final Lanes timerLanes;
     final SharedQuestion<Void> copied = new SharedQuestion<>(this::awaitCopies);
+    /** By shard: its newest event. */
+    final List<SharedQuestion<Long>> newestSeqs;
 
     // The last cancel on disconnect that was set for all shards; else null.
     private volatile Protection protection;
@@ -50,6 +56,8 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         merged = isMerged ? new MergedSequence(cores) : null;
         reads = new ShardReads(cores);
         funding = new Funding(cores);
+        newestSeqs = IntStream.range(0, ShardMap.SHARDS_MAX).mapToObj((id) ->
+            new SharedQuestion<>(() -> cores.ask(id, Queries.self()).thenApply(Identity::eventSeq))).toList();
         lanes = new Lanes(cores, WAIT_MAX);
         timerLanes = new Lanes(cores, WAIT_MAX);
     }

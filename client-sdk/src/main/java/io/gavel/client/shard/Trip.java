@@ -63,6 +63,7 @@ final class Trip<T extends Report> implements Lanes.Step
     // A transfer before it may bring its cash, and be answered later on another shard.
     private volatile CompletableFuture<?> transferred = SENT;
     // The event of its shard since which an order waits here, or 0. The shard applies later mass cancels to it.
+    private volatile long queuedAtSeq;
     private volatile long waitsSinceSeq;
 
     Trip(final ShardRouter<?> router, final UnsafeBuffer message, final Listing instrument, final int onBehalfOf,
@@ -105,6 +106,11 @@ final class Trip<T extends Report> implements Lanes.Step
         if (noteDropper == null)
         {
             noteDropper = cores.core(0).note(bytes);
+        }
+        final int shardId = waitsSinceSeq == 0 && routing.setsTerms ? shardOfOrderAtOnce() : ANY;
+        if (shardId != ANY)
+        {
+            router.newestSeqs.get(shardId).ask().thenAccept((seq) -> queuedAtSeq = seq);
         }
     }
 
@@ -357,7 +363,7 @@ final class Trip<T extends Report> implements Lanes.Step
         Arrays.fill(message.byteArray(), bytes.length, message.capacity(), (byte)(namesTry ? tryCode : 1));
         if (namesTry)
         {
-            message.putLong(bytes.length, waitsSinceSeq, ByteOrder.LITTLE_ENDIAN);
+            message.putLong(bytes.length, tryCode == FIRST_TRY ? queuedAtSeq : waitsSinceSeq, ByteOrder.LITTLE_ENDIAN);
         }
         // The caller's listing may be one that a restore has lost, so only shard 0's is passed on.
         final Listing listed = instrument == null ? null : cores.core(0).cache().get(instrument.instrumentId());
@@ -407,20 +413,28 @@ final class Trip<T extends Report> implements Lanes.Step
             fund(shardId, next, round + 1, search) : completedFuture(next));
     }
 
-    // For a payment, and before behaviour 15, a shard names no amount. It gets half of what there is, and then all.
+    // Before behaviour 15 a shard names no amount. It gets half of what there is, and then all.
     private CompletableFuture<Boolean> gather(
         final int shardId, final T report, final int round, final Funding.Search search)
     {
         final long guessMinor = round == 1 ? 1 : Funding.ALL;
         if (report instanceof AdminReport admin)
         {
+            final boolean isNamed = admin.why().matches("lacks \\d{1,18}");
+            final long minor = isNamed ? Long.parseLong(admin.why().split(" ")[1]) : guessMinor;
+
             return search.gather(
-                new Funding.Need(onBehalfOf, admin.resultId() >>> Integer.SIZE, (int)admin.resultId(), shardId),
-                guessMinor, 1);
+                new Funding.Need(onBehalfOf, admin.resultId() >>> Integer.SIZE, (int)admin.resultId(), shardId), minor,
+                isNamed && !routing.mayLend() && !routing.settlesDebt ? minor : 1);
         }
         final ExecutionReport order = (ExecutionReport)report;
         final Listing listed = order.instrument();
         final boolean isNamed = order.lastPxTicks() > 0;
+        if (order.lastQtyLots() != 0)
+        {
+            return search.tellPositions(
+                new Funding.Need(onBehalfOf, order.accountId(), listed.base().assetId(), shardId));
+        }
 
         // Where the report was lost, the next try brings another.
         return listed == null || order.isReconstructed() ? completedFuture(true) :

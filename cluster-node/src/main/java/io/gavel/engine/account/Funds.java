@@ -20,6 +20,7 @@ public final class Funds extends RowTable
     private static final int RECEIVED = 3;
     private static final int SEND_SEQ = 5;
     private static final int DEBT = 6;
+    private static final int PART = 7;
     private static final int ROW_SHIFT = 3;
 
     private final Int2ObjectHashMap<Sendings> sendingsByShard = new Int2ObjectHashMap<>();
@@ -88,6 +89,17 @@ public final class Funds extends RowTable
     public long debtMinor(final int row)
     {
         return get(row, DEBT);
+    }
+
+    /** The other shard's balance + sent - received, as last told to the home of an asset that is traded. */
+    public long partMinor(final int row)
+    {
+        return get(row, PART);
+    }
+
+    public void partMinor(final int row, final long value)
+    {
+        set(row, PART, value);
     }
 
     /** What a balance owes on this shard. */

@@ -259,7 +259,8 @@ final class ActionCommands
         final long availableMinor = ledger.available(ledger.find(terms.payerAccountId(), terms.cashAssetId()));
         final int rows = newRowsMax(terms);
         return cashMaxMinor(terms).compareTo(BigDecimal.valueOf(availableMinor)) > 0 ?
-            context.lacks(terms.payerAccountId(), terms.cashAssetId()) :
+            context.lacks(terms.payerAccountId(), terms.cashAssetId(),
+                cashMaxMinor(terms).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue() - availableMinor) :
             ledger.roomFor(rows) && capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
     }
 

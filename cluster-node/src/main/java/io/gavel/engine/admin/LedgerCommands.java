@@ -69,7 +69,7 @@ final class LedgerCommands
             NONE != account ? account :
             delta < 0 && context.isHeldBackByDebt((int)accountId) ?
                 context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
-            delta < -ledger.available(row) ? context.lacks((int)accountId, assetId) :
+            delta < -ledger.available(row) ? context.lacks((int)accountId, assetId, -delta - ledger.available(row)) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
             delta > 0 && !venue.accounts().canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
             !hasRoomFor((int)accountId, assetId) ? TOO_MANY : NONE;
@@ -102,7 +102,7 @@ final class LedgerCommands
             amount <= 0 || from == to || requestKey < 0 ? INVALID_AMOUNT :
             context.isHeldBackByDebt((int)from) && !haveOneOwner(from, to) ?
                 context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
-            amount > ledger.available(row) ? context.lacks((int)from, assetId) :
+            amount > ledger.available(row) ? context.lacks((int)from, assetId, amount - ledger.available(row)) :
             !hasRoomFor((int)to, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? 0 : ledger.balance(row) - amount;
         if (context.answer(balance, reason))
@@ -319,10 +319,14 @@ final class LedgerCommands
             ledger.available(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId())) / instrument.lotSize();
         return isClosed(trade.accountId(Side.BUY)) || isClosed(trade.accountId(Side.SELL)) ? ACCOUNT_CLOSED :
             newMinor < 0 || newMinor > Ledger.TOTAL_MAX ? NOTIONAL_OVERFLOW :
-            -moves[0] > ledger.available(rows[0]) ? context.lacks(trade.accountId(Side.BUY), quoteAssetId) :
-            -moves[1] > ledger.available(rows[1]) ? context.lacks(trade.accountId(Side.SELL), quoteAssetId) :
-            -moves[2] > ledger.available(rows[2]) ? context.lacks(feeAccountId, quoteAssetId) :
-            trade.lots() - lots > baseLots ? context.lacks(trade.accountId(Side.BUY), instrument.baseAssetId()) : NONE;
+            -moves[0] > ledger.available(rows[0]) ?
+                context.lacks(trade.accountId(Side.BUY), quoteAssetId, -moves[0] - ledger.available(rows[0])) :
+            -moves[1] > ledger.available(rows[1]) ?
+                context.lacks(trade.accountId(Side.SELL), quoteAssetId, -moves[1] - ledger.available(rows[1])) :
+            -moves[2] > ledger.available(rows[2]) ?
+                context.lacks(feeAccountId, quoteAssetId, -moves[2] - ledger.available(rows[2])) :
+            trade.lots() - lots > baseLots ? context.lacks(trade.accountId(Side.BUY), instrument.baseAssetId(),
+                (trade.lots() - lots - baseLots) * instrument.lotSize()) : NONE;
     }
 
     // Has the trade become one of other lots at another price, or none, in everything that counts it but itself.

@@ -17,6 +17,7 @@ import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.gavel.schema.RejectReason.NONE;
 
@@ -34,6 +35,7 @@ public final class CommandContext
 
     private final Admission admission;
     private final Answer copyAnswer = new Answer();
+    private final UnsafeBuffer lack = new UnsafeBuffer(new byte[AdminReportEncoder.whyEncodingLength()]);
     private InboundMessage frame;
     private int participantId;
     private Connection connection;
@@ -163,10 +165,12 @@ public final class CommandContext
         return !isCopy() && venue.shards().isSharded() && venue.shards().usesAllShards(connection) && !frame.isFunded();
     }
 
-    /** The reason for a command that a balance can't pay. With NEEDS_FUNDS, the report's resultId names the balance. */
-    public RejectReason lacks(final int accountId, final int assetId)
+    /** The reason for a command that a balance can't pay. NEEDS_FUNDS names it by resultId, and the lack by why. */
+    public RejectReason lacks(final int accountId, final int assetId, final long lackMinor)
     {
         lackingBalance = RowTable.key(accountId, assetId);
+        lack.setMemory(0, lack.capacity(), (byte)0);
+        lack.putStringWithoutLengthAscii(0, "lacks " + Math.max(1, lackMinor));
 
         return mayAskForFunds() ? RejectReason.NEEDS_FUNDS : RejectReason.INSUFFICIENT_BALANCE;
     }
@@ -179,8 +183,9 @@ public final class CommandContext
             reason);
         if (!isCopy())
         {
+            final boolean asks = RejectReason.NEEDS_FUNDS == reason && venue.behaviour().has(Feature.NEEDED_FUNDS);
             reports.admin(connection, participantId, frame.firstField(), frame.templateId(), answer.resultId, reason,
-                why, whyOffset());
+                asks ? lack : why, asks ? 0 : whyOffset());
         }
         return isDone;
     }

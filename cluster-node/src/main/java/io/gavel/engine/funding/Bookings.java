@@ -178,7 +178,7 @@ public final class Bookings
 
         // Nobody gets a debt for money that only lies on another shard. The report names the balance on each try.
         final RejectReason reason = 0 == lentMinor ? NONE :
-            RejectReason.NEEDS_FUNDS == context.lacks(accountId, assetId) ? RejectReason.NEEDS_FUNDS :
+            RejectReason.NEEDS_FUNDS == context.lacks(accountId, assetId, lentMinor) ? RejectReason.NEEDS_FUNDS :
             shards.isSharded() && !shards.usesAllShards(context.connection()) ? RejectReason.WRONG_SHARD :
             shards.isSharded() && (shards.isAnyJoining() || !shards.mayLogCopy()) ? RejectReason.SHARD_NOT_READY :
             moves.checkLend(accountId, assetId, lentMinor);

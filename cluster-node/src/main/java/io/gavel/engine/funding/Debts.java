@@ -143,7 +143,7 @@ public final class Debts
         final RejectReason reason =
             0 == owedMinor ? (mayHavePaid ? NONE : RejectReason.ALREADY_SO) :
             leftMinor == owedMinor || leftMinor > 0 && context.mayAskForFunds() ?
-                context.lacks(accountId, assetId) : NONE;
+                context.lacks(accountId, assetId, leftMinor) : NONE;
         if (context.answer(leftMinor, reason))
         {
             bookings.settle(accountId, assetId);
@@ -158,7 +158,8 @@ public final class Debts
             !accounts.exists(payerId) ? RejectReason.UNKNOWN_ACCOUNT :
             0 == owedMinor ? RejectReason.ALREADY_SO :
             context.isHeldBackByDebt((int)payerId) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
-            owedMinor > availableMinor((int)payerId, assetId) ? context.lacks((int)payerId, assetId) : NONE;
+            owedMinor > availableMinor((int)payerId, assetId) ?
+                context.lacks((int)payerId, assetId, owedMinor - availableMinor((int)payerId, assetId)) : NONE;
         if (context.answer(0, reason))
         {
             bookings.transfer((int)payerId, accountId, assetId, owedMinor);

@@ -149,7 +149,8 @@ public final class WithdrawalCommands
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :
             context.isHeldBackByDebt(wanted.accountId()) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
-            wanted.withFeeMinor() > freeMinor ? context.lacks(wanted.accountId(), wanted.assetId()) :
+            wanted.withFeeMinor() > freeMinor ?
+                context.lacks(wanted.accountId(), wanted.assetId(), wanted.withFeeMinor() - freeMinor) :
             bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
 

@@ -5,11 +5,13 @@ import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
+import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
+import io.gavel.venue.FundsCodes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -125,12 +127,16 @@ public final class MassCancels
     }
 
     /** Whether a new order was cancelled while it waited, or so many others were that this is no longer known. */
-    boolean hasOvertaken(final long sinceSeq, final OrderRows rows, final int handle, final Side side)
+    boolean hasOvertaken(final InboundMessage order, final OrderRows rows, final int handle, final Side side)
     {
+        final long sinceSeq = order.waitsSinceSeq();
         for (int i = recent.size() - 1; sinceSeq > 0 && i >= 0 && recent.get(i).untilSeq > sinceSeq; i--)
         {
-            if (0 == i && RECENT_MAX == recent.size() || recent.get(i)
-                .matches(venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), side))
+            final MassCancel each = recent.get(i);
+            // A first try may have waited behind its sender's own mass cancel.
+            final boolean isLater = FundsCodes.FIRST_TRY != order.attempt() || CancelReason.MASS_CANCEL != each.reason;
+            if (0 == i && RECENT_MAX == recent.size() || isLater &&
+                each.matches(venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), side))
             {
                 return true;
             }

@@ -16,8 +16,9 @@ final class NeededFunds
     long baseMinor;
     long cashMinor;
     long laterMinor;
-    // Whether a part of the cash is of use to it.
+    // Whether a part of the cash is of use to it, and whether a limit counts a position that other shards may share.
     boolean takesPart;
+    boolean needsPositions;
 
     private final Venue venue;
     private boolean lacksBase;
@@ -39,19 +40,21 @@ final class NeededFunds
         final long lackingMinor = (lacksBase ? baseMinor : cashMinor) - ledger.available(row);
         final long stopsMinor = venue.shards().stopFunds.neededMinor(venue, row, slot) + (lacksBase ? 0 : laterMinor);
         final long shortMinor = lackingMinor > 0 ? Exposures.sum(lackingMinor, stopsMinor) : lackingMinor + stopsMinor;
-        final boolean isShort = isRefused || laterMinor > 0 && shortMinor > 0;
+        final boolean isShort = isRefused || RejectReason.NONE == reason && laterMinor > 0 && shortMinor > 0;
         // A stop may pay more than its price. So an order asks once, unless it leaves twice its own stop's cost.
-        final boolean isTight = (cashMinor > 0 || laterMinor > 0) && shortMinor > -laterMinor;
+        final boolean isTight =
+            RejectReason.NONE == reason && (cashMinor > 0 || laterMinor > 0) && shortMinor > -laterMinor;
         final int assetId = lacksBase ? rows.instrument.baseAssetId() : rows.instrument.quoteAssetId();
         wantedMinor = Math.max(1, shortMinor);
         leastMinor = !isRefused ? 0 : takesPart ? 1 : Math.max(1, lackingMinor);
         if (attempt >= FundsCodes.TRY_WITHOUT_SHARD)
         {
-            return isShort && !venue.shards().staysAtHome(assetId, venue.instruments()) ?
+            return needsPositions || isShort && !venue.shards().staysAtHome(assetId, venue.instruments()) ?
                 RejectReason.SHARD_NOT_READY : reason;
         }
+        needsPositions &= FundsCodes.FIRST_TRY == attempt;
 
-        return isShort && FundsCodes.LAST_TRY != attempt ||
+        return needsPositions || isShort && FundsCodes.LAST_TRY != attempt ||
             isTight && FundsCodes.FIRST_TRY == attempt ? RejectReason.NEEDS_FUNDS : reason;
     }
 
@@ -60,7 +63,8 @@ final class NeededFunds
     {
         if (RejectReason.NEEDS_FUNDS == told && attempt >= FundsCodes.FIRST_TRY)
         {
-            report.side(lacksBase ? Side.SELL : Side.BUY).lastPxTicks(wantedMinor).stopPriceTicks(leastMinor);
+            report.side(lacksBase ? Side.SELL : Side.BUY).lastPxTicks(wantedMinor).stopPriceTicks(leastMinor)
+                .lastQtyLots(needsPositions ? 1 : 0);
         }
         else if (RejectReason.SHARD_NOT_READY == told && attempt >= FundsCodes.TRY_WITHOUT_SHARD)
         {

@@ -133,11 +133,11 @@ public final class OrderEntry
     {
         final boolean lacksFunds = RejectReason.INSUFFICIENT_BALANCE == own;
         RejectReason reason = lacksFunds && mayAskForFunds(command, connection) ? RejectReason.NEEDS_FUNDS : own;
-        if (command.attempt() >= FundsCodes.FIRST_TRY && venue.shards().isSharded() && (NONE == own || lacksFunds))
+        if (command.attempt() >= FundsCodes.FIRST_TRY && venue.shards().isSharded() &&
+            (NONE == own || lacksFunds || RejectReason.POSITION_LIMIT == own))
         {
             noteNeeds(slot);
-            reason = Orders.NIL == slot &&
-                massCancels.hasOvertaken(command.waitsSinceSeq(), rows, connection.handle(), form.side) ?
+            reason = Orders.NIL == slot && massCancels.hasOvertaken(command, rows, connection.handle(), form.side) ?
                 RejectReason.CANCEL_UNDER_WAY : needs.decide(own, command.attempt(), rows, slot);
         }
         if (RejectReason.NEEDS_FUNDS == reason)
@@ -161,6 +161,7 @@ public final class OrderEntry
         final long stopTicks = isNew ? form.unheldBuyTicks() : isBuy && 0 != oldTicks ? form.stopTicks : oldTicks;
         needs.laterMinor = 0 == stopTicks ? 0 : Math.max(0,
             StopFunds.costMinor(instrument, stopTicks, lots, rate) - instrument.notionalMinor(priceTicks, lots));
+        needs.needsPositions = isBuy && (isNew || form.lots > order.orderQty) && risk.limitsSharedPosition(rows);
         needs.takesPart = false;
         if (isNew && isBuy && OrdType.MARKET == form.ordType && 0 == priceTicks)
         {

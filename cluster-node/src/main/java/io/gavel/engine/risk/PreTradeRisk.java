@@ -1,10 +1,11 @@
 package io.gavel.engine.risk;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
@@ -165,19 +166,43 @@ public final class PreTradeRisk
                 mostMinor = sum(mostMinor, product(exposures.openBuyLots(row), other.lotSize()));
             }
         }
-        final Shards shards = venue.shards();
-        if (shards.isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS) &&
-            !shards.staysAtHome(instrument.baseAssetId(), venue.instruments()))
+        if (travels(instrument.baseAssetId()))
         {
             final IntArrayList accountIds = venue.participants().get(rows.participantId).accountIds();
             for (int i = 0; i < (isOfAccount ? 1 : accountIds.size()); i++)
             {
                 final int accountId = isOfAccount ? rows.accountId : accountIds.getInt(i);
-                mostMinor = sum(mostMinor, Math.max(0,
-                    venue.accounts().funds().netSentMinor(accountId, instrument.baseAssetId(), shards.count())));
+                mostMinor = sum(mostMinor, awayMinor(accountId, instrument.baseAssetId()));
             }
         }
         return mostMinor;
+    }
+
+    // What is in transit, or on other shards.
+    private long awayMinor(final int accountId, final int assetId)
+    {
+        final Funds funds = venue.accounts().funds();
+        long minor = funds.netSentMinor(accountId, assetId, venue.shards().count());
+        for (int shardId = 0; shardId < venue.shards().count(); shardId++)
+        {
+            minor += funds.partMinor(funds.find(accountId, assetId, shardId));
+        }
+        return Math.max(0, minor);
+    }
+
+    private boolean travels(final int assetId)
+    {
+        return venue.shards().isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS) &&
+            !venue.shards().staysAtHome(assetId, venue.instruments());
+    }
+
+    /** Whether a buy meets a limit on a position of which other shards may have a part. */
+    public boolean limitsSharedPosition(final OrderRows rows)
+    {
+        final int id = rows.instrument.instrumentId();
+        return (LimitTable.NONE != venue.accountLimits().limit(rows.accountId, id, LimitType.MAX_POSITION_LOTS) ||
+            LimitTable.NONE != venue.participantLimits().limit(rows.participantId, id, LimitType.MAX_POSITION_LOTS)) &&
+            travels(rows.instrument.baseAssetId());
     }
 
     /** A product of numbers from 0 that stops at the most that a long holds. */

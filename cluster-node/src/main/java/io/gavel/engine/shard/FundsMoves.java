@@ -104,6 +104,40 @@ public final class FundsMoves
         return staysHere ? 0 : ledger.available(ledger.find(accountId, assetId));
     }
 
+    /** Has a courier tell a shard of all accounts of one owner. Gives the last sending, 0 for none, -1 without room. */
+    long sendPositions(final int ofAccountId, final int assetId, final int targetId)
+    {
+        long sendSeq = 0;
+        for (final int accountId : owner(ofAccountId).accountIds())
+        {
+            if (Ledger.NIL != ledger.find(accountId, assetId))
+            {
+                if (!hasRoomFor(accountId, assetId, targetId))
+                {
+                    return -1;
+                }
+                final int row = funds.obtain(accountId, assetId, targetId);
+                sendSeq = ++shards.get(targetId).sentSeq;
+                funds.sent(row, funds.sent(row), sendSeq);
+            }
+        }
+
+        return sendSeq;
+    }
+
+    RejectReason receivePosition(final long account, final int assetId, final int sourceId, final long partMinor)
+    {
+        final RejectReason known = checkKnown(account, assetId);
+        final RejectReason reason =
+            RejectReason.NONE != known ? known : checkCredit((int)account, assetId, sourceId, 0);
+        if (RejectReason.NONE == reason)
+        {
+            funds.partMinor(funds.obtain((int)account, assetId, sourceId), partMinor);
+        }
+
+        return reason;
+    }
+
     /**
      * Sends what a balance has available to the shards on which its trader owes that asset. It stays in its account,
      * so a sending too many costs him nothing. Emits FundsSent.

@@ -380,7 +380,12 @@ public final class ShardMessages
             Role.OPERATOR == sender.role() && 0 != message.automatic());
         final int mode =
             venue.behaviour().has(Feature.NEEDED_FUNDS) ? message.automatic() : Math.min(1, message.automatic());
-        if (NONE == reason)
+        if (NONE == reason && FundsCodes.SEND_POSITIONS == mode)
+        {
+            final long sendSeq = moves.sendPositions(accountId, assetId, message.targetShardId());
+            replies.totalsOf(asker, accountId, assetId, 0, sendSeq);
+        }
+        else if (NONE == reason)
         {
             replies.totalsOf(asker, accountId, assetId,
                 moves.send(accountId, assetId, message.targetShardId(), message.amountMinor(), mode),
@@ -403,9 +408,11 @@ public final class ShardMessages
         {
             // Every SDK asks this between two tries of a command, so here it waits for an announced debt too.
             final boolean mayLend = Role.TRADER != sender.role();
-            await(() -> (!mayLend || debts.areConfirmed()) &&
+            final Peer source = shards.get(sourceId);
+            final long sendSeq = FundsCodes.POSITION == total.high() ? total.low() : 0;
+            await(() -> (!mayLend || debts.areConfirmed()) && source.receivedSeq >= sendSeq &&
                 0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
-                (to) -> replies.totalsOf(to, accountId, assetId, 0, 0));
+                (to) -> replies.totalsOf(to, accountId, assetId, 0, source.receivedSeq));
         }
 
         return reason;
@@ -413,6 +420,12 @@ public final class ShardMessages
 
     private RejectReason onFundsQuery(final FundsQueryDecoder query)
     {
+        if (FundsCodes.SHORT_STOPS == query.shardId() && venue.behaviour().has(Feature.NEEDED_FUNDS) &&
+            shards.isReady())
+        {
+            replies.shortStops(asker, Math.max(0, (int)query.cursor()));
+            return NONE;
+        }
         // The rows of shard 0 with itself have the debts of payments.
         final boolean isForOwnRows = 0 != query.all() && 0 == query.shardId() && shards.isSharded() &&
             venue.behaviour().has(Feature.SHARED_DEBTS);
@@ -451,7 +464,10 @@ public final class ShardMessages
         for (final ReceiveFundsDecoder.RowsDecoder row : message.rows())
         {
             final FundsTotal total = new FundsTotal(row.totalHigh(), row.totalLow());
+            final boolean isNewPosition = FundsCodes.POSITION == total.high() && row.sendSeq() > source.receivedSeq &&
+                venue.behaviour().has(Feature.NEEDED_FUNDS);
             final RejectReason reason = isRepeat ? moves.repeatSend(row.accountId(), row.assetId(), sourceId, total) :
+                isNewPosition ? moves.receivePosition(row.accountId(), row.assetId(), sourceId, total.low()) :
                 moves.receive(row.accountId(), row.assetId(), sourceId, total);
             if (NONE != reason && NONE == first)
             {

@@ -10,6 +10,7 @@ import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.fee.TradedVolumes;
+import io.gavel.engine.order.Orders;
 import io.gavel.schema.CopyReplyEncoder;
 import io.gavel.schema.FundsReplyEncoder;
 import io.gavel.schema.MergeReplyEncoder;
@@ -20,6 +21,7 @@ import io.gavel.schema.ShardStatusReplyEncoder;
 import io.gavel.schema.TotalsReplyEncoder;
 import io.gavel.schema.VolumeReplyEncoder;
 import io.gavel.venue.Feature;
+import io.gavel.venue.FundsCodes;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.nio.ByteOrder;
@@ -156,9 +158,20 @@ final class ShardReplies
     void sendings(final Asker asker, final Peer target, final long afterSeq)
     {
         final int[] rows = funds.sentAfter(target.shardId, afterSeq, ROWS_MAX + 1);
-        final boolean hasMore = rows.length > ROWS_MAX;
-        funds(asker, beginFunds(hasMore ? funds.sendSeq(rows[ROWS_MAX - 1]) : target.sentSeq, hasMore),
-            hasMore ? Arrays.copyOf(rows, ROWS_MAX) : rows);
+        final int count = 0 == withPositions(rows).length ? ROWS_MAX : ROWS_MAX / 2;
+        final boolean hasMore = rows.length > count;
+        final int[] page = hasMore ? Arrays.copyOf(rows, count) : rows;
+        funds(asker, beginFunds(hasMore ? funds.sendSeq(rows[count - 1]) : target.sentSeq, hasMore), page,
+            withPositions(page));
+    }
+
+    // The indexes of the rows whose asset travels, and trades on the other shard.
+    private int[] withPositions(final int[] rows)
+    {
+        return Ints.all(0, rows.length, (i) -> venue.behaviour().has(Feature.NEEDED_FUNDS) &&
+            shards.homeOf(funds.assetId(rows[i])) == funds.shardId(rows[i]) &&
+            !shards.staysAtHome(funds.assetId(rows[i]), venue.instruments()) &&
+            null != venue.instruments().firstOfBase(funds.assetId(rows[i])));
     }
 
     /** A page of all rows with a shard, which may be empty although more follow. */
@@ -171,21 +184,48 @@ final class ShardReplies
         funds(asker, beginFunds(next, next < funds.rowCount()), page);
     }
 
+    /** Of some balances with stops, those that lack cash for them. The cursor is 0 again behind the last. */
+    void shortStops(final Asker asker, final int fromBalance)
+    {
+        final Ledger ledger = venue.accounts().balances();
+        final FundsReplyEncoder reply = beginFunds(0, false);
+        final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(ROWS_MAX);
+        int row = shards.stopFunds.nextBalance(fromBalance);
+        for (int i = 0; i < ROWS_MAX && row >= 0; i++, row = shards.stopFunds.nextBalance(row + 1))
+        {
+            final long lackMinor = shards.stopFunds.neededMinor(venue, row, Orders.NIL) - ledger.available(row);
+            if (lackMinor > 0)
+            {
+                rows.next().accountId(ledger.accountId(row)).assetId(ledger.asset(row)).debtMinor(lackMinor);
+            }
+        }
+        rows.resetCountToIndex();
+        send(asker, reply.nextCursor(Math.max(0, row)));
+    }
+
     private FundsReplyEncoder beginFunds(final long nextCursor, final boolean hasMore)
     {
         return Commands.begin(new FundsReplyEncoder()).nextCursor(nextCursor).more((short)(hasMore ? 1 : 0))
             .epoch(venue.lineage().epoch());
     }
 
-    private void funds(final Asker asker, final FundsReplyEncoder reply, final int[] page)
+    private void funds(final Asker asker, final FundsReplyEncoder reply, final int[] page, final int... positions)
     {
-        final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(page.length);
+        final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(page.length + positions.length);
         for (final int row : page)
         {
             rows.next().accountId(funds.owner(row)).assetId(funds.assetId(row)).shardId(funds.shardId(row))
                 .sentHigh(funds.sent(row).high()).sentLow(funds.sent(row).low())
                 .receivedHigh(funds.received(row).high()).receivedLow(funds.received(row).low())
                 .sendSeq(funds.sendSeq(row)).debtMinor(funds.debtMinor(row));
+        }
+        for (final int i : positions)
+        {
+            final int accountId = funds.owner(page[i]);
+            final int assetId = funds.assetId(page[i]);
+            final long own = venue.accounts().balances().balance(venue.accounts().balances().find(accountId, assetId));
+            rows.next().accountId(accountId).assetId(assetId).sendSeq(funds.sendSeq(page[i]))
+                .sentHigh(FundsCodes.POSITION).sentLow(own + funds.netSentMinor(accountId, assetId, shards.count()));
         }
         send(asker, reply);
     }

@@ -223,6 +223,7 @@ final class ShardRecords
             funds.sent(row, new FundsTotal(each.sentHigh(), each.sentLow()), each.sendSeq());
             funds.received(row, new FundsTotal(each.receivedHigh(), each.receivedLow()));
             funds.addDebt(row, each.debtMinor());
+            funds.partMinor(row, Long.MIN_VALUE == each.partMinor() ? 0 : each.partMinor());
         }
     }
 }

@@ -172,7 +172,7 @@ final class TableWriter extends RecordWriter
             rows.next().accountId(funds.owner(row)).assetId(funds.assetId(row)).shardId(funds.shardId(row))
             .sentHigh(funds.sent(row).high()).sentLow(funds.sent(row).low())
             .receivedHigh(funds.received(row).high()).receivedLow(funds.received(row).low())
-            .sendSeq(funds.sendSeq(row)).debtMinor(funds.debtMinor(row)));
+            .sendSeq(funds.sendSeq(row)).debtMinor(funds.debtMinor(row)).partMinor(funds.partMinor(row)));
     }
 
     void writeOrders()
