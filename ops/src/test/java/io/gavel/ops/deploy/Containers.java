@@ -226,7 +226,9 @@ final class Containers implements AutoCloseable
         }
         for (final String namespace : namespaces)
         {
-            assertEquals(0, new Subprocess("ip", "netns", "delete", namespace).start().process().onExit().join()
+            // bwrap dies with the thread that has started it. Its container is then nobody's descendant.
+            final String end = "ip netns pids $1 | xargs -r kill -KILL; ip netns delete $1";
+            assertEquals(0, new Subprocess("sh", "-c", end, "sh", namespace).start().process().onExit().join()
                 .exitValue(), namespace);
         }
     }
