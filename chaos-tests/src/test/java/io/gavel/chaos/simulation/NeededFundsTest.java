@@ -216,6 +216,19 @@ class NeededFundsTest extends TwoShards
     }
 
     @Test
+    void shouldLetACancelFollowTheOrderThatWaits()
+    {
+        faults.killCourier(0);
+        send(NewOrder.limit("BBB", BUY, 1, "10").clOrdId("waits"));
+        final CompletableFuture<ExecutionReport> cancel = trader().cancelOrderByClOrdId("waits");
+        scene.pass(VirtualTime.SECOND);
+        faults.startCourier(0);
+
+        assertEquals(NONE, await(cancel).rejectReason());
+        assertEquals(List.of(), await(trader().openOrders(1)));
+    }
+
+    @Test
     void shouldNameTheShardWhoseCashIsOutOfReach()
     {
         other(NewOrder.limit("AAA", SELL, 10, "100"));
@@ -260,6 +273,8 @@ class NeededFundsTest extends TwoShards
         other(NewOrder.limit("BBB/EUR", BUY, 1, "10"));
         await(trader().placeOrder(NewOrder.limit("BBB/EUR", SELL, 1, "10").account(2)));
         expect(POSITION_LIMIT, NewOrder.limit("EUR", BUY, 1, "1"));
+        // A node that loads a snapshot knows nothing of this order, and must still report the same.
+        expect(INSUFFICIENT_BALANCE, NewOrder.limit("AAA", BUY, 500, "100"));
         first.restart();
         other(NewOrder.limit("BBB/EUR", SELL, 1, "5"));
         await(trader().placeOrder(NewOrder.limit("BBB/EUR", BUY, 1, "5").account(2)));

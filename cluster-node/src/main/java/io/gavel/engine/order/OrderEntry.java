@@ -530,6 +530,7 @@ public final class OrderEntry
             isReduction ? NONE : risk.checkLimits(rows, side, lots, wholeMinor, addedLots, addedMinor);
         if (NONE != limits)
         {
+            needs.cashMinor = 0;
             return limits;
         }
         feeRate =
