@@ -6,6 +6,7 @@ import io.gavel.schema.PayDividendEncoder;
 import io.gavel.schema.SplitAssetEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public final class CorporateActionDesk
             ratio + " may leave fractions: name the account that pays for them");
         AdminChecks.requestKey(requestKey);
         final BigDecimal price = fractions.amount == null ? BigDecimal.ZERO : checked(fractions.amount, "price");
-        return operator.submit(message(new SplitAssetEncoder()).requestKey(requestKey)
+        return submit(asset, message(new SplitAssetEncoder()).requestKey(requestKey)
             .assetId(operator.asset(asset).assetId()).newShares(newShares).oldShares(oldShares)
             .payerAccountId(fractions.payerAccountId).cashAmount(price.unscaledValue().longValueExact())
             .cashDecimals((short)price.scale()).cashAssetId(cashAssetId(fractions)).why(operator.why()));
@@ -69,7 +70,7 @@ public final class CorporateActionDesk
         AdminChecks.account(dividend.payerAccountId);
         AdminChecks.requestKey(requestKey);
         final BigDecimal amount = checked(dividend.amount, "amount");
-        return operator.submit(message(new PayDividendEncoder()).requestKey(requestKey)
+        return submit(asset, message(new PayDividendEncoder()).requestKey(requestKey)
             .assetId(operator.asset(asset).assetId()).payerAccountId(dividend.payerAccountId)
             .cashAmount(amount.unscaledValue().longValueExact()).cashDecimals((short)amount.scale())
             .cashAssetId(cashAssetId(dividend)).why(operator.why()));
@@ -89,6 +90,12 @@ public final class CorporateActionDesk
     {
         return operator.route().isSpread() ? operator.route().router().reads().corporateAction() :
             operator.core().ask(Queries.corporateAction());
+    }
+
+    private CompletableFuture<AdminReport> submit(final String asset, final MessageEncoderFlyweight command)
+    {
+        return operator.route().isSpread() ?
+            new ActionAcrossShards(operator, operator.asset(asset), command).run() : operator.submit(command);
     }
 
     // A repeat finds the asset under its new symbol.

@@ -46,6 +46,8 @@ public enum Feature
     LATE_CLOSE(15),
     /** Staff's commands fetch a share from its home shard, to pay a dividend with it. */
     FETCHED_SHARES(15),
+    /** An action on a funded asset is checked before that moves to shard 0, and a home shard takes over debts. */
+    GATHERED_ACTIONS(15),
     /** A trade can't be busted once its asset has moved to another shard, also after it has moved back. */
     FINAL_MOVES(11),
     /** Moving is a state of its own, and an instrument moves with all that belongs to it. */

@@ -279,9 +279,10 @@ final class Trip<T extends Report> implements Lanes.Step
             if (isFormer || cores.isConnected(id))
             {
                 final Query<?, ?, Progress> query = ShardQueries.requestKey(routing.requestKey);
-                query.onBehalfOf(onBehalfOf);
-                final CompletableFuture<Boolean> knows = (id == homeId ? SENT : lane.executed(id))
-                    .thenCompose((done) -> cores.ask(id, query)).thenApply((known) -> known.value() != 0);
+                final CompletableFuture<Boolean> knows =
+                    (id != homeId && cores.isConnected(id) ? lane.executed(id) : SENT)
+                    .thenCompose((done) -> router.reads.askUnlessAway(id, onBehalfOf, query))
+                    .thenApply((known) -> known.value() != 0);
                 shard = shard.thenCombine(isFormer ? knows : router.holdsSoon(knows),
                     (other, isKnown) -> isKnown && (isFormer || other == ANY) ? id : other);
             }

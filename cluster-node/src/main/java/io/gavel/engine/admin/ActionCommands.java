@@ -211,9 +211,16 @@ final class ActionCommands
 
         // It may have left before it was traded, or for a dividend. The action would miss those holders.
         return NONE != reason ? reason :
+            isTrial(assetId) ? (venue.shards().isReady() ? NONE : RejectReason.SHARD_NOT_READY) :
             venue.shards().isFundedAway(assetId) ? RejectReason.WRONG_SHARD :
             venue.accounts().funds().netSentMinorIn(assetId) > atHome ?
             RejectReason.WRONG_SHARD : venue.shards().checkHome(assetId);
+    }
+
+    // Such an action gets WRONG_SHARD only after all other checks, as its sender will then move the asset to shard 0.
+    private boolean isTrial(final int assetId)
+    {
+        return venue.behaviour().has(Feature.GATHERED_ACTIONS) && venue.shards().isFundedAway(assetId);
     }
 
     private boolean isLogged()
@@ -230,7 +237,8 @@ final class ActionCommands
     // The stated one, else what the asset's oldest listed instrument is paid in, else 0.
     private int cashAssetId(final int assetId, final int statedId)
     {
-        final List<Instrument> listed = venue.instruments().listedOfBase(assetId);
+        final List<Instrument> listed =
+            isTrial(assetId) ? venue.instruments().listedAnywhere(assetId) : venue.instruments().listedOfBase(assetId);
         return 0 != statedId || listed.isEmpty() ? statedId : listed.get(0).quoteAssetId();
     }
 
@@ -283,7 +291,8 @@ final class ActionCommands
     private void decide(final Terms terms, final RejectReason reason)
     {
         final long actionId = nextId();
-        if (!context.answer(actionId, NONE == reason ? owedShares.check(terms, newRowsMax(terms)) : reason))
+        if (!context.answer(actionId, NONE != reason ? reason :
+            isTrial(terms.assetId()) ? RejectReason.WRONG_SHARD : owedShares.check(terms, newRowsMax(terms))))
         {
             return;
         }

@@ -216,6 +216,13 @@ public final class FundsMoves
             return known;
         }
         final long lentMinor = Math.max(0, amountMinor - ledger.available(ledger.find(accountId, assetId)));
+        final long key = Ledger.key(venue.accounts().participantId(accountId), assetId);
+        if (lentMinor > 0 && !shards.isRestored() && venue.behaviour().has(Feature.GATHERED_ACTIONS) &&
+            !venue.accounts().debtors().keys().contains(key))
+        {
+            // It takes over the other shard's debt. All shards must hear of this one before that one is paid.
+            return new SharedDebts(venue).announce(key) ? RejectReason.NEEDS_FUNDS : RejectReason.TOO_MANY;
+        }
         final RejectReason reason = checkCredit(accountId, assetId, targetId, lentMinor);
         if (RejectReason.NONE == reason)
         {

@@ -83,7 +83,7 @@ public final class SharedDebts
     }
 
     // False where there is no room.
-    private boolean announce(final long key)
+    boolean announce(final long key)
     {
         final boolean hasOwnTime = venue.behaviour().has(Feature.HELD_REVERSALS);
         if (ANNOUNCED_MAX == debtors.announced.count())
