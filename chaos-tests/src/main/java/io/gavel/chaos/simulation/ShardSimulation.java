@@ -13,6 +13,8 @@ import io.gavel.client.query.Places;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.shard.MergedSequence;
 import io.gavel.engine.account.Accounts;
+import io.gavel.engine.account.Debtors;
+import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 
@@ -346,6 +348,7 @@ public final class ShardSimulation
         new ShardModel(scene.shards).checkAccounts();
         checkDebts();
         writeOffDebts();
+        endHolds();
         withdrawAll();
         awaitDeliveries();
         final ShardModel model = new ShardModel(scene.shards);
@@ -397,6 +400,18 @@ public final class ShardSimulation
             }
             require(scene.await(load.admin().shards().allDebts(id), "the debts").isEmpty(),
                 "a debt is not written off");
+        }
+    }
+
+    // The bank does not repeat a reversal that was refused.
+    private void endHolds()
+    {
+        final Debtors debtors = scene.shards.get(0).venue().accounts().debtors();
+        while (debtors.holds.count() > 0)
+        {
+            final var held = scene.await(load.operator.api().funding().payment(debtors.holds.at(0)), "a payment");
+            require(PaymentStatus.CREDITED == held.status(), () -> "a hold has outlasted " + held);
+            load.done(load.admin().ledger().endHold(held.accountId(), held.asset().symbol()));
         }
     }
 
