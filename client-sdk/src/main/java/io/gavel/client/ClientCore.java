@@ -24,8 +24,10 @@ import io.gavel.client.transport.Transport;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ScramSha256;
+import io.gavel.venue.Symbols;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
@@ -485,6 +487,19 @@ final class ClientCore implements ShardCore
             throw new UnknownSymbolException(symbol);
         }
         return asset;
+    }
+
+    /** Has the venue reject a command if another asset has taken this one's symbol. The asset may be null. */
+    <E extends MessageEncoderFlyweight> E about(final Asset asset, final E command)
+    {
+        return asset == null || session.behaviourVersion() < Feature.SYMBOL_CLAIMS.behaviour() ? command :
+            Message.claim(command, Symbols.ASSET_MARK, asset.assetId(), asset.symbol());
+    }
+
+    <E extends MessageEncoderFlyweight> E about(final Listing instrument, final E command)
+    {
+        return instrument == null || session.behaviourVersion() < Feature.SYMBOL_CLAIMS.behaviour() ? command :
+            Message.claim(command, Symbols.INSTRUMENT_MARK, instrument.instrumentId(), instrument.symbol());
     }
 
     /** What an open order trades; null where this client has not seen it. */

@@ -58,10 +58,12 @@ public final class CorporateActionDesk
             ratio + " may leave fractions: name the account that pays for them");
         AdminChecks.requestKey(requestKey);
         final BigDecimal price = fractions.amount == null ? BigDecimal.ZERO : checked(fractions.amount, "price");
-        return submit(asset, message(new SplitAssetEncoder()).requestKey(requestKey)
-            .assetId(operator.asset(asset).assetId()).newShares(newShares).oldShares(oldShares)
+        final Asset cash = fractions.asset == null ? null : operator.asset(fractions.asset);
+        final Asset of = operator.asset(asset);
+        return submit(asset, operator.core().about(of, operator.core().about(cash, message(new SplitAssetEncoder())))
+            .requestKey(requestKey).assetId(of.assetId()).newShares(newShares).oldShares(oldShares)
             .payerAccountId(fractions.payerAccountId).cashAmount(price.unscaledValue().longValueExact())
-            .cashDecimals((short)price.scale()).cashAssetId(cashAssetId(fractions)).why(operator.why()));
+            .cashDecimals((short)price.scale()).cashAssetId(cash == null ? 0 : cash.assetId()).why(operator.why()));
     }
 
     /** Pays each holder but the payer, rounded down to the cash's decimals. */
@@ -70,10 +72,12 @@ public final class CorporateActionDesk
         AdminChecks.account(dividend.payerAccountId);
         AdminChecks.requestKey(requestKey);
         final BigDecimal amount = checked(dividend.amount, "amount");
-        return submit(asset, message(new PayDividendEncoder()).requestKey(requestKey)
-            .assetId(operator.asset(asset).assetId()).payerAccountId(dividend.payerAccountId)
+        final Asset cash = dividend.asset == null ? null : operator.asset(dividend.asset);
+        final Asset of = operator.asset(asset);
+        return submit(asset, operator.core().about(of, operator.core().about(cash, message(new PayDividendEncoder())))
+            .requestKey(requestKey).assetId(of.assetId()).payerAccountId(dividend.payerAccountId)
             .cashAmount(amount.unscaledValue().longValueExact()).cashDecimals((short)amount.scale())
-            .cashAssetId(cashAssetId(dividend)).why(operator.why()));
+            .cashAssetId(cash == null ? 0 : cash.assetId()).why(operator.why()));
     }
 
     /** Renames an asset, and the instruments named after it: FB and FB/EUR become META and META/EUR. Ids stay. */
@@ -81,8 +85,9 @@ public final class CorporateActionDesk
     {
         AdminChecks.symbol(symbol);
         AdminChecks.requestKey(requestKey);
-        return operator.submitSymbol(symbol, message(new ChangeSymbolEncoder()).requestKey(requestKey)
-            .assetId(renamed(asset, symbol, requestKey).assetId()).symbol(symbol).why(operator.why()));
+        final Asset of = renamed(asset, symbol, requestKey);
+        return operator.submitSymbol(symbol, operator.core().about(of, message(new ChangeSymbolEncoder()))
+            .requestKey(requestKey).assetId(of.assetId()).symbol(symbol).why(operator.why()));
     }
 
     /** The newest action; all earlier ones have ended. Empty before the first. For risk officers too. */
@@ -110,11 +115,6 @@ public final class CorporateActionDesk
             return Optional.ofNullable(operator.core().cache().asset(symbol))
                 .filter((found) -> requestKey != LedgerDesk.NO_KEY).orElseThrow(() -> e);
         }
-    }
-
-    private int cashAssetId(final Payment payment)
-    {
-        return payment.asset == null ? 0 : operator.asset(payment.asset).assetId();
     }
 
     // Without trailing zeros, so that 0.50 repeats 0.5.

@@ -4,6 +4,7 @@ import static io.gavel.client.transport.Message.message;
 
 import io.gavel.schema.*;
 import io.gavel.schema.SetDayRollEncoder;
+import io.gavel.venue.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,7 +19,7 @@ public final class DayDesk
     /** For every group. */
     public static final int EVERY_GROUP = -1;
 
-    private static final int THE_MARKET = 0;
+    private static final Listing THE_MARKET = null;
     private static final int NEVER = -1;
 
     private final GavelOperator operator;
@@ -114,7 +115,7 @@ public final class DayDesk
      */
     public CompletableFuture<AdminReport> halt(final String symbol)
     {
-        return halt(operator.instrument(symbol).instrumentId());
+        return halt(operator.instrument(symbol));
     }
 
     /** Halts every instrument until {@link #resumeMarket(Duration)}. */
@@ -123,10 +124,11 @@ public final class DayDesk
         return halt(THE_MARKET);
     }
 
-    private CompletableFuture<AdminReport> halt(final int instrumentId)
+    private CompletableFuture<AdminReport> halt(final Listing instrument)
     {
-        return operator.submit(message(new HaltEncoder()).instrumentId(instrumentId).why(operator.why())
-            .stopKey(instrumentId == THE_MARKET ? operator.route().newStopKey(HaltEncoder.stopKeySinceVersion()) : 0));
+        return operator.submit(operator.core().about(instrument, message(new HaltEncoder()))
+            .instrumentId(instrument == THE_MARKET ? 0 : instrument.instrumentId()).why(operator.why())
+            .stopKey(instrument == THE_MARKET ? operator.route().newStopKey(HaltEncoder.stopKeySinceVersion()) : 0));
     }
 
     /**
@@ -136,7 +138,7 @@ public final class DayDesk
      */
     public CompletableFuture<AdminReport> resumeTrading(final String symbol, final Duration auction)
     {
-        return resume(operator.instrument(symbol).instrumentId(), auction);
+        return resume(operator.instrument(symbol), auction);
     }
 
     /** Ends the halt of the market, by an auction of this length before continuous trading; zero for none. */
@@ -145,12 +147,13 @@ public final class DayDesk
         return resume(THE_MARKET, auction);
     }
 
-    private CompletableFuture<AdminReport> resume(final int instrumentId, final Duration auction)
+    private CompletableFuture<AdminReport> resume(final Listing instrument, final Duration auction)
     {
         AdminChecks.check(auction != null && !auction.isNegative() && auction.compareTo(Duration.ofDays(1)) <= 0,
             "auction " + auction + ": expected zero to a day");
-        return operator.submit(message(new ResumeTradingEncoder())
-            .auctionNs(auction.toNanos()).instrumentId(instrumentId).why(operator.why()).stopKey(
-            instrumentId == THE_MARKET ? operator.route().newStopKey(ResumeTradingEncoder.stopKeySinceVersion()) : 0));
+        return operator.submit(operator.core().about(instrument, message(new ResumeTradingEncoder()))
+            .auctionNs(auction.toNanos()).instrumentId(instrument == THE_MARKET ? 0 : instrument.instrumentId())
+            .why(operator.why()).stopKey(
+            instrument == THE_MARKET ? operator.route().newStopKey(ResumeTradingEncoder.stopKeySinceVersion()) : 0));
     }
 }

@@ -161,7 +161,7 @@ public final class FundingDesk
         final Asset asset = core.asset(terms.asset());
         AdminChecks.check(terms.minimum() != null && terms.fee() != null, "the minimum or the fee is missing");
 
-        return client.submit(message(new SetFundingTermsEncoder()).assetId(asset.assetId())
+        return client.submit(core.about(asset, message(new SetFundingTermsEncoder())).assetId(asset.assetId())
             .custodianId(terms.custodianId()).minimumMinor(limitMinor(terms.minimum(), asset, "minimum"))
             .feeMinor(limitMinor(terms.fee(), asset, "fee"))
             .dayLimitMinor(limitMinor(terms.dayLimit(), asset, "daily limit"))
@@ -194,7 +194,8 @@ public final class FundingDesk
     public CommandFuture<AdminReport> addDestination(
         final String asset, final String address, final String tag, final String keyId)
     {
-        return client.submit(message(new AddDestinationEncoder()).assetId(core.asset(asset).assetId())
+        final Asset of = core.asset(asset);
+        return client.submit(core.about(of, message(new AddDestinationEncoder())).assetId(of.assetId())
             .address(address(address)).tag(tag(tag)).keyId(AdminChecks.name("keyId", keyId)).why(why), null);
     }
 
@@ -202,8 +203,9 @@ public final class FundingDesk
     public CommandFuture<AdminReport> removeDestination(
         final int participantId, final String asset, final String address, final String tag)
     {
-        return client.submit(message(new RemoveDestinationEncoder()).participantId(participantId)
-            .assetId(core.asset(asset).assetId()).address(address(address)).tag(tag(tag)).why(why), null);
+        final Asset of = core.asset(asset);
+        return client.submit(core.about(of, message(new RemoveDestinationEncoder())).participantId(participantId)
+            .assetId(of.assetId()).address(address(address)).tag(tag(tag)).why(why), null);
     }
 
     /** A trader's own destinations, or anybody's for staff; oldest first. */
@@ -234,10 +236,11 @@ public final class FundingDesk
         AdminChecks.account(withdrawal.accountId());
         final Asset asset = core.asset(withdrawal.asset());
 
-        return client.submit(message(new RequestWithdrawalEncoder()).accountId(withdrawal.accountId())
-            .amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset)).assetId(asset.assetId())
-            .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
-            .keyId(AdminChecks.name("keyId", keyId)).feeIncluded((short)(isFeeIncluded ? 1 : 0)).why(why), null);
+        return client.submit(core.about(asset, message(new RequestWithdrawalEncoder()))
+            .accountId(withdrawal.accountId()).amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset))
+            .assetId(asset.assetId()).address(address(withdrawal.address())).tag(tag(withdrawal.tag()))
+            .clientId(clientId(withdrawal.clientId())).keyId(AdminChecks.name("keyId", keyId))
+            .feeIncluded((short)(isFeeIncluded ? 1 : 0)).why(why), null);
     }
 
     /** A trader cancels a withdrawal that the custodian has not taken. */
@@ -282,7 +285,7 @@ public final class FundingDesk
         final Resolved meant = resolveNow(asset);
         final Asset of = meant.asset;
 
-        return client.submit(message(new ReportDepositEncoder()).accountId(accountId)
+        return client.submit(core.about(of, message(new ReportDepositEncoder())).accountId(accountId)
             .amountMinor(AdminChecks.amountMinor(amount, of)).assetId(of.assetId()).status(status)
             .reference(reference(reference, 1)).trader(trader).custodianId(custodianId)
             .assetVersion(meant.desk.assetVersion).why(why), null);
@@ -332,12 +335,13 @@ public final class FundingDesk
             assetVersion == 0 ? new Resolved(withdrawal.asset(), this) : resolveNow(withdrawal.asset().symbol());
         final Asset asset = meant.asset;
 
-        return client.submit(message(new RestateWithdrawalEncoder()).paymentId(withdrawal.paymentId())
-            .accountId(withdrawal.accountId()).amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset))
+        return client.submit(core.about(assetVersion == 0 ? null : asset, message(new RestateWithdrawalEncoder()))
+            .paymentId(withdrawal.paymentId()).accountId(withdrawal.accountId())
+            .amountMinor(AdminChecks.amountMinor(withdrawal.amount(), asset))
             .feeMinor(limitMinor(withdrawal.fee(), asset, "fee")).assetId(asset.assetId())
             .address(address(withdrawal.address())).tag(tag(withdrawal.tag())).clientId(clientId(withdrawal.clientId()))
-            .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0))
-            .trader(trader).custodianId(custodianId).assetVersion(meant.desk.assetVersion).why(why), null);
+            .status(status).reference(reference(reference, status == PaymentStatus.COMPLETED ? 1 : 0)).trader(trader)
+            .custodianId(custodianId).assetVersion(meant.desk.assetVersion).why(why), null);
     }
 
     /**
@@ -348,7 +352,8 @@ public final class FundingDesk
      */
     public CommandFuture<AdminReport> endReconciliation(final String asset, final int epoch)
     {
-        return client.submit(message(new EndReconciliationEncoder()).assetId(core.asset(asset).assetId()).epoch(epoch)
+        final Asset of = core.asset(asset);
+        return client.submit(core.about(of, message(new EndReconciliationEncoder())).assetId(of.assetId()).epoch(epoch)
             .custodianId(custodianId).why(why), null);
     }
 
@@ -361,8 +366,9 @@ public final class FundingDesk
      */
     public CommandFuture<AdminReport> place(final long paymentId, final String asset, final long beforeActionId)
     {
-        return client.submit(message(new PlacePaymentEncoder()).paymentId(paymentId).beforeActionId(beforeActionId)
-            .assetId(core.asset(asset).assetId()).why(why), null);
+        final Asset of = core.asset(asset);
+        return client.submit(core.about(of, message(new PlacePaymentEncoder())).paymentId(paymentId)
+            .beforeActionId(beforeActionId).assetId(of.assetId()).why(why), null);
     }
 
     /** A page of the payments that staff has to {@link #place} before an asset's wait can end. Needs behaviour 13. */

@@ -296,6 +296,7 @@ public final class GavelClient implements AutoCloseable
      */
     public CommandFuture<ExecutionReport> placeOrder(final NewOrder order)
     {
+        final boolean isInDoubt = core.cache().isInDoubt;
         final Listing instrument = core.instrument(order.symbol());
         final NewOrderSingleEncoder message = order.encode(instrument, clOrdIds::next);
         if (order.nextActionId != 0 && route.isSpread() && behaviourVersion() >= Feature.WHOLE_MOVES.behaviour())
@@ -303,7 +304,7 @@ public final class GavelClient implements AutoCloseable
             // The asset's former shards count too. Who names a shard means that shard's log alone.
             message.nextActionId(-order.nextActionId);
         }
-        return submit(message, order.versionMin(), instrument);
+        return submit(isInDoubt ? core.about(instrument, message) : message, order.versionMin(), instrument);
     }
 
     /**
@@ -422,10 +423,9 @@ public final class GavelClient implements AutoCloseable
         {
             throw new InvalidOrderException("accountId " + filter.accountId() + ": expected an account, or 0 for all");
         }
-        return submit(message(new MassCancelRequestEncoder())
-            .accountId(filter.accountId())
-            .instrumentId(filter.symbol() == null ? 0 : core.instrument(filter.symbol()).instrumentId())
-            .side(filter.side()), null);
+        final Listing instrument = filter.symbol() == null ? null : core.instrument(filter.symbol());
+        return submit(core.about(instrument, message(new MassCancelRequestEncoder())).accountId(filter.accountId())
+            .instrumentId(instrument == null ? 0 : instrument.instrumentId()).side(filter.side()), null);
     }
 
     /**

@@ -219,8 +219,9 @@ public final class GavelOperator
      */
     public CompletableFuture<AdminReport> setOutsideId(final String asset, final String outsideId)
     {
-        return submit(message(new SetOutsideIdEncoder())
-            .outsideId(AdminChecks.outsideId(outsideId)).assetId(asset(asset).assetId()).why(why));
+        final Asset of = asset(asset);
+        return submit(core.about(of, message(new SetOutsideIdEncoder())).outsideId(AdminChecks.outsideId(outsideId))
+            .assetId(of.assetId()).why(why));
     }
 
     /**
@@ -242,9 +243,9 @@ public final class GavelOperator
         final long ticks = AdminChecks.tickSize(tickSize);
         final long lots = AdminChecks.lotSize(lotSize, baseAsset);
         final Asset quoteAsset = asset(quote);
-        final CompletableFuture<AdminReport> answer = submitSymbol(symbol, message(new AddInstrumentEncoder())
-            .tickSize(ticks).lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId())
-            .symbol(symbol).why(why));
+        final CompletableFuture<AdminReport> answer = submitSymbol(symbol,
+            core.about(baseAsset, core.about(quoteAsset, message(new AddInstrumentEncoder()))).tickSize(ticks)
+            .lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId()).symbol(symbol).why(why));
         return core.cache().get(symbol) == null ? answer :
             rebinding(answer, new Listing(0, symbol, baseAsset, quoteAsset, ticks, lots));
     }

@@ -35,7 +35,7 @@ public final class InstrumentDesk
         AdminChecks.feeClass(feeClass, KEEP);
         AdminChecks.check(groupId != KEEP || feeClass != KEEP, "give a group, a class of fees, or both");
         final Listing instrument = operator.instrument(symbol);
-        return operator.submit(message(new SetInstrumentEncoder())
+        return operator.submit(operator.core().about(instrument, message(new SetInstrumentEncoder()))
             .instrumentId(instrument.instrumentId()).groupId(groupId).feeClass(feeClass).why(operator.why()));
     }
 
@@ -44,7 +44,7 @@ public final class InstrumentDesk
     {
         final Listing instrument = operator.instrument(symbol);
         final long referencePriceTicks = OrderChecks.ticksOrNone(collar.referencePrice(), instrument);
-        return operator.submit(message(new SetCollarEncoder())
+        return operator.submit(operator.core().about(instrument, message(new SetCollarEncoder()))
             .referencePriceTicks(referencePriceTicks).pauseNs(collar.pause().toNanos())
             .instrumentId(instrument.instrumentId()).staticBandBps(collar.staticBandBps())
             .dynamicBandBps(collar.dynamicBandBps()).why(operator.why()));
@@ -56,8 +56,9 @@ public final class InstrumentDesk
      */
     public CompletableFuture<AdminReport> delist(final String symbol)
     {
-        return operator.submit(message(new DelistInstrumentEncoder())
-            .instrumentId(operator.instrument(symbol).instrumentId()).why(operator.why()));
+        final Listing instrument = operator.instrument(symbol);
+        return operator.submit(operator.core().about(instrument, message(new DelistInstrumentEncoder()))
+            .instrumentId(instrument.instrumentId()).why(operator.why()));
     }
 
     /**
@@ -78,7 +79,7 @@ public final class InstrumentDesk
         final long lot = lotSize == null ? old.lotSize() : AdminChecks.lotSize(lotSize, old.base());
         final Listing next = new Listing(0, symbol, old.base(), old.quote(), tick, lot);
         Listing.checkSteps(next.quote(), next.tick(), next.lot());
-        return operator.rebinding(operator.submit(message(new SetTickAndLotEncoder())
+        return operator.rebinding(operator.submit(operator.core().about(old, message(new SetTickAndLotEncoder()))
             .tickSize(tick).lotSize(lot).instrumentId(old.instrumentId()).why(operator.why())), next);
     }
 }

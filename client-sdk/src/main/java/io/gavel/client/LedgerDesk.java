@@ -68,9 +68,8 @@ public final class LedgerDesk
     {
         AdminChecks.account(accountId);
         AdminChecks.requestKey(requestKey);
-        return operator.submit(message(new AdjustBalanceEncoder())
-            .accountId(accountId).deltaMinor(deltaMinor).assetId(asset.assetId()).requestKey(requestKey)
-            .why(operator.why()));
+        return operator.submit(operator.core().about(asset, message(new AdjustBalanceEncoder())).accountId(accountId)
+            .deltaMinor(deltaMinor).assetId(asset.assetId()).requestKey(requestKey).why(operator.why()));
     }
 
     /**
@@ -105,9 +104,9 @@ public final class LedgerDesk
         AdminChecks.check(fromAccountId != toAccountId, "account " + fromAccountId + " cannot transfer to itself");
         AdminChecks.requestKey(requestKey);
         final Asset of = operator.asset(asset);
-        return message(new TransferEncoder()).fromAccountId(fromAccountId).toAccountId(toAccountId)
-            .amountMinor(AdminChecks.amountMinor(amount, of)).requestKey(requestKey).assetId(of.assetId())
-            .why(operator.why());
+        return operator.core().about(of, message(new TransferEncoder())).fromAccountId(fromAccountId)
+            .toAccountId(toAccountId).amountMinor(AdminChecks.amountMinor(amount, of)).requestKey(requestKey)
+            .assetId(of.assetId()).why(operator.why());
     }
 
     /** Sets what trades in a class of instruments cost, for everyone or for one participant. */
@@ -167,8 +166,8 @@ public final class LedgerDesk
         AdminChecks.check(tiers.rows().size() <= TIER_ROWS_MAX,
             tiers.rows().size() + " rates of tiers: expected at most " + TIER_ROWS_MAX);
         final Asset asset = tiers.rows().isEmpty() ? null : operator.asset(tiers.asset());
-        final SetFeeTiersEncoder command =
-            message(new SetFeeTiersEncoder()).assetId(asset == null ? 0 : asset.assetId()).why(operator.why());
+        final SetFeeTiersEncoder command = operator.core().about(asset, message(new SetFeeTiersEncoder()))
+            .assetId(asset == null ? 0 : asset.assetId()).why(operator.why());
         final SetFeeTiersEncoder.RatesEncoder rows = command.ratesCount(tiers.rows().size());
         for (final FeeTier tier : tiers.rows().stream()
             .sorted(Comparator.comparing(FeeTier::volume).thenComparingInt((row) -> row.rates().feeClass())).toList())
@@ -189,8 +188,7 @@ public final class LedgerDesk
      */
     public CompletableFuture<AdminReport> settleDebt(final long accountId, final String asset)
     {
-        return operator.submit(message(new SettleDebtEncoder())
-            .accountId(accountId).assetId(operator.asset(asset).assetId()).why(operator.why()));
+        return operator.submit(debt(accountId, asset));
     }
 
     /**
@@ -200,22 +198,26 @@ public final class LedgerDesk
     public CompletableFuture<AdminReport> payDebt(final long accountId, final String asset, final long payerAccountId)
     {
         AdminChecks.account(payerAccountId);
-        return operator.submit(message(new SettleDebtEncoder()).accountId(accountId)
-            .assetId(operator.asset(asset).assetId()).payerAccountId(payerAccountId).why(operator.why()));
+        return operator.submit(debt(accountId, asset).payerAccountId(payerAccountId));
     }
 
     /** The same without a payer. It counts as a deposit by hand, so the venue owes its custodian that much. */
     public CompletableFuture<AdminReport> writeOffDebt(final long accountId, final String asset)
     {
-        return operator.submit(message(new SettleDebtEncoder()).accountId(accountId)
-            .assetId(operator.asset(asset).assetId()).writeOff((short)1).why(operator.why()));
+        return operator.submit(debt(accountId, asset).writeOff((short)1));
     }
 
     /** Frees a trader who is held back for this balance's payments that wait for a shard. Needs behaviour 15. */
     public CompletableFuture<AdminReport> endHold(final long accountId, final String asset)
     {
-        return operator.submit(message(new SettleDebtEncoder()).accountId(accountId)
-            .assetId(operator.asset(asset).assetId()).endHold((short)1).why(operator.why()));
+        return operator.submit(debt(accountId, asset).endHold((short)1));
+    }
+
+    private SettleDebtEncoder debt(final long accountId, final String asset)
+    {
+        final Asset of = operator.asset(asset);
+        return operator.core().about(of, message(new SettleDebtEncoder())).accountId(accountId).assetId(of.assetId())
+            .why(operator.why());
     }
 
     /** Says to which account, of the venue's own, fees go. */

@@ -3,6 +3,7 @@ package io.gavel.client;
 import static io.gavel.client.transport.Message.message;
 
 import io.gavel.schema.*;
+import io.gavel.venue.Listing;
 import java.util.concurrent.CompletableFuture;
 
 /** What an operator or a risk officer may do to bound and stop trading. Fails as {@link GavelOperator} does. */
@@ -25,10 +26,10 @@ public final class RiskDesk
     public CompletableFuture<AdminReport> setLimit(final RiskLimit limit)
     {
         checkLimit(limit);
-        final int instrumentId = limit.symbol() == null ? 0 : operator.instrument(limit.symbol()).instrumentId();
-        return operator.submit(message(new SetLimitEncoder())
-            .value(limit.value()).ownerId(limit.ownerId()).instrumentId(instrumentId).burst(limit.burst())
-            .scope(limit.scope()).limitType(limit.type()).why(operator.why()));
+        final Listing instrument = limit.symbol() == null ? null : operator.instrument(limit.symbol());
+        return operator.submit(operator.core().about(instrument, message(new SetLimitEncoder())).value(limit.value())
+            .ownerId(limit.ownerId()).instrumentId(instrument == null ? 0 : instrument.instrumentId())
+            .burst(limit.burst()).scope(limit.scope()).limitType(limit.type()).why(operator.why()));
     }
 
     private static void checkLimit(final RiskLimit limit)
@@ -97,9 +98,9 @@ public final class RiskDesk
         AdminChecks.check(participantId >= 0 || participantId == GavelOperator.NO_PARTICIPANT,
             "participantId " + participantId + ": expected a participant, or -1 for all");
         AdminChecks.check(accountId >= 0, "accountId " + accountId + ": expected an account, or 0 for all");
-        final int instrumentId = filter.symbol() == null ? 0 : operator.instrument(filter.symbol()).instrumentId();
-        return operator.submit(message(new CancelOrdersEncoder())
-            .participantId(participantId).instrumentId(instrumentId).accountId(accountId).side(side)
-            .why(operator.why()));
+        final Listing instrument = filter.symbol() == null ? null : operator.instrument(filter.symbol());
+        return operator.submit(operator.core().about(instrument, message(new CancelOrdersEncoder()))
+            .participantId(participantId).instrumentId(instrument == null ? 0 : instrument.instrumentId())
+            .accountId(accountId).side(side).why(operator.why()));
     }
 }

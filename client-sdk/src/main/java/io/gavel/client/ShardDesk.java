@@ -154,8 +154,9 @@ public final class ShardDesk
      */
     public CompletableFuture<AdminReport> move(final String asset, final int shardId)
     {
-        return changeMap(
-            message(new MoveAssetEncoder()).assetId(route.core().asset(asset).assetId()).shardId(shardId).why(why));
+        final Asset of = route.core().asset(asset);
+        return changeMap(route.core().about(of, message(new MoveAssetEncoder())).assetId(of.assetId()).shardId(shardId)
+            .why(why));
     }
 
     /** Completes once no shard is being filled, none lacks a change of reference data, and no asset moves. */
@@ -207,9 +208,9 @@ public final class ShardDesk
     /** Pays as much of a debt as the account has on all shards. The report's resultId is what is left of it. */
     public CompletableFuture<AdminReport> settleDebt(final int shardId, final long accountId, final String asset)
     {
-        return operator(shardId).submit(
-            message(new SettleDebtEncoder()).accountId(accountId).assetId(route.core().asset(asset).assetId())
-            .why(why));
+        final Asset of = route.core().asset(asset);
+        return operator(shardId).submit(route.core().about(of, message(new SettleDebtEncoder())).accountId(accountId)
+            .assetId(of.assetId()).why(why));
     }
 
     private CompletableFuture<AdminReport> changeMap(final MessageEncoderFlyweight command)

@@ -395,7 +395,8 @@ public final class Exchange
         final int participantId = frame.onBehalfOf(sender.participantId());
         final Participant participant =
             participantId == sender.participantId() ? sender : venue.participants().get(participantId);
-        final RejectReason reason = Permissions.checkActingFor(participant, sender);
+        final RejectReason reason = frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()) ?
+            RejectReason.INSTRUMENT_CHANGED : Permissions.checkActingFor(participant, sender);
         if (RejectReason.NONE != reason)
         {
             refuse(connection, reason);

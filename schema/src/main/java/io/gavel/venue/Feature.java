@@ -58,6 +58,8 @@ public enum Feature
     SKIPPED_IDS(12),
     /** The ids of instruments skip too, the restores that a copy lacks count, and order ids follow the clock. */
     DISTINCT_EPOCHS(13),
+    /** A command may say by which symbols its ids were found, and is rejected if others have taken those since. */
+    SYMBOL_CLAIMS(15),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

@@ -9,6 +9,11 @@ import java.util.regex.Pattern;
  */
 public final class Symbols
 {
+    /** A claim follows a command, and says by which symbol its sender found an id: a mark, the id, and the symbol. */
+    public static final int CLAIM_LENGTH = 24;
+    public static final int ASSET_MARK = 0x5341_5953;
+    public static final int INSTRUMENT_MARK = 0x4E49_5953;
+
     /** The rule, for a message or a help text. */
     public static final String RULE =
         "1 to 16 of A-Z, 0-9, '.', '-' and '/', in a suffix also $+=^#*!@%~, p, r, w or one space";

@@ -9,6 +9,8 @@
 
  From version 4 on a command may have a deadline: a log time above 0, an int64 in little endian, directly behind the
  message and before a participantId. After that time the command is rejected as DEADLINE_PASSED.
+ Under behaviour 15 up to two claims may precede the deadline: "SYAS" (asset) or "SYIN" (instrument), an int32 id, and
+ the 16 bytes of its symbol. The command is rejected as INSTRUMENT_CHANGED if that symbol has gone to another.
 
  From version 10 on a command may end with the byte 1. It says that its sender has gathered what funds there are, so the
  command is never answered by NEEDS_FUNDS. The messages with ids from 32 to 46 are those of shards. Like queries they have no

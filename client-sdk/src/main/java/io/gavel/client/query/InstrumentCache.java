@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -22,6 +23,9 @@ public final class InstrumentCache
 {
     // A venue numbers its instruments from 1, and has no more than this. An id decides the length of an array here.
     private static final int INSTRUMENTS_MAX = 65_536;
+
+    /** Whether the client may have missed a change of symbol, and has not asked since. */
+    public volatile boolean isInDoubt;
 
     private final Map<String, Listing> bySymbol = new ConcurrentHashMap<>();
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
@@ -48,23 +52,7 @@ public final class InstrumentCache
     /** For a reply that names an asset. The reply is read again once the assets have been asked for. */
     Asset requireAsset(final int assetId)
     {
-        final Asset asset = asset(assetId);
-        if (asset == null)
-        {
-            throw new UnknownAsset(assetId);
-        }
-        return asset;
-    }
-
-    /** Asking for the instruments would not help, as the asset may have none. */
-    static final class UnknownAsset extends NoSuchElementException
-    {
-        private static final long serialVersionUID = 1;
-
-        UnknownAsset(final int assetId)
-        {
-            super("asset " + assetId);
-        }
+        return Optional.ofNullable(asset(assetId)).orElseThrow(() -> new NoSuchElementException("asset " + assetId));
     }
 
     void update(final Asset asset)

@@ -16,6 +16,7 @@ import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Asks the queries, page by page, and asks again where no answer comes. */
@@ -37,11 +38,10 @@ public final class QueryDesk
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstrumentCache instruments;
     private boolean isRefreshing;
-    private boolean lacksAsset;
     private long nextCorrelationId = 1;
 
-    /** A page that names an instrument which is not known yet. */
-    private record Held(Query<?, ?, ?> query, DirectBuffer page)
+    /** A page that names an instrument which is not known yet. A refresh that began before may miss it. */
+    private record Held(Query<?, ?, ?> query, DirectBuffer page, boolean isNewerThanRefresh)
     {
     }
 
@@ -113,7 +113,7 @@ public final class QueryDesk
         {
             final byte[] page = new byte[length];
             buffer.getBytes(offset, page);
-            held.add(new Held(query, new UnsafeBuffer(page)));
+            held.add(new Held(query, new UnsafeBuffer(page), isRefreshing));
             refreshInstruments();
         }
     }
@@ -138,7 +138,6 @@ public final class QueryDesk
         }
         catch (final NoSuchElementException e)
         {
-            lacksAsset |= e instanceof InstrumentCache.UnknownAsset;
             return false;
         }
     }
@@ -154,39 +153,34 @@ public final class QueryDesk
         }
     }
 
-    /** Asks for the instruments again, unless that is under way. */
+    /** Asks for the instruments and the assets again, unless that is under way. */
     public void refreshInstruments()
     {
         if (!isRefreshing)
         {
             isRefreshing = true;
             final Query<?, ?, List<ListingStatus>> refresh = Queries.listings();
-            refresh.future().whenComplete((listed, failure) -> onRefreshed(failure));
+            final Query<?, ?, ?> assets = Queries.assets();
+            CompletableFuture.allOf(refresh.future(), assets.future()).whenComplete((both, failure) -> readHeld());
+            ask(assets);
             ask(refresh);
         }
-    }
-
-    private void onRefreshed(final Throwable failure)
-    {
-        if (!lacksAsset || failure != null)
-        {
-            readHeld();
-            return;
-        }
-        lacksAsset = false;
-        final Query<?, ?, ?> refresh = Queries.assets();
-        refresh.future().whenComplete((assets, assetsFailure) -> onRefreshed(assetsFailure));
-        ask(refresh);
     }
 
     private void readHeld()
     {
         isRefreshing = false;
+        instruments.isInDoubt = false;
         final List<Held> waiting = new ArrayList<>(held);
         held.clear();
         for (final Held each : waiting)
         {
-            if (!read(each.query, each.page, 0))
+            final boolean isRead = read(each.query, each.page, 0);
+            if (!isRead && each.isNewerThanRefresh)
+            {
+                ask(each.query);
+            }
+            else if (!isRead)
             {
                 each.query.fail(new GavelException(
                     each.query + " named an instrument or an asset that the venue does not list"));

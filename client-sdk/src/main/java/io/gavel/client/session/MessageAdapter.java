@@ -85,14 +85,6 @@ public final class MessageAdapter
         return versionInForce;
     }
 
-    private void noteVersionInForce()
-    {
-        if (header.version() > versionInForce)
-        {
-            versionInForce = header.version();
-        }
-    }
-
     /** @throws IndexOutOfBoundsException if a length or a count in the message does not fit its frame. */
     public void onMessage(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -101,7 +93,10 @@ public final class MessageAdapter
         if (header.schemaId() == ExecutionReportDecoder.SCHEMA_ID)
         {
             frame.checkLimit(EventStream.eventLength(frame, 0, length));
-            noteVersionInForce();
+            if (header.version() > versionInForce)
+            {
+                versionInForce = header.version();
+            }
             onReport(frame, 0);
         }
         else if (header.schemaId() == ResumeAckDecoder.SCHEMA_ID)
@@ -181,7 +176,8 @@ public final class MessageAdapter
         {
             case ResumeAckDecoder.TEMPLATE_ID ->
             {
-                noteVersionInForce();
+                // A restore may have undone an activation.
+                versionInForce = header.version();
                 resumeAck.wrapAndApplyHeader(buffer, offset, header);
                 session.onResumeAck(resumeAck, WireEnum.REJECT_REASON.get(resumeAck.reasonRaw()));
             }

@@ -311,6 +311,7 @@ public final class VenueSession implements TransportListener
             isOpen = false;
             state = SessionState.DISCONNECTED;
             interruptions.incrementAndGet();
+            instruments.isInDoubt = true;
             watch.onLost(cause, reason, nowNs);
         }
     }
@@ -374,6 +375,7 @@ public final class VenueSession implements TransportListener
             if (state == SessionState.LIVE)
             {
                 interruptions.incrementAndGet();
+                instruments.isInDoubt = true;
                 watch.onInterrupted(nowNs);
             }
             state = SessionState.RESUMING;
@@ -461,7 +463,7 @@ public final class VenueSession implements TransportListener
             transport.onResumed(nowNs);
             if (connected.isDone() && versionAtResume >= SchemaVersion.UNATTENDED)
             {
-                // Only sessions that are there are told that a symbol has a successor.
+                // Only sessions that are there are told that a symbol has changed or has a successor.
                 queries.refreshInstruments();
             }
         }

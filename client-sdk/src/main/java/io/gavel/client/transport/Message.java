@@ -2,12 +2,15 @@ package io.gavel.client.transport;
 
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.Symbols;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 
 /** Messages to the venue, each in a buffer of its own. */
 public final class Message
@@ -18,6 +21,16 @@ public final class Message
     /** Nobody else, for whom a message is sent. */
     public static final int ONESELF = -1;
 
+    private static final class Draft extends ExpandableArrayBuffer
+    {
+        private ByteBuffer claims;
+
+        Draft(final int capacity)
+        {
+            super(capacity);
+        }
+    }
+
     private Message()
     {
     }
@@ -26,7 +39,7 @@ public final class Message
     public static <E extends MessageEncoderFlyweight> E message(final E encoder)
     {
         return message(
-            encoder, new MessageHeaderEncoder(), new ExpandableArrayBuffer(HEADER + encoder.sbeBlockLength() + IDS));
+            encoder, new MessageHeaderEncoder(), new Draft(HEADER + encoder.sbeBlockLength() + IDS));
     }
 
     /** The same in a buffer of zeros that the caller has. */
@@ -39,6 +52,17 @@ public final class Message
             .schemaId(encoder.sbeSchemaId())
             .version(encoder.sbeSchemaVersion());
         encoder.wrap(buffer, HEADER);
+        return encoder;
+    }
+
+    /** Adds a claim to a command that {@link #message(MessageEncoderFlyweight)} has begun. */
+    public static <E extends MessageEncoderFlyweight> E claim(
+        final E encoder, final int mark, final int id, final String symbol)
+    {
+        final Draft draft = (Draft)encoder.buffer();
+        final byte[] earlier = draft.claims == null ? new byte[0] : draft.claims.array();
+        draft.claims = ByteBuffer.allocate(earlier.length + Symbols.CLAIM_LENGTH).order(ByteOrder.LITTLE_ENDIAN)
+            .put(earlier).putInt(mark).putInt(id).put(symbol.getBytes(StandardCharsets.US_ASCII));
         return encoder;
     }
 
@@ -89,6 +113,11 @@ public final class Message
     {
         int length = SchemaVersion.rewriteAsOldest(encoder.buffer(), 0, HEADER + encoder.encodedLength(),
             Math.max(versionMin, deadlineNs == 0 ? 0 : SchemaVersion.CONDITIONS));
+        if (encoder.buffer() instanceof Draft draft && draft.claims != null)
+        {
+            draft.putBytes(length, draft.claims.array());
+            length += draft.claims.capacity();
+        }
         if (deadlineNs != 0)
         {
             encoder.buffer().putLong(length, deadlineNs, ByteOrder.LITTLE_ENDIAN);

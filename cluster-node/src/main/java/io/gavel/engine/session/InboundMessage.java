@@ -1,12 +1,14 @@
 package io.gavel.engine.session;
 
 import io.gavel.engine.ClOrdId;
+import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Words;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Reach;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.Symbols;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
@@ -30,6 +32,7 @@ public final class InboundMessage
     // More than a replace with the longest ids that its two length bytes can claim.
     private static final int READ_BYTES = 640;
     private static final int FORMS = 64;
+    private static final int CLAIMS_MAX = 2;
     private static final int PAGE_BYTES = 4_096;
     private static final int LINE_BYTES = 64;
 
@@ -48,6 +51,7 @@ public final class InboundMessage
     // 0 where it names nobody.
     private int onBehalfOf;
     private long deadlineNs;
+    private int claims;
     private int attempt;
     private int readPageEnd;
     // Keeps the compiler from leaving the reads out. It has no meaning.
@@ -86,6 +90,7 @@ public final class InboundMessage
         bodyLength = length - HEADER;
         onBehalfOf = 0;
         deadlineNs = 0;
+        claims = 0;
         attempt = 0;
         isLengthRight = RejectReason.NONE == form.reason && readTail(end());
     }
@@ -109,12 +114,19 @@ public final class InboundMessage
         }
     }
 
-    // Reads the deadline and the participant behind the message. Gives whether nothing else is there.
+    // Reads what is behind the message, and gives whether it is whole. All that follows the claims is shorter than one.
     private boolean readTail(final int from)
     {
         if (from >= bodyLength)
         {
             return from == bodyLength;
+        }
+        if (form.mayHaveClaims && claims < CLAIMS_MAX && bodyLength - from >= Symbols.CLAIM_LENGTH)
+        {
+            final int mark = buffer.getInt(bodyOffset + from, ByteOrder.LITTLE_ENDIAN);
+            claims++;
+            return (Symbols.ASSET_MARK == mark || Symbols.INSTRUMENT_MARK == mark) &&
+                readTail(from + Symbols.CLAIM_LENGTH);
         }
         final int last = 1 == (bodyLength - from) % Integer.BYTES ? buffer.getByte(bodyOffset + bodyLength - 1) : 0;
         attempt = last > 0 && last <= form.attemptMax ? last : 0;
@@ -208,10 +220,10 @@ public final class InboundMessage
         return 0 != onBehalfOf ? onBehalfOf : senderId;
     }
 
-    /** Whether a whole message is an order, a cancel or a replace of its sender's own, and has no deadline. */
+    /** Whether a whole message is an order, a cancel or a replace of its sender's own, with nothing behind it. */
     public boolean isBareOrderCommand()
     {
-        return Kind.ORDER == form.kind && form.clOrdIds > 0 && 0 == (deadlineNs | onBehalfOf);
+        return Kind.ORDER == form.kind && form.clOrdIds > 0 && 0 == (deadlineNs | onBehalfOf | claims);
     }
 
     /** Whether a command ends with the byte by which its sender says that he has gathered what funds there are. */
@@ -239,6 +251,22 @@ public final class InboundMessage
         buffer.getBytes(bodyOffset - HEADER, bytes);
 
         return bytes;
+    }
+
+    /** Whether a claim of a whole command has an id whose symbol has gone to another. */
+    public boolean namesFormerBearer(final SymbolTable assets, final SymbolTable instruments)
+    {
+        boolean isFormer = false;
+        for (int i = 0; i < claims; i++)
+        {
+            final int at = bodyOffset + end() + i * Symbols.CLAIM_LENGTH;
+            final SymbolTable table =
+                Symbols.ASSET_MARK == buffer.getInt(at, ByteOrder.LITTLE_ENDIAN) ? assets : instruments;
+            final int id = buffer.getInt(at + Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
+            final int bearerId = table.newestId(buffer, at + 2 * Integer.BYTES);
+            isFormer |= 0 != bearerId && table.ids().has(id) && !table.symbol(id).equals(table.symbol(bearerId));
+        }
+        return isFormer;
     }
 
     /** Whether a whole command has a deadline that lies before a log time. */

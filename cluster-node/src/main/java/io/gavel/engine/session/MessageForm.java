@@ -60,6 +60,7 @@ final class MessageForm
     int firstFieldOffset;
     boolean mayHaveDeadline;
     int attemptMax;
+    boolean mayHaveClaims;
 
     private long header;
     private SchemaVersion inForce;
@@ -110,6 +111,7 @@ final class MessageForm
             Kind.ORDER == kind && inForce.number() >= SchemaVersion.numberOf(Feature.NEEDED_FUNDS.behaviour()) ?
             Byte.MAX_VALUE :
             inForce.number() >= SchemaVersion.SHARDS && (Kind.ORDER == kind || Kind.ADMIN == kind) ? 1 : 0;
+        mayHaveClaims = attemptMax > 0 && inForce.number() >= SchemaVersion.numberOf(Feature.SYMBOL_CLAIMS.behaviour());
         reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
             version.blockLength(schemaId, templateId, shape.blockLength) == blockLength || isOtherForm() ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;

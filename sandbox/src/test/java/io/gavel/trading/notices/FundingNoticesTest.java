@@ -269,6 +269,8 @@ class FundingNoticesTest
         custodian("vault", "FB");
         done(venue.operator().corporateActions().changeSymbol("FB", "META", LedgerDesk.NO_KEY));
         done(venue.operator().addAsset("FB", 0));
+        // Staff has another client, whose commands on FB are rejected until it has heard of the change.
+        operator.assets().join();
         custodian("depot", "FB");
         done(venue.operator().deposit(trader.accountId(), "FB", new BigDecimal(100)));
         register("FB");
