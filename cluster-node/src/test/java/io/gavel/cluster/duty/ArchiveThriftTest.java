@@ -110,6 +110,8 @@ class ArchiveThriftTest
         final Subscription unhurried = archive.replay(
             recordingId(events), 0, Long.MAX_VALUE, "aeron:ipc?alias=" + EventStream.UNHURRIED_ALIAS, 2);
         until(() -> hurried.isConnected() && unhurried.isConnected());
+        // A replay is connected before the archive has its session, which is what the thrift holds.
+        until(() -> 2 == node.archive().context().replaySessionCounter().get());
         passInterval();
 
         for (int i = 0; i < 3; i++)

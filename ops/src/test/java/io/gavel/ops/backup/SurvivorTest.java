@@ -35,7 +35,7 @@ class SurvivorTest
         {
             final URI gateway = venue.startGateway(Map.of("gavel.gateway.http.port", "0"));
             add(venue, "before");
-            final int leader = VenueStatus.ask(venue.members(), null).leader().orElseThrow();
+            final int leader = venue.cluster().awaitLeader();
             final int behind = (leader + 1) % 3;
             venue.cluster().stop(behind);
             add(venue, "after");

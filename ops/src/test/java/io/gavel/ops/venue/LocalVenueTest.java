@@ -45,7 +45,7 @@ class LocalVenueTest
                 PosixFilePermissions.toString(Files.getPosixFilePermissions(venue.venueFile())));
             assertTrue(NodeStatus.json(venue.gatewayUri().resolve("/v1/status")).isPresent());
 
-            final int leader = venue.leader().orElseThrow();
+            final int leader = venue.awaitLeader(PATIENCE);
             remember(children, venue);
             final long pid = venue.nodePid(leader);
             venue.killNode(leader);
