@@ -76,7 +76,7 @@ public final class FixTrader extends GatewayTrader
     {
         initiator.check();
         TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MS_MAX));
-        if (unanswered.size() >= UNANSWERED_MAX)
+        if (unanswered.size() >= UNANSWERED_MAX + (healthySymbol == null ? 0 : 1))
         {
             return;
         }

@@ -23,6 +23,9 @@ public abstract class GatewayTrader implements AutoCloseable
         "INSTRUMENT_CHANGED", "INSTRUMENT_DELISTED", "INSTRUMENT_HALTED", "UNKNOWN_INSTRUMENT", "WRONG_SHARD");
 
     final String name;
+    /** While a shard is down, a symbol that goes on trading; else null. */
+    volatile String healthySymbol;
+
     private final int participantId;
     private FutureTask<Void> trading;
     private volatile boolean isTrading;
@@ -43,6 +46,14 @@ public abstract class GatewayTrader implements AutoCloseable
     void useShards()
     {
         usesShards = true;
+    }
+
+    /** While a shard is down: waits for so many more answers, although some requests can get none. */
+    public void awaitAnswersBesideOutage(final String symbol, final int more) throws InterruptedException
+    {
+        healthySymbol = symbol;
+        awaitAnswers(more);
+        healthySymbol = null;
     }
 
     /** Whether the venue may refuse a faultless order for this reason. */

@@ -86,12 +86,7 @@ public final class HttpTrader extends GatewayTrader
     {
         final String clOrdId = name + "-" + ++orders;
         final String symbol = TradingLoad.SYMBOLS.get(random.nextInt(TradingLoad.SYMBOLS.size()));
-        final String body = Output.object().put("clOrdId", clOrdId)
-            .put("symbol", symbol)
-            .put("side", random.nextBoolean() ? "BUY" : "SELL").put("ordType", "LIMIT")
-            .put("timeInForce", random.nextInt(8) == 0 ? "IOC" : "GTC")
-            .put("price", OrderFlow.price(random).toPlainString())
-            .put("orderQty", Integer.toString(1 + random.nextInt(LOTS_MAX))).toString();
+        final String body = order(clOrdId, symbol, random.nextBoolean() ? "BUY" : "SELL");
         final long sentNs = System.nanoTime();
         Reply reply = http.send("POST", ORDER, "", body);
         if (!reply.isInDoubt())
@@ -139,8 +134,31 @@ public final class HttpTrader extends GatewayTrader
     private Reply insist(final String method, final String path, final String query, final String body)
         throws InterruptedException
     {
-        return new Patience(PATIENCE, RETRY_MS)
-            .poll(() -> http.send(method, path, query, body), reply -> !reply.isInDoubt());
+        return new Patience(PATIENCE, RETRY_MS).poll(() ->
+        {
+            tradeBesideOutage();
+            return http.send(method, path, query, body);
+        }, reply -> !reply.isInDoubt());
+    }
+
+    // A sale, as the cash may be out of reach.
+    private void tradeBesideOutage() throws InterruptedException
+    {
+        final String symbol = healthySymbol;
+        if (symbol != null)
+        {
+            final String clOrdId = name + "-" + ++orders;
+            final long orderId = accept(clOrdId, http.send("POST", ORDER, "", order(clOrdId, symbol, "SELL")));
+            expectOk("a read beside an outage", http.send("GET", ORDER + "/" + orderId, "", ""));
+        }
+    }
+
+    private String order(final String clOrdId, final String symbol, final String side)
+    {
+        return Output.object().put("clOrdId", clOrdId).put("symbol", symbol).put("side", side).put("ordType", "LIMIT")
+            .put("timeInForce", random.nextInt(8) == 0 ? "IOC" : "GTC")
+            .put("price", OrderFlow.price(random).toPlainString())
+            .put("orderQty", Integer.toString(1 + random.nextInt(LOTS_MAX))).toString();
     }
 
     private static JsonNode expectOk(final String what, final Reply reply)

@@ -82,6 +82,7 @@ class ShardAwayTest extends TwoShards
 
         assertTrue(failure(trader().massCancel(MassCancel.all())).mayBeDone());
         assertEquals(List.of(), soon(trader().shard(0).openOrders(1)));
+        assertFalse(failure(trader().shards().moveFunds(1, "USD", BigDecimal.ONE, 0, 1)).mayBeDone());
         scene.pass(10 * SECOND);
         assertEquals(List.of(), soon(trader().openOrders(1)));
     }

@@ -69,7 +69,7 @@ final class Portfolio
     private static CompletableFuture<ObjectNode> accountAlone(final Caller caller)
     {
         final String currency = Assets.currency(caller.listings());
-        return read(caller, (account, holdings) ->
+        return read(caller, null, (account, holdings) ->
         {
             final Account.Balance cash = account.balance(currency);
             final BigDecimal value = holdings.stream()
@@ -172,21 +172,23 @@ final class Portfolio
     private static CompletableFuture<Holding> holding(final Caller caller, final Parameters url)
     {
         final Listing wanted = Assets.find(caller.listings(), url.text("symbol")).orElse(null);
-        return holdings(caller).thenApply(holdings -> holdings.stream()
+        return read(caller, wanted, (account, holdings) -> holdings.stream()
             .filter(each -> each.state().instrument().equals(wanted)).findAny()
             .orElseThrow(() -> notFound("position does not exist")));
     }
 
     private static CompletableFuture<List<Holding>> holdings(final Caller caller)
     {
-        return read(caller, (account, holdings) -> holdings);
+        return read(caller, null, (account, holdings) -> holdings);
     }
 
     /** An asset that trades in several instruments is one holding, in that for the currency where there is one. */
-    private static <T> CompletableFuture<T> read(final Caller caller, final BiFunction<Account, List<Holding>, T> view)
+    private static <T> CompletableFuture<T> read(
+        final Caller caller, final Listing onlyWanted, final BiFunction<Account, List<Holding>, T> view)
     {
         final String currency = Assets.currency(caller.listings());
-        return caller.lookups().account(caller.participantId(), caller.accountId())
+        return (null == onlyWanted ? caller.lookups().account(caller.participantId(), caller.accountId()) :
+            caller.lookups().holding(caller.participantId(), caller.accountId(), onlyWanted))
             .thenCombine(caller.listings().tradingStates(), (account, states) ->
             {
                 final Map<Asset, TradingState> markets = states.instruments().stream().collect(Collectors.toMap(

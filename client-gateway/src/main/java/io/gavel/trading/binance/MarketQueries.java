@@ -6,7 +6,6 @@ import io.gavel.trading.http.Errors;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.marketdata.MarketRequest;
-import io.gavel.trading.marketdata.ShardedQueries;
 import io.gavel.venue.Listing;
 
 import java.net.URLEncoder;
@@ -36,14 +35,14 @@ final class MarketQueries
 
     final Clock clock;
 
-    private final ShardedQueries queries;
+    private final Function<MarketRequest, CompletableFuture<JsonNode>> queries;
     private final Upstream upstream;
     private final Symbols symbols;
 
     MarketQueries(final MarketGateways gateways, final Upstream upstream, final Symbols symbols, final Clock clock)
     {
         this.clock = clock;
-        queries = new ShardedQueries(gateways);
+        queries = gateways.wholeAnswers();
         this.upstream = upstream;
         this.symbols = symbols;
     }
@@ -207,7 +206,7 @@ final class MarketQueries
 
     private CompletableFuture<JsonNode> get(final String path)
     {
-        return queries.get(MarketRequest.of(path, null)).handle((answer, failure) ->
+        return queries.apply(MarketRequest.of(path, null)).handle((answer, failure) ->
         {
             if (null != failure)
             {
@@ -215,11 +214,6 @@ final class MarketQueries
                 throw refusal.getMessage().startsWith("No market data") ? refusal : unavailable(
                     502 == refusal.httpStatus() ? refusal.getMessage() + "." :
                     "its gateway answers " + refusal.httpStatus() + ". Try again.");
-            }
-            // Binance's answers cannot say that they lack something.
-            if (answer.has("missingShards"))
-            {
-                throw unavailable("the gateways of the shards " + answer.get("missingShards") + " do not answer.");
             }
             return answer;
         });

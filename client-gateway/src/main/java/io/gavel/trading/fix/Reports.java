@@ -8,6 +8,7 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
@@ -85,9 +86,9 @@ final class Reports
 
         static Refusal of(final Report answer)
         {
-            return answer instanceof ExecutionReport order && order.missingShardId() >= 0 ? new Refusal(
-                order.rejectReason(), "shard " + order.missingShardId() + " is out of reach", order.eventSeq()) :
-                new Refusal(answer.rejectReason(), answer.eventSeq());
+            return VenueLink.outageOf(answer)
+                .map(outage -> new Refusal(answer.rejectReason(), outage.getMessage(), answer.eventSeq()))
+                .orElseGet(() -> new Refusal(answer.rejectReason(), answer.eventSeq()));
         }
     }
 

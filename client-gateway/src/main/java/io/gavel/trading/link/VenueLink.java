@@ -126,6 +126,15 @@ public final class VenueLink
             CompletableFuture.failedFuture(new GavelException("shard " + id + " is out of reach"));
     }
 
+    /** Whom to ask for a balance of an instrument's base. During an outage its home will do, unless it is cash too. */
+    public GavelClient holderOf(final GavelClient trader, final Listing instrument)
+    {
+        final boolean isAtHome = missingShard(null).isPresent() && missingShard(instrument).isEmpty() &&
+            client.knownInstruments().stream().noneMatch(each -> each.quote().assetId() == instrument.base().assetId());
+
+        return isAtHome ? trader.shard(shards.placement().shardOf(instrument)) : trader;
+    }
+
     public boolean isEmbedded()
     {
         return embedded != null;
@@ -319,15 +328,18 @@ public final class VenueLink
 
     public static <T extends Report> T accepted(final T answer)
     {
-        if (answer instanceof ExecutionReport order && order.missingShardId() >= 0)
-        {
-            throw new OutOfReachException(order.missingShardId(), false, () -> true);
-        }
         if (answer.isRejected())
         {
-            throw rejected(answer.rejectReason());
+            throw outageOf(answer).orElseGet(() -> rejected(answer.rejectReason()));
         }
         return answer;
+    }
+
+    /** Present if an order was rejected because its funds are out of reach. */
+    public static Optional<GavelException> outageOf(final Report answer)
+    {
+        return answer instanceof ExecutionReport order && order.missingShardId() >= 0 ?
+            Optional.of(new OutOfReachException(order.missingShardId(), false, () -> true)) : Optional.empty();
     }
 
     public static CommandRejectedException rejected(final RejectReason reason)

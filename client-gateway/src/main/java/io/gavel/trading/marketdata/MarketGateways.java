@@ -1,5 +1,7 @@
 package io.gavel.trading.marketdata;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import io.gavel.client.Placement;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.names.JvmNames;
@@ -9,6 +11,7 @@ import io.gavel.venue.ShardMap;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -120,5 +123,22 @@ public final class MarketGateways
         return new ApiException(502, "NO_MARKET_DATA", "the market data gateway " +
             (isSharded() ? "of shard " + shardId + " " : "") + "does not answer: try again soon")
             .withHeader("Retry-After", 1);
+    }
+
+    /** For a dialect whose answers can't say that they lack something: these fail with 502 instead. */
+    public Function<MarketRequest, CompletableFuture<JsonNode>> wholeAnswers()
+    {
+        final ShardedQueries queries = new ShardedQueries(this);
+
+        return request -> queries.get(request).thenApply(answer ->
+        {
+            if (answer.has("missingShards"))
+            {
+                throw new ApiException(502, "NO_MARKET_DATA",
+                    "the gateways of the shards " + answer.get("missingShards") + " do not answer");
+            }
+
+            return answer;
+        });
     }
 }

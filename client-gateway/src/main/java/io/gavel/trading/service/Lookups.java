@@ -16,6 +16,7 @@ import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
+import io.gavel.venue.Listing;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,12 @@ public final class Lookups
     public CompletableFuture<Account> account(final int participantId, final long accountId)
     {
         return link.ask(participantId, trader -> accountId(participantId, accountId).thenCompose(trader::account));
+    }
+
+    /** An account of which only the balance in an instrument's base asset is wanted. The others may be partial. */
+    public CompletableFuture<Account> holding(final int participantId, final long accountId, final Listing instrument)
+    {
+        return link.ask(participantId, trader -> link.holderOf(trader, instrument).account(accountId));
     }
 
     /** The accounts with their balances, by ascending id. */

@@ -123,7 +123,14 @@ public final class Subscriptions implements AutoCloseable
         return link.epochs();
     }
 
-    /** The same of shard 0 by itself, whose ledger says who has an account. */
+    /** The same of the ledger that says who has an account. */
+    public Epochs epochsOfAccounts()
+    {
+        return link.epochsOfFirstShard();
+    }
+
+    /** @deprecated use {@link #epochsOfAccounts()}. */
+    @Deprecated
     public Epochs epochsOfFirstShard()
     {
         return link.epochsOfFirstShard();

@@ -373,7 +373,7 @@ public final class TradingRoutes implements Dialect
     {
         final Map<String, String> parameters = new HashMap<>();
         call.context().queryParamMap().forEach((name, values) -> parameters.put(name, String.join("", values)));
-        return reports().write(call.participantId(), service.subscriptions().epochsOfFirstShard(),
+        return reports().write(call.participantId(), service.subscriptions().epochsOfAccounts(),
             call.context().pathParam("kind"), parameters,
             Download.takesGzip(call.context()));
     }

@@ -89,6 +89,8 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
             .get("id").asText();
         final String nextId = ok(client.alpaca("PATCH", "orders/" + id, "{'qty':'2'}")).get("id").asText();
         ok(client.alpaca("DELETE", "orders/" + nextId, ""));
+        assertEquals("100", ok(client.alpaca("GET", "positions/BTCUSD", "")).get("qty").asText());
+        ok(client.v1("DELETE", "/v1/orders?symbol=BTC/USD", ""));
     }
 
     private void refuseByRest()

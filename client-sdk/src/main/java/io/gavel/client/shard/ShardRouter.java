@@ -124,6 +124,11 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     public CompletableFuture<Long> moveFunds(final int onBehalfOf, final long accountId, final int assetId,
         final long amountMinor, final int sourceId, final int targetId)
     {
+        final Presence shard = cores.presence(cores.presence(sourceId).isAway() ? sourceId : targetId);
+        if (shard.isAway())
+        {
+            return CompletableFuture.failedFuture(shard.failure(false));
+        }
         final Funding.Need need = new Funding.Need(onBehalfOf, accountId, assetId, targetId);
 
         return reads.ask(sourceId, onBehalfOf, ShardQueries.send(accountId, assetId, targetId, amountMinor, 0))

@@ -279,9 +279,9 @@ final class Trip<T extends Report> implements Lanes.Step
             if (isFormer || cores.isConnected(id))
             {
                 final Query<?, ?, Progress> query = ShardQueries.requestKey(routing.requestKey);
-                final CompletableFuture<Boolean> knows =
-                    (id != homeId && cores.isConnected(id) ? lane.executed(id) : SENT)
-                    .thenCompose((done) -> router.reads.askUnlessAway(id, onBehalfOf, query))
+                final CompletableFuture<Boolean> knows = cores.presence(id).untilAway(
+                    (id == homeId ? SENT : lane.executed(id))
+                    .thenCompose((done) -> router.reads.askUnlessAway(id, onBehalfOf, query)), false)
                     .thenApply((known) -> known.value() != 0);
                 shard = shard.thenCombine(isFormer ? knows : router.holdsSoon(knows),
                     (other, isKnown) -> isKnown && (isFormer || other == ANY) ? id : other);
@@ -452,13 +452,13 @@ final class Trip<T extends Report> implements Lanes.Step
             router.onCancelOnDisconnect(bytes);
         }
         final List<CompletableFuture<T>> each = cores.filled().mapToObj((id) ->
-            cores.coreSoon(id).thenCompose((core) -> send(id, FIRST_TRY))
-            .thenCompose((report) -> isUrgent ? completedFuture(report) : placed(id, report))).toList();
+            isUrgent ? cores.coreSoon(id).thenCompose((core) -> send(id, FIRST_TRY)) :
+            cores.presence(id).share(routing.setsTimer(), () -> cores.coreSoon(id)
+            .thenCompose((core) -> send(id, FIRST_TRY)).thenCompose((report) -> placed(id, report)))).toList();
         sent.complete(null);
         if (!isUrgent)
         {
-            return Futures.all(IntStream.range(0, each.size())
-                .mapToObj((id) -> cores.presence(id).untilAway(each.get(id), true)).toList()).thenApply(Trip::worst);
+            return Futures.all(each).thenApply(Trip::worst);
         }
         final CompletableFuture<?>[] awaited =
             IntStream.range(0, each.size()).filter(cores::isConnected).mapToObj(each::get)

@@ -22,11 +22,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * Kills each shard's leader, the couriers and the gateways, each during a transfer, a change of reference data and a
  * move. The couriers are stopped until that work is under way. The kill comes before they go on, or a moment after.
+ * Before that, it takes a whole shard down.
  */
 final class ShardKill
 {
     private static final int COMMANDS_PER_SECOND_OF_EACH = 25;
     private static final int ANSWERS = 5;
+    private static final int ANSWERS_BESIDE_OUTAGE = 40;
 
     private final DrillStage stage;
     private final LocalVenue venue;
@@ -68,7 +70,7 @@ final class ShardKill
     static Drill drill()
     {
         return new Drill("shard-kill",
-            "kill -9 of each shard's leader, the couriers and the gateways, during transfers, copies and moves",
+            "kill -9 of a whole shard, and of each leader, couriers and gateways during transfers, copies and moves",
             30, stage -> new ShardKill(stage).run())
             .venuePerRound(() -> ShardSteps.venue().couriers(2))
             .clients(new Clients(2, 2, COMMANDS_PER_SECOND_OF_EACH, Build.own()));
@@ -78,15 +80,45 @@ final class ShardKill
     {
         steps.reconnectBrokers();
         steps.spread();
+        takeShardDown();
         for (final Work work : Work.values())
         {
             strike(leader(0), work);
             strike(leader(1), work);
             strike(couriers(), work);
             strike(gateways(), work);
-            stage.checkVenue("after the kills during " + work.text);
+            steps.checkVenueAndRefusals("after the kills during " + work.text);
         }
         steps.conclude();
+    }
+
+    private void takeShardDown() throws Exception
+    {
+        final LocalVenue shard = venue.shard(1);
+        final int leaderId = shard.awaitLeader(ShardSteps.PATIENCE);
+        final int nodes = shard.members().nodes().size();
+        stage.fault("kill -9 of all nodes of shard 1, its leader last");
+        for (int i = 1; i <= nodes; i++)
+        {
+            shard.killNode((leaderId + i) % nodes);
+        }
+        // It fails once the shard counts as away.
+        final CompletableFuture<?> read = stage.load().operator().account(stage.load().processAccountId());
+        steps.await("the refusal of a read that needs shard 1", read::isCompletedExceptionally);
+        for (final GatewayTrader trader : stage.load().gatewayTraders())
+        {
+            trader.awaitAnswersBesideOutage(TradingLoad.SYMBOLS.get(0), ANSWERS_BESIDE_OUTAGE);
+        }
+        stage.result("each REST and FIX client got " + ANSWERS_BESIDE_OUTAGE + " answers while shard 1 was down");
+        for (int nodeId = 0; nodeId < nodes; nodeId++)
+        {
+            shard.restartNode(nodeId);
+        }
+        steps.awaitNodes(shard);
+        stage.faultEnds("shard 1 is back");
+        stage.awaitNewAnswer();
+        steps.awaitFundsBothWays();
+        steps.checkVenueAndRefusals("after shard 1 was down");
     }
 
     private Victim leader(final int shardId) throws InterruptedException

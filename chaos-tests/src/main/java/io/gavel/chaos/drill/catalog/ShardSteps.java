@@ -56,7 +56,13 @@ record ShardSteps(DrillStage stage)
         command("shard", "move", TradingLoad.MOVED, "1", "--now", "--why", "drill");
         awaitFundsBothWays();
         stage.load().awaitAnswersOfEach(ANSWERS);
-        stage.checkVenue("one share on each shard");
+        checkVenueAndRefusals("one share on each shard");
+    }
+
+    /** Every account has ample cash, so no order may be refused for its balance, whatever is down. */
+    void checkVenueAndRefusals(final String when) throws Exception
+    {
+        stage.checkVenue(when);
         for (int id = 0; id < 2; id++)
         {
             final long refused = stage.rejections(id, RejectReason.INSUFFICIENT_BALANCE);
@@ -112,8 +118,7 @@ record ShardSteps(DrillStage stage)
             stage.check(stage.rejections(id, RejectReason.NEEDS_FUNDS) > 0,
                 "no order on shard " + id + " needed funds");
             stage.result("shard " + id + " asked for funds " + stage.rejections(id, RejectReason.NEEDS_FUNDS) +
-                " times, and refused " + stage.rejections(id, RejectReason.INSUFFICIENT_BALANCE) +
-                " orders whose funds did not come in time");
+                " times");
         }
     }
 }
