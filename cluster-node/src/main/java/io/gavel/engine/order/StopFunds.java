@@ -7,8 +7,6 @@ import io.gavel.schema.Side;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
-import java.util.BitSet;
-
 /**
  * The cash that open orders will need and do not hold: buy stops without a limit, and sells whose exit is one. It
  * follows from the orders, so no snapshot has it.
@@ -20,7 +18,6 @@ public final class StopFunds
     private static final long ALL_MINOR = Ledger.TOTAL_MAX / 2;
 
     private final Int2ObjectHashMap<IntHashSet> slotsByBalance = new Int2ObjectHashMap<>();
-    private final BitSet balances = new BitSet();
 
     /** An order that is not plain has become open, or has ended. */
     void onListed(final Orders orders, final int slot, final boolean isListed)
@@ -29,20 +26,11 @@ public final class StopFunds
         if (isListed && (Side.SELL == orders.side(slot) ? orders.reservesExit(slot) : 0 != stopTicks(orders, slot)))
         {
             slotsByBalance.computeIfAbsent(orders.quoteRow(slot), (row) -> new IntHashSet()).add(slot);
-            balances.set(orders.quoteRow(slot));
         }
         else if (slotsByBalance.containsKey(orders.quoteRow(slot)))
         {
-            final IntHashSet slots = slotsByBalance.get(orders.quoteRow(slot));
-            slots.remove(slot);
-            balances.set(orders.quoteRow(slot), !slots.isEmpty());
+            slotsByBalance.get(orders.quoteRow(slot)).remove(slot);
         }
-    }
-
-    /** The first row of the ledger from one on that has such orders; else -1. */
-    public int nextBalance(final int from)
-    {
-        return balances.nextSetBit(from);
     }
 
     /** The price from which an order or its exit buys without a limit; else 0. */

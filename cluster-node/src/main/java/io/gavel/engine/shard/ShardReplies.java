@@ -34,6 +34,7 @@ final class ShardReplies
 {
     static final int ROWS_MAX = 64;
     private static final int VOLUMES_MAX = 512;
+    private static final int SCANNED_MAX = 8_192;
 
     private static final int RUNS_MAX = 256;
 
@@ -190,17 +191,19 @@ final class ShardReplies
         final Ledger ledger = venue.accounts().balances();
         final FundsReplyEncoder reply = beginFunds(0, false);
         final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(ROWS_MAX);
-        int row = shards.stopFunds.nextBalance(fromBalance);
-        for (int i = 0; i < ROWS_MAX && row >= 0; i++, row = shards.stopFunds.nextBalance(row + 1))
+        int row = fromBalance;
+        for (int found = 0; found < ROWS_MAX && row < ledger.rowCount() && row - fromBalance < SCANNED_MAX; row++)
         {
-            final long lackMinor = shards.stopFunds.neededMinor(venue, row, Orders.NIL) - ledger.available(row);
+            final long neededMinor = shards.stopFunds.neededMinor(venue, row, Orders.NIL);
+            final long lackMinor = neededMinor - ledger.available(row);
+            found += neededMinor > 0 ? 1 : 0;
             if (lackMinor > 0)
             {
                 rows.next().accountId(ledger.accountId(row)).assetId(ledger.asset(row)).debtMinor(lackMinor);
             }
         }
         rows.resetCountToIndex();
-        send(asker, reply.nextCursor(Math.max(0, row)));
+        send(asker, reply.nextCursor(row < ledger.rowCount() ? row : 0));
     }
 
     private FundsReplyEncoder beginFunds(final long nextCursor, final boolean hasMore)
