@@ -744,6 +744,12 @@ public final class GavelClient implements AutoCloseable
         return operator().setPassword(core.participantId(), password);
     }
 
+    /** Whether a kill switch binds the whole participant. Unlike {@link #self()}, this asks every shard. */
+    public CompletableFuture<Boolean> isKilled()
+    {
+        return route.isSpread() ? route.router().reads().isKilled(onBehalfOf) : self().thenApply(Identity::isKilled);
+    }
+
     /** Who is logged on, and as what, asked of the venue. */
     public CompletableFuture<Identity> self()
     {

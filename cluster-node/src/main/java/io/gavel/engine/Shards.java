@@ -339,6 +339,17 @@ public final class Shards
         return false;
     }
 
+    public static boolean hasReportSince(final Participant participant, final long timeNs)
+    {
+        boolean hasOne = false;
+        for (final Connection connection : participant.connections())
+        {
+            hasOne |= null != connection && hasReportSince(connection, timeNs);
+        }
+
+        return hasOne;
+    }
+
     private static boolean hasReportSince(final Connection connection, final long timeNs)
     {
         final ReportWindow reports = connection.reports();

@@ -1,16 +1,25 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
 import io.gavel.client.OpenOrder;
+import io.gavel.client.TradingHours;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import static io.gavel.sandbox.ShardedVenue.await;
 import static io.gavel.sandbox.ShardedVenue.done;
@@ -101,6 +110,39 @@ class LateCopiesTest extends TwoTradersOnShards
 
         assertEquals(List.of(), await(buyer.openOrders(0)));
         assertEquals(RejectReason.NONE, buy("BBB", 1).rejectReason());
+    }
+
+    @Test
+    void shouldKeepTheIdsThatWereUsedBeforeALateEndOfTheDay()
+    {
+        final NewOrder order = NewOrder.limit("BBB", Side.BUY, 1, "10").account(buyerAccount).clOrdId("once");
+        atFirstShardAlone(GavelOperator::closeDay);
+        venue.shards.forEach((shard) -> shard.clock().advance(Duration.ofMinutes(1)));
+        await(buyer.cancelOrder(await(buyer.placeOrder(order)).orderId()));
+
+        catchUp();
+
+        assertEquals(RejectReason.DUPLICATE_CL_ORD_ID, await(buyer.placeOrder(order)).rejectReason());
+    }
+
+    @Test
+    void shouldNotTakeAPhaseThatTheCalendarHasEndedSince()
+    {
+        atFirstShardAlone((first) -> first.day().setCalendar(0, TradingHours.standard(ZoneId.of("America/New_York"))));
+        atFirstShardAlone((first) -> first.day().setPhase(0, TradingPhase.CLOSING_AUCTION));
+        venue.shards.forEach((shard) -> shard.clock().advance(Duration.ofDays(7)));
+
+        catchUp();
+
+        assertEquals(await(venue.operator.shard(0).tradingStates()).instruments().get(0).phase(), phase());
+    }
+
+    private void atFirstShardAlone(final Function<GavelOperator, CompletableFuture<AdminReport>> command)
+    {
+        try (GavelClient first = GavelClient.connect(venue.context("operator").connectionId(7)))
+        {
+            done(command.apply(first.operator()));
+        }
     }
 
     private void resume(final Duration auction)

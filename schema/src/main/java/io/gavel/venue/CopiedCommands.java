@@ -13,7 +13,10 @@ public final class CopiedCommands
     public static final long FIRST_CURSOR = Long.MIN_VALUE;
     /** Behind the terms of a move, whose cursors begin at {@link #FIRST_CURSOR} too. */
     public static final long TERMS_DONE = 0;
-    /** As a move's id, and as the cursor in its page: the changes of controls that shard 0 has not confirmed. */
+    /**
+     * As a move's id, and as the cursors in its pages: the changes of controls that shard 0 has not confirmed. The
+     * query's cursor is twice the count to skip, plus 1 to include the releases that were sent to all shards.
+     */
     public static final long CONTROLS = -1;
     /** It holds the largest calendar, and fits the shortest message that a node may be set up for. */
     public static final int PAGE_BYTES_MAX = 7_168;

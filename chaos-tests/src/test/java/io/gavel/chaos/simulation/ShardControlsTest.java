@@ -3,8 +3,11 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.engine.Exchange;
+import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import static io.gavel.chaos.simulation.VirtualTime.SECOND;
 import static io.gavel.schema.RejectReason.ACCOUNT_KILLED;
@@ -88,6 +92,66 @@ class ShardControlsTest extends TwoShards
         catchUp();
 
         assertOrders(INSTRUMENT_HALTED);
+    }
+
+    @Test
+    void shouldCloseTheDayEverywhereBeforeItAnswers()
+    {
+        final NewOrder order = NewOrder.limit("BBB", Side.SELL, 1, "0.01").account(1).clOrdId("once")
+            .timeInForce(TimeInForce.IOC);
+        assertOrders(NONE);
+        faults.killCourier(0);
+
+        assertEquals(2, await(load.admin().closeDay()).resultId());
+        await(trader().placeOrder(order));
+        sell("BBB");
+        catchUp();
+
+        assertEquals(RejectReason.DUPLICATE_CL_ORD_ID, await(trader().placeOrder(order)).rejectReason());
+        assertEquals(1, second.venue().orders().openCount());
+    }
+
+    @Test
+    void shouldSuspendEverywhereWithoutACourier()
+    {
+        faults.killCourier(0);
+        load.done(load.admin().risk().setAccountStatus(1, AccountStatus.SUSPENDED));
+
+        assertNotEquals(NONE, sell("BBB"));
+    }
+
+    @Test
+    void shouldTellOfAKillThatOnlyAFurtherShardHas()
+    {
+        faults.killCourier(0);
+        load.done(at(1).risk().kill(Scope.PARTICIPANT, first.venue().accounts().participantId(1)));
+
+        assertTrue(await(trader().isKilled()));
+    }
+
+    @Test
+    void shouldAgreeOnAKillThatARestoredShardZeroHasNeverLogged()
+    {
+        faults.killCourier(0);
+        restore(first, first.backup());
+        load.done(load.admin().risk().kill(ACCOUNT, 1));
+        load.done(at(0).risk().release(ACCOUNT, 1));
+        await(shards().reconcile());
+        catchUp();
+
+        assertOrders(ACCOUNT_KILLED);
+    }
+
+    @Test
+    void shouldReconcileMoreKillsThanAPageHolds()
+    {
+        final long[] ids = IntStream.range(0, 100).mapToLong((i) -> await(at(0).addAccount(2)).resultId()).toArray();
+        faults.killCourier(0);
+        LongStream.of(ids).forEach((id) -> load.done(at(1).risk().kill(ACCOUNT, id)));
+        restore(first, first.backup());
+        await(shards().reconcile());
+
+        assertEquals(second.venue().killSwitches().hash(), first.venue().killSwitches().hash());
     }
 
     @Test

@@ -141,6 +141,12 @@ public final class Lookups
         return link.ask(participantId, GavelClient::self);
     }
 
+    /** Whether a kill switch stops him on any shard. */
+    public CompletableFuture<Boolean> isKilled(final int participantId)
+    {
+        return link.ask(participantId, GavelClient::isKilled);
+    }
+
     /** Whether a restore has lost a participant for good. */
     public CompletableFuture<Boolean> isLost(final int participantId)
     {

@@ -287,8 +287,8 @@ public final class Trading
     /** Whether a kill switch binds the participant or the whole market. The market's state is up to a second old. */
     public CompletableFuture<Boolean> isKilled(final int participantId)
     {
-        return lookups.identity(participantId)
-            .thenCombine(listings.tradingStates(), (self, states) -> self.isKilled() || states.isMarketKilled());
+        return lookups.isKilled(participantId)
+            .thenCombine(listings.tradingStates(), (isKilled, states) -> isKilled || states.isMarketKilled());
     }
 
     /**

@@ -145,8 +145,7 @@ public final class TradingRoutes implements Dialect
         add(DELETE, "/v1/keys/{keyId}", TRADE, "", call -> service.keys()
             .revoke(call.participantId(), call.context().pathParam("keyId")).thenApply(revoked -> Map.of()));
         add(GET, "/v1/kill-switch", READ, "",
-            call -> service.lookups().identity(call.participantId())
-                .thenApply(self -> Map.of("engaged", self.isKilled())));
+            call -> service.lookups().isKilled(call.participantId()).thenApply(isOn -> Map.of("engaged", isOn)));
         add(PUT, "/v1/kill-switch", TRADE, "", this::killSwitch);
         add(PUT, "/v1/dead-mans-timer", TRADE, "", call -> service.trading().deadMansTimer(call.participantId(),
             Duration.ofMillis(required("timeoutMs", call.body(DeadMansTimer.class).timeoutMs)))

@@ -19,6 +19,8 @@ public interface SpreadQueries
     /** Each shard counts what it has sent and not what it has received, so funds in transit change no sum. */
     CompletableFuture<Account> account(int onBehalfOf, long accountId);
 
+    CompletableFuture<Boolean> isKilled(int onBehalfOf);
+
     CompletableFuture<List<OpenOrder>> openOrders(int onBehalfOf, long accountId);
 
     CompletableFuture<OpenOrder> order(int onBehalfOf, long orderId, String clOrdId);

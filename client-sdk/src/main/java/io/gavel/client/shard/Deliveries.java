@@ -12,6 +12,7 @@ import io.gavel.venue.CopiedCommands;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static io.gavel.venue.CopiedCommands.CONTROLS;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -115,11 +116,25 @@ public final class Deliveries
     /** Offers unconfirmed changes of controls. Only with a delay are releases among them that go to all shards. */
     CompletableFuture<?> controls(final int sourceId, final int targetId, final Duration delay)
     {
+        final AtomicLong cursor = new AtomicLong(delay.isZero() ? 0 : 1);
+
         // Shards refuse this before behaviour 15.
-        return ShardReads.unlessRefused(links.ask(sourceId, ShardQueries.copies(0, CONTROLS, delay.toMillis(), false))
-            .thenCompose((page) -> page.commands().length == 0 ? completedFuture(new Progress(0, RejectReason.NONE)) :
+        return ShardReads.unlessRefused(Futures.repeat(() ->
+            links.ask(sourceId, ShardQueries.copies(0, CONTROLS, cursor.get(), false))
+            .thenCompose((page) -> page.commands().length == 0 ? completedFuture(false) :
             links.ask(targetId, ShardQueries.status()).thenCompose((target) -> links.after(delay)
-            .thenCompose((over) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, CONTROLS, 0))))));
+            .thenCompose((over) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, CONTROLS, 0))))
+            .thenApply((done) -> CopiedCommands.forEach(
+            page.commands(), (after, buffer, offset, length) -> cursor.addAndGet(2) > 0)))));
+    }
+
+    /** Brings a shard the changes that shard 0 has, up to a count or to one that it can't take now. */
+    CompletableFuture<Void> catchUp(final int targetId, final long count)
+    {
+        return Futures.repeat(() -> links.ask(targetId, ShardQueries.status()).thenCompose((target) ->
+            target.copyCursor() >= count || target.sentSeqs().isEmpty() ? completedFuture(false) :
+            copies(0, targetId, target, 0, target.copyCursor(), false)
+            .thenApply((progress) -> progress.value() > target.copyCursor())));
     }
 
     /** Tells the target of all debts that the source has by now. The target then sends funds for them. */

@@ -23,11 +23,21 @@ import io.gavel.venue.Reach;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /** What a command says of the shards that it is for, read from its bytes. */
 public final class Routing
 {
+    // Until a shard has the copy of one of these, it takes orders that one engine would refuse, or count for a new day.
+    private static final Set<AdminCommand> RESTRICTIONS = EnumSet.of(
+        AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE, AdminCommand.SET_CALENDAR, AdminCommand.SET_DAY_ROLL,
+        AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
+        AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
+        AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT);
+
     Reach reach;
     public int instrumentId;
     public boolean endsInstrument;
@@ -48,6 +58,8 @@ public final class Routing
     /** Whether a debt may hold it back on a further shard. */
     boolean mayPayOut;
     boolean settlesDebt;
+    boolean restricts;
+    boolean closesDay;
 
     private final DirectBuffer message;
     private final MessageHeaderDecoder header;
@@ -133,6 +145,8 @@ public final class Routing
         assetId = command.assetId(message, body);
         requestKey = command == AdminCommand.CHANGE_SYMBOL ?
             read(new ChangeSymbolDecoder()).requestKey() : command.requestKey(message, body);
+        restricts = reach == Reach.COPIED && RESTRICTIONS.contains(command);
+        closesDay = command == AdminCommand.CLOSE_DAY;
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :
             settlesDebt ? read(new SettleDebtDecoder()).payerAccountId() > 0 : reach == Reach.BY_ASSET;

@@ -3,6 +3,7 @@ package io.gavel.client.shard;
 import io.gavel.client.Account;
 import io.gavel.client.CorporateAction;
 import io.gavel.client.GavelException;
+import io.gavel.client.Identity;
 import io.gavel.client.ListingStatus;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.OutOfReachException;
@@ -13,9 +14,11 @@ import io.gavel.client.TradingStates;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.SpreadQueries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.Scope;
+import io.gavel.schema.ShardStepType;
 import io.gavel.schema.TradingPhase;
 
 import java.util.Comparator;
@@ -62,9 +65,23 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
 
     static <T> CompletableFuture<Optional<T>> unlessRefused(final CompletableFuture<T> answer)
     {
-        return answer.thenApply(Optional::of).exceptionallyCompose((failure) ->
+        return answer.thenApply(Optional::ofNullable).exceptionallyCompose((failure) ->
             Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(Optional.empty()) :
             failedFuture(failure));
+    }
+
+    /** How many orders for the day are open beyond shard 0. Shards refuse to say that before behaviour 15. */
+    CompletableFuture<Long> furtherDayOrders()
+    {
+        return Futures.all(cores.filled().filter((id) -> id > 0).mapToObj((id) -> unlessRefused(
+            askUnlessAway(id, Message.ONESELF, ShardQueries.step(ShardStepType.COUNT_DAY_ORDERS, id, 0)))).toList())
+            .thenApply((counts) -> counts.stream().flatMap(Optional::stream).mapToLong((each) -> each.value()).sum());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isKilled(final int onBehalfOf)
+    {
+        return askAll(onBehalfOf, Queries::self).thenApply((parts) -> parts.stream().anyMatch(Identity::isKilled));
     }
 
     @Override

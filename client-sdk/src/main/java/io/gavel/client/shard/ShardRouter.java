@@ -3,6 +3,7 @@ package io.gavel.client.shard;
 import io.gavel.client.CommandFuture;
 import io.gavel.client.Identity;
 import io.gavel.client.Report;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardConnections;
@@ -42,6 +43,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     final SharedQuestion<Void> copied = new SharedQuestion<>(this::awaitCopies);
     /** By shard: its newest event. */
     final List<SharedQuestion<Long>> newestSeqs;
+    final SharedQuestion<Boolean> carried = new SharedQuestion<>(this::carryCopies);
 
     // The last cancel on disconnect that was set for all shards; else null.
     private volatile Protection protection;
@@ -179,6 +181,14 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     {
         return CompletableFuture.anyOf(answer, cores.after(WAIT_MAX))
             .handle((first, refusal) -> Boolean.TRUE.equals(first));
+    }
+
+    // Only an operator may. Where this fails, a courier does it.
+    private CompletableFuture<Boolean> carryCopies()
+    {
+        return holdsSoon(cores.ask(0, ShardQueries.awaitCopies(0)).thenCompose((first) ->
+            Futures.all(cores.filled().filter((id) -> id > 0 && cores.isConnected(id))
+            .mapToObj((id) -> new Deliveries(cores).catchUp(id, first.value())).toList())).thenApply((done) -> true));
     }
 
     // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.

@@ -185,7 +185,8 @@ final class Trip<T extends Report> implements Lanes.Step
         // To stop trading must not wait for shard 0, which has the map.
         (isUrgent ? completedFuture(cores.placement()) : cores.fresh())
             .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) : shardOf(placement))
-            .thenCompose((shardId) -> shardId == ANY ? toAll(sent) : toOne(shardId, sent))
+            .thenCompose((shardId) -> shardId == ANY ? toAll(sent) :
+            routing.closesDay && shardId == 0 ? closeDay(sent) : toOne(shardId, sent))
             .whenComplete((report, failure) ->
             {
                 sent.complete(null);
@@ -309,6 +310,15 @@ final class Trip<T extends Report> implements Lanes.Step
             });
     }
 
+    // It fails while a shard is away, whose day would end late.
+    @SuppressWarnings("unchecked")
+    private CompletableFuture<T> closeDay(final CompletableFuture<Void> sent)
+    {
+        return router.reads.furtherDayOrders().thenCompose((further) -> toOne(0, sent).thenApply((report) ->
+            report.isRejected() ? report :
+            (T)with(report, report.eventSeq(), ((AdminReport)report).resultId() + further)));
+    }
+
     // Why the command must not go, for a reason that its own shard can't see; else NONE.
     private CompletableFuture<RejectReason> checkOtherShards(final int shardId)
     {
@@ -334,6 +344,11 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
     {
+        if (routing.restricts && !first.isRejected())
+        {
+            router.carried.ask();
+        }
+
         return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
             .thenCompose((report) -> routing.reach == Reach.COPIED && !report.isRejected() ?
             router.copied.ask().handle((done, failure) -> report) : completedFuture(report))

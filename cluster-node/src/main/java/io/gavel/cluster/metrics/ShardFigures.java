@@ -2,6 +2,7 @@ package io.gavel.cluster.metrics;
 
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.engine.market.Markets;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ShardMap;
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
 public final class ShardFigures
 {
     private static final int SHOWN_HOLDS_MAX = 20;
-    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, "", List.of(), List.of());
+    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, "", List.of(), List.of(), 0);
 
     // Null until the state has been looked at.
     private volatile Figures figures;
@@ -28,7 +29,7 @@ public final class ShardFigures
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
-        String holds, List<Long> sentSeqs, List<Long> receivedSeqs)
+        String holds, List<Long> sentSeqs, List<Long> receivedSeqs, int controlsHash)
     {
     }
 
@@ -46,7 +47,19 @@ public final class ShardFigures
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
             venue.accounts().funds().assetsOwed(), holds(venue),
             IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).sentSeq).toList(),
-            IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).receivedSeq).toList());
+            IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).receivedSeq).toList(),
+            controlsHash(venue));
+    }
+
+    private static int controlsHash(final Venue venue)
+    {
+        int hash = Long.hashCode(venue.killSwitches().hash()) + Boolean.hashCode(venue.markets().isHalted());
+        for (int id = 0; id < Markets.GROUPS; id++)
+        {
+            hash = 31 * hash + venue.markets().group(id).phase().value();
+        }
+
+        return hash;
     }
 
     private static String holds(final Venue venue)
@@ -84,7 +97,8 @@ public final class ShardFigures
             json.put("shard", new JsonObject().put("id", now.map.ownId()).put("map", now.map.text())
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
-                .put("holds", now.holds).put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1));
+                .put("holds", now.holds).put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
+                .put("controlsHash", now.controlsHash));
         }
     }
 

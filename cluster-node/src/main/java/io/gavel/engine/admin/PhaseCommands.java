@@ -1,5 +1,7 @@
 package io.gavel.engine.admin;
 
+import io.gavel.engine.Ints;
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
@@ -11,6 +13,8 @@ import io.gavel.engine.market.Markets;
 import io.gavel.engine.market.Phases;
 import io.gavel.schema.*;
 
+import java.util.function.IntPredicate;
+
 import static io.gavel.engine.admin.ListingCommands.isListed;
 import static io.gavel.schema.RejectReason.*;
 
@@ -19,6 +23,7 @@ final class PhaseCommands
 {
     /** The longest auction of limited time. */
     static final long AUCTION_MAX_NS = 86_400_000_000_000L;
+    private static final long COPY_DELAY_NS_MAX = 3_000_000_000L;
 
     private final CommandContext context;
     private final Venue venue;
@@ -69,10 +74,25 @@ final class PhaseCommands
             Markets.EVERY_GROUP != command.groupId() && !Markets.isGroup(command.groupId()) ? INVALID_GROUP :
             TradingPhase.HALTED == phase || TradingPhase.VOLATILITY_AUCTION == phase || TradingPhase.NULL_VAL == phase ?
                 INVALID_PHASE : NONE;
-        if (context.answer(0, reason))
+        if (!context.answer(0, reason))
         {
-            calendars.set(command.groupId(), phase);
+            return;
         }
+        final IntPredicate isMeant = (id) -> Markets.EVERY_GROUP == command.groupId() || id == command.groupId();
+        final int[] due = Ints.all(0, Markets.GROUPS, isMeant.and(this::isUnchangedSinceCommand));
+        for (final int groupId : Markets.GROUPS == due.length ? new int[]{Markets.EVERY_GROUP} : due)
+        {
+            calendars.set(groupId, phase);
+        }
+    }
+
+    // A late copy must not undo the next change of a calendar.
+    private boolean isUnchangedSinceCommand(final int groupId)
+    {
+        final TradingCalendar calendar = venue.markets().group(groupId).calendar();
+
+        return null == calendar || context.decidedNs() == venue.timeNs() ||
+            calendar.nextChangeNs(context.decidedNs()) > venue.timeNs();
     }
 
     /** Emits AdminReport, and what comes of closing the day. A copy, which gets no report, emits DayClosed. */
@@ -83,7 +103,21 @@ final class PhaseCommands
         {
             events.begin(new DayClosedEncoder());
         }
+        if (hasServedNewDay())
+        {
+            calendars.closeDayKeepingIds();
+            return;
+        }
         calendars.closeDay();
+    }
+
+    // After a late copy, the ids of the new day can't be told from the old. All stay taken, or a retry would trade.
+    private boolean hasServedNewDay()
+    {
+        final long lateNs = context.decidedNs() + COPY_DELAY_NS_MAX;
+
+        return lateNs < venue.timeNs() && venue.shards().isReady() && venue.participants().ids()
+            .all((id) -> Shards.hasReportSince(venue.participants().get(id), lateNs)).length > 0;
     }
 
     /** Emits AdminReport, and TradingPhaseChanged for each instrument. */

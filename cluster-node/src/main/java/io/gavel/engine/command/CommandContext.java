@@ -122,6 +122,14 @@ public final class CommandContext
         return null == connection;
     }
 
+    /** The log time at which shard 0 took a copied command, where its version tells that; else now. */
+    public long decidedNs()
+    {
+        final boolean hasVersion = isCopy() && venue.hasVersionedControls() && -frame.firstField() > 0;
+
+        return hasVersion ? Math.min(-frame.firstField(), venue.timeNs()) : venue.timeNs();
+    }
+
     /** Whether the command is a trader's, who may touch only what is his own. */
     public boolean isOfTrader()
     {

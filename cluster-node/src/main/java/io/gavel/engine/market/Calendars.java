@@ -131,6 +131,14 @@ public final class Calendars
         addStep(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, false);
     }
 
+    /** The same, but all client order ids stay taken. */
+    public void closeDayKeepingIds()
+    {
+        venue.restoreDay(venue.day() + 1, venue.tradingDate());
+        venue.fees().tiers().onRoll(venue.timeNs(), venue.matchId());
+        addStep(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, false);
+    }
+
     private void addStep(final int groupId, final TradingPhase phase, final boolean isBySchedule)
     {
         venue.markets().steps().add(new Markets.Step(groupId, phase, isBySchedule, 0, 0));

@@ -2,6 +2,7 @@ package io.gavel.engine.risk;
 
 import io.gavel.engine.RowTable;
 import io.gavel.schema.Scope;
+import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongHashMap;
 
 /** Who may enter no order until the switch is released: an account, a participant, or the market, as 0. */
@@ -18,6 +19,13 @@ public final class KillSwitches
     private static final long SHARD_KEY = -1;
 
     private final Long2LongHashMap engaged = new Long2LongHashMap(0);
+    private long hash;
+
+    /** Equal on shards that stop the same owners. */
+    public long hash()
+    {
+        return hash;
+    }
 
     public boolean isAnyEngaged()
     {
@@ -42,6 +50,7 @@ public final class KillSwitches
 
     public void set(final Scope scope, final int ownerId, final int engagedBy)
     {
+        hash ^= isKilled(scope, ownerId) == (0 != engagedBy) ? 0 : Hashing.hash(key(scope, ownerId));
         if (0 == engagedBy)
         {
             engaged.remove(key(scope, ownerId));

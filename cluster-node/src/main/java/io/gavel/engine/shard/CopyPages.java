@@ -105,14 +105,21 @@ final class CopyPages
         return Arrays.copyOf(page.byteArray(), length);
     }
 
-    /** As many unconfirmed changes of controls as fit. The rest follow once these are confirmed. */
-    byte[] offers(final Predicate<byte[]> isWanted)
+    /** The unconfirmed changes of controls, behind those of the earlier pages. */
+    byte[] offers(final long skipped, final Predicate<byte[]> isWanted)
     {
         length = 0;
+        long count = 0;
         for (final byte[] each : shards.unconfirmedControls.values())
         {
-            final boolean isPut = isWanted.test(each) && fits(List.of(each));
-            length = isPut ? CopiedCommands.put(page, length, CopiedCommands.CONTROLS, each) : length;
+            if (!fits(List.of(each)))
+            {
+                break;
+            }
+            if (isWanted.test(each) && ++count > skipped)
+            {
+                length = CopiedCommands.put(page, length, CopiedCommands.CONTROLS, each);
+            }
         }
 
         return Arrays.copyOf(page.byteArray(), length);

@@ -153,7 +153,9 @@ public final class ShardCommands
         else if (NONE == reason && !context.hasLoggedCopy() && shards.isSharded() && command.reach().crossesShards() &&
             shards.mayLogCopy())
         {
-            shards.copies.add(command.bytes());
+            final boolean isTimed = venue.hasVersionedControls() &&
+                (AdminCommand.SET_PHASE == command.adminCommand() || AdminCommand.CLOSE_DAY == command.adminCommand());
+            shards.copies.add(isTimed ? Commands.withVersion(command.bytes(), venue.timeNs()) : command.bytes());
         }
     }
 

@@ -213,7 +213,8 @@ public final class ShardMessages
         }
         if (CopiedCommands.CONTROLS == query.moveId() && venue.hasVersionedControls())
         {
-            replies.copies(asker, 0, pages.offers((each) -> 0 != cursor || commands.controls.isUrgent(each)));
+            replies.copies(
+                asker, 0, pages.offers(cursor / 2, (it) -> 0 != cursor % 2 || commands.controls.isUrgent(it)));
             return NONE;
         }
         if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
@@ -308,6 +309,10 @@ public final class ShardMessages
         else if (ShardStepType.FIND_BLIND_TRADER.value() == type)
         {
             result = nextBlindTrader(value);
+        }
+        else if (ShardStepType.COUNT_DAY_ORDERS.value() == type && venue.hasVersionedControls())
+        {
+            result = venue.orders().openDayCount();
         }
         else if (ShardStepType.END_RESTORE.value() == type && value == venue.lineage().epoch())
         {

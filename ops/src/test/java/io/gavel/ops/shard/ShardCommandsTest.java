@@ -133,6 +133,12 @@ class ShardCommandsTest
         refused("order new AAPL buy 1 50.00" + as("bob"), "KILLED");
         await().atMost(PATIENCE).until(() -> done("status").out().contains("No courier runs"));
         says("status", "Shard 1 lacks changes of reference data: 4.");
+        try (GavelClient shard = second.connectOperator())
+        {
+            shard.operator().day().haltMarket().join();
+            await().atMost(PATIENCE).until(() -> done("status").out().contains("Shard 1 differs from shard 0"));
+            shard.operator().day().resumeMarket(Duration.ZERO).join();
+        }
 
         first.serve("courier");
         await().atMost(PATIENCE).until(() -> done("status").out().startsWith("OK"));

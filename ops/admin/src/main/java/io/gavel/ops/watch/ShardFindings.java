@@ -119,6 +119,12 @@ final class ShardFindings
             {
                 found.add("Shard " + to + " lacks changes of reference data: " + changes + ".");
             }
+            final JsonNode controls = targets.get(0).path("controlsHash");
+            if (controls.isNumber() && target.path("controlsHash").asLong(controls.asLong()) != controls.asLong())
+            {
+                found.add("Shard " + to + " differs from shard 0 in a kill switch, the market's halt or a phase. " +
+                    "If a courier runs, give that command again.");
+            }
             for (int from = 0; from < sources.size(); from++)
             {
                 final long sendings =
