@@ -22,6 +22,7 @@ public final class Controls
     private final Venue venue;
     private final Shards shards;
     private final InboundMessage message = new InboundMessage();
+    private boolean hasSourceWholeLog;
 
     private record Change(long control, boolean stops, long version, long key)
     {
@@ -45,6 +46,12 @@ public final class Controls
         }
     }
 
+    /** A page follows, from a shard whose copies have this digest. */
+    void beginPage(final long digest)
+    {
+        hasSourceWholeLog = shards.mayLogCopy() && digest == shards.copies.digest(shards.copies.cursor());
+    }
+
     /** Executes a change from the log of shard 0, or one that another shard offers, unless it is out of date. */
     void onCopy(final byte[] command, final boolean isOffer, final BooleanSupplier execute)
     {
@@ -52,7 +59,9 @@ public final class Controls
         final byte[] own = shards.unconfirmedControls.get(copy.control);
         if (isOffer)
         {
-            if (!shards.knowsStop(copy.key) && copy.version > version(copy) && execute.getAsBoolean())
+            // A known command is confirmed by its copy, unless there is none still to come.
+            final boolean isNews = hasSourceWholeLog || !shards.knowsStop(copy.key);
+            if (isNews && copy.version > version(copy) && execute.getAsBoolean())
             {
                 keep(copy.control, command, copy.version);
             }

@@ -213,8 +213,8 @@ public final class ShardMessages
         }
         if (CopiedCommands.CONTROLS == query.moveId() && venue.hasVersionedControls())
         {
-            replies.copies(
-                asker, 0, pages.offers(cursor / 2, (it) -> 0 != cursor % 2 || commands.controls.isUrgent(it)));
+            replies.copies(asker, shards.copies.cursor(),
+                pages.offers(cursor / 2, (it) -> 0 != cursor % 2 || commands.controls.isUrgent(it)));
             return NONE;
         }
         if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
@@ -254,6 +254,7 @@ public final class ShardMessages
         {
             return INVALID_SHARD;
         }
+        commands.controls.beginPage(message.digest());
         final byte[] page = new byte[message.commandsLength()];
         message.getCommands(page, 0, page.length);
         if (CopiedCommands.CONTROLS == message.moveId() && venue.hasVersionedControls())
