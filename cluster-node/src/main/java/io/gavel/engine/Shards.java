@@ -21,8 +21,6 @@ import org.agrona.collections.Long2LongHashMap;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /** The map of shards, and this shard's place in it. */
 public final class Shards
@@ -40,9 +38,7 @@ public final class Shards
     public long directHaltKey;
     /** By share that has moved here and was fetched since: what was sent less received while all of it was here. */
     public final Long2LongHashMap netSentAtHome = new Long2LongHashMap(Long.MAX_VALUE);
-    public final NavigableMap<Long, Long> controlVersions = new TreeMap<>();
-    /** By control: its last change, until the log of shard 0 has that. */
-    public final NavigableMap<Long, byte[]> unconfirmedControls = new TreeMap<>();
+    public final ControlTable controls = new ControlTable();
     public int ownId;
     /** The count of changes with which the move began that is under way; 0 where there is none. */
     public long moveId;
@@ -181,9 +177,9 @@ public final class Shards
     /** Shard 0 logs the changes of controls as soon as it can. */
     public void confirmControls()
     {
-        while (!unconfirmedControls.isEmpty() && isSharded() && mayLogCopy())
+        while (controls.unconfirmed.count() > 0 && isSharded() && mayLogCopy())
         {
-            copies.add(unconfirmedControls.pollFirstEntry().getValue());
+            copies.add(controls.confirm(controls.unconfirmed.at(0)));
         }
     }
 

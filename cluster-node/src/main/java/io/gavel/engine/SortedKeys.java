@@ -2,7 +2,7 @@ package io.gavel.engine;
 
 import org.agrona.collections.LongArrayList;
 
-/** A set of keys above zero, in ascending order. */
+/** A set of keys, in ascending order. */
 public final class SortedKeys
 {
     private final LongArrayList keys = new LongArrayList();

@@ -134,12 +134,14 @@ class ShardControlsTest extends TwoShards
     {
         faults.killCourier(0);
         restore(first, first.backup());
+        second.goDown(20 * SECOND);
         load.done(load.admin().risk().kill(ACCOUNT, 1));
         load.done(at(0).risk().release(ACCOUNT, 1));
+        scene.pass(25 * SECOND);
         await(shards().reconcile());
         catchUp();
 
-        assertOrders(ACCOUNT_KILLED);
+        assertOrders(sell("AAA"));
     }
 
     @Test

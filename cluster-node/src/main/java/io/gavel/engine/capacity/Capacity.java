@@ -189,7 +189,7 @@ public final class Capacity
             (long)venue.participants().count() * Table.PARTICIPANT_BYTES +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
-            (long)venue.shards().controlVersions.size() * Table.CONTROL_BYTES +
+            (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
             (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : (long)venue.participants().count() * Table.VOLUMES_BYTES) +

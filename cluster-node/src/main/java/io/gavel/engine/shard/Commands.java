@@ -3,9 +3,9 @@ package io.gavel.engine.shard;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -31,8 +31,10 @@ public final class Commands
     /** A copy has no use for a client's sequence. That field takes its version, negated to tell the two apart. */
     static byte[] withVersion(final byte[] command, final long version)
     {
-        return ByteBuffer.wrap(command.clone()).order(ByteOrder.LITTLE_ENDIAN)
-            .putLong(MessageHeaderEncoder.ENCODED_LENGTH, -version).array();
+        final byte[] copy = Arrays.copyOf(command, command.length);
+        new UnsafeBuffer(copy).putLong(MessageHeaderEncoder.ENCODED_LENGTH, -version, ByteOrder.LITTLE_ENDIAN);
+
+        return copy;
     }
 
     /** In the oldest version that holds it, so that every build makes the same bytes. */

@@ -1,5 +1,6 @@
 package io.gavel.engine.shard;
 
+import io.gavel.engine.ControlTable;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.session.InboundMessage;
@@ -56,7 +57,7 @@ public final class Controls
     void onCopy(final byte[] command, final boolean isOffer, final BooleanSupplier execute)
     {
         final Change copy = read(command);
-        final byte[] own = shards.unconfirmedControls.get(copy.control);
+        final byte[] own = shards.controls.change(copy.control);
         if (isOffer)
         {
             // A known command is confirmed by its copy, unless there is none still to come.
@@ -66,15 +67,18 @@ public final class Controls
                 keep(copy.control, command, copy.version);
             }
         }
-        else if (null != own && copy.version > 0 && !replaces(copy, read(own)))
+        else if (own.length > 0 && copy.version > 0 && !replaces(copy, read(own)))
         {
             keep(copy.control, own, Math.max(version(copy), copy.version + 1));
         }
         else if (execute.getAsBoolean())
         {
             // A copy from before behaviour 15 has no version, and is for all holders.
-            shards.unconfirmedControls.subMap(copy.control, copy.control + (copy.version > 0 ? 1 : HOLDERS)).clear();
-            shards.controlVersions.put(copy.control, copy.version);
+            for (int holder = 1; holder < HOLDERS && 0 == copy.version; holder++)
+            {
+                shards.controls.confirm(copy.control + holder);
+            }
+            shards.controls.put(copy.control, copy.version, ControlTable.CONFIRMED);
             shards.rememberStop(copy.key);
         }
     }
@@ -94,13 +98,12 @@ public final class Controls
 
     private long version(final Change change)
     {
-        return shards.controlVersions.getOrDefault(change.control, 0L);
+        return shards.controls.version(change.control);
     }
 
     private void keep(final long control, final byte[] command, final long version)
     {
-        shards.controlVersions.put(control, version);
-        shards.unconfirmedControls.put(control, Commands.withVersion(command, version));
+        shards.controls.put(control, version, Commands.withVersion(command, version));
         shards.confirmControls();
     }
 

@@ -110,8 +110,9 @@ final class CopyPages
     {
         length = 0;
         long count = 0;
-        for (final byte[] each : shards.unconfirmedControls.values())
+        for (int i = 0; i < shards.controls.unconfirmed.count(); i++)
         {
+            final byte[] each = shards.controls.change(shards.controls.unconfirmed.at(i));
             if (!fits(List.of(each)))
             {
                 break;

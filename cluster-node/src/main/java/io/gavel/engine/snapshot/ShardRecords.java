@@ -47,12 +47,13 @@ final class ShardRecords
 
     void write(final RecordWriter writer)
     {
-        shards.controlVersions.forEach((control, version) ->
+        for (int i = 0; i < shards.controls.all.count(); i++)
         {
-            final byte[] command = shards.unconfirmedControls.getOrDefault(control, new byte[0]);
-            writer.send(writer.begin(new SnapshotControlEncoder()).control(control).controlVersion(version)
-                .putCommand(command, 0, command.length));
-        });
+            final long control = shards.controls.all.at(i);
+            final byte[] command = shards.controls.change(control);
+            writer.send(writer.begin(new SnapshotControlEncoder()).control(control)
+                .controlVersion(shards.controls.version(control)).putCommand(command, 0, command.length));
+        }
         if (!shards.isSharded())
         {
             return;
@@ -176,11 +177,8 @@ final class ShardRecords
     void load(final SnapshotControlDecoder from)
     {
         final byte[] command = new byte[Math.min(from.commandLength(), from.buffer().capacity())];
-        shards.controlVersions.put(from.control(), from.controlVersion());
-        if (from.getCommand(command, 0, command.length) > 0)
-        {
-            shards.unconfirmedControls.put(from.control(), command);
-        }
+        from.getCommand(command, 0, command.length);
+        shards.controls.put(from.control(), from.controlVersion(), command);
     }
 
     void load(final SnapshotRunsDecoder from)
