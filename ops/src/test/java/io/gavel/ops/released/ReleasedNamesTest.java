@@ -79,6 +79,8 @@ class ReleasedNamesTest
         {
             scan(list, protocol, WORD, sources("client-gateway", "trading/" + protocol));
         }
+        // Binance's market data is read there.
+        scan(list, "binance", Pattern.compile("\"(missingShards)\""), sources("client-gateway", "trading/marketdata"));
         for (final String part : List.of("republish", "http", "alerts/AlertJson.java"))
         {
             scan(list, "market-data", WORD, sources("market-data-gateway", "gateway/" + part));
