@@ -207,7 +207,7 @@ public final class LedgerDesk
         return operator.submit(debt(accountId, asset).writeOff((short)1));
     }
 
-    /** Frees a trader who is held back for this balance's payments that wait for a shard. Needs behaviour 15. */
+    /** Frees a trader who is held back for this balance's payments that wait for booking. Needs behaviour 15. */
     public CompletableFuture<AdminReport> endHold(final long accountId, final String asset)
     {
         return operator.submit(debt(accountId, asset).endHold((short)1));

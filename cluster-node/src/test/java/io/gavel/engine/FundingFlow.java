@@ -147,6 +147,13 @@ final class FundingFlow
 
     private void endDebt(final int assetId)
     {
+        final var held = venue().accounts().debtors();
+        if (held.holds.count() > 0)
+        {
+            final long balance = held.heldBalances.get(held.holds.at(0));
+            send(OPERATOR, begin(new SettleDebtEncoder()).accountId(balance >> Integer.SIZE).assetId((int)balance)
+                .endHold((short)1).why(encoder.why));
+        }
         final int[] debtors = venue().accounts().debtors().accountsIn(assetId);
         final int accountId = 0 == debtors.length ? dice(9) : any(debtors);
         final int way = ifOwned(dice(3));

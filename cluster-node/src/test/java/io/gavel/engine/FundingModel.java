@@ -48,6 +48,8 @@ final class FundingModel
     private static final Set<PaymentStatus> UNTAKEN = Set.of(AWAITING_APPROVAL, REQUESTED);
     private static final Set<PaymentStatus> OF_CUSTODIANS = Set.of(TAKEN, COMPLETED, FAILED);
     private static final Set<PaymentStatus> RELEASED = Set.of(FAILED, CANCELED, DECLINED);
+    private static final Set<RejectReason> OBSTACLES =
+        Set.of(CUSTODIAN_DAY_LIMIT, ACTION_UNDER_WAY, BALANCE_OVERFLOW, NOT_RECONCILED);
 
     private final Venue venue;
     private final Map<Integer, Terms> terms = new HashMap<>();
@@ -62,8 +64,10 @@ final class FundingModel
     private final List<Moved> movedByCustodians = new ArrayList<>();
     private final Set<String> onboarded = new HashSet<>();
     private final Set<String> identityChecks = new HashSet<>();
+    private final Map<Long, Holding> holds = new HashMap<>();
 
     // Of the command at hand.
+    private final Map<Long, Holding> claimed = new HashMap<>();
     private final Set<RejectReason> broken = EnumSet.noneOf(RejectReason.class);
     private final Map<Holding, Long> moves = new HashMap<>();
     private final Set<Integer> debtors = new HashSet<>();
@@ -169,6 +173,7 @@ final class FundingModel
     void before(final InboundMessage command, final Participant connectedAs, final long timeNs)
     {
         broken.clear();
+        claimed.clear();
         moves.clear();
         carried.clear();
         retiming = () -> {};
@@ -201,7 +206,8 @@ final class FundingModel
 
     private boolean hasDebtor(final Holding holding)
     {
-        return debts().stream().anyMatch((each) -> owner(each) == owner(holding));
+        return Stream.concat(debts().stream(), holds.values().stream())
+            .anyMatch((each) -> owner(each) == owner(holding));
     }
 
     /** After any input: nobody has available what he owes. */
@@ -261,7 +267,12 @@ final class FundingModel
                 venue.accounts().balances().total(holding.assetId) < AMOUNT_MAX / 2, BALANCE_OVERFLOW));
             assertTrue(broken.contains(reason), () -> "refused as " + reason + ", but it breaks " + broken);
             noteRefusal(reason);
+            if (OBSTACLES.containsAll(broken))
+            {
+                claimed.forEach(holds::putIfAbsent);
+            }
         }
+        assertEquals(holds.keySet(), Set.copyOf(venue.accounts().debtors().holds.all()), "holds");
         moves.forEach((holding, delta) -> ownedBefore.merge(pooled(holding), delta, Long::sum));
         ownedBefore.values().removeIf((amount) -> 0 == amount);
         assertEquals(ownedBefore, owned(), "balances less debts");
@@ -541,6 +552,10 @@ final class FundingModel
             movedByCustodians.add(new Moved(row.takerId, row.holding.assetId, today(), false,
                 -Math.min(row.amount, LongStream.of(sameDay(taken)).sum())));
         }
+        if (DECLINED != status)
+        {
+            holds.remove(row.id);
+        }
         row.status = status;
         row.reference = reference.isEmpty() ? row.reference : reference;
         if (COMPLETED == status)
@@ -564,6 +579,11 @@ final class FundingModel
         needsRightTo(isSame ? known : new Row(holding, 0, 0, "", null), namedId);
         needsAmount(command.amountMinor());
         needsOutcome(DECLINED == status && isOperator() ? FAILED : status, reference);
+        if ((TAKEN == status || COMPLETED == status) &&
+            (null == known ? venue.lineage().events().isLost(id) : isSame && mayHaveLeft(known, status)))
+        {
+            claimed.put(id, holding);
+        }
         if (!isOffered(holding.assetId) | !hasAccount(holding) || !rule(null == known || isSame, UNKNOWN_PAYMENT))
         {
             return refused();
@@ -594,6 +614,12 @@ final class FundingModel
             lost.epoch = -1;
             expectSuspension.run();
         };
+    }
+
+    private boolean mayHaveLeft(final Row row, final PaymentStatus status)
+    {
+        return TAKEN != row.status && COMPLETED != row.status && (FAILED != row.status || COMPLETED == status) &&
+            (row.epoch != epoch() || COMPLETED == status && (isOperator() || row.takerId == sender.participantId()));
     }
 
     private LongConsumer restateTaken(
@@ -839,6 +865,13 @@ final class FundingModel
         final Holding owed = new Holding(command.accountId(), command.assetId());
         final Holding payer = new Holding(command.payerAccountId(), owed.assetId);
         final boolean isWrittenOff = 1 == command.writeOff();
+        if (1 == command.endHold())
+        {
+            onlyFor(Role.OPERATOR);
+            rule(!venue.corporateAction().freezes(owed.assetId), ACTION_UNDER_WAY);
+            rule(holds.containsValue(owed), ALREADY_SO);
+            return (result) -> holds.values().removeIf(owed::equals);
+        }
         if (!isWrittenOff && payer.accountId <= 0)
         {
             return null;
@@ -921,6 +954,10 @@ final class FundingModel
         needsText(reference);
         rule(life.contains(status), INVALID_STATUS);
         rule(row.holding.equals(holding) && row.amount == command.amountMinor(), REFERENCE_REUSED);
+        if (CREDITED == row.status && REVERSED == status)
+        {
+            claimed.put(row.id, holding);
+        }
         if (!isOffered(holding.assetId) | !hasAccount(holding))
         {
             return refused();
@@ -955,6 +992,7 @@ final class FundingModel
         return (result) ->
         {
             assertEquals(result, (null == known ? make(row, result) : row).id);
+            holds.remove(row.id);
             row.reversedAfter = CREDITED == row.status ? actions.size() : 0;
             row.status = status;
             row.reference = reference;

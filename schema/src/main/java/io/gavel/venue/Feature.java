@@ -40,7 +40,7 @@ public enum Feature
     SHARED_DEBTS(13),
     /** Shard 0 makes a debt only once all other shards hold its trader back. */
     ANNOUNCED_DEBTS(14),
-    /** A reversal that waits for a shard holds its trader back, and each announced debt has a time of its own. */
+    /** A reversal that has to wait holds its trader back, and each announced debt has a time of its own. */
     HELD_REVERSALS(15),
     /** A closing auction that a restored shard has missed runs once it is reconciled. */
     LATE_CLOSE(15),

@@ -404,7 +404,7 @@
         <field name="why" id="4" type="Why"/>
         <field name="payerAccountId" id="5" type="int64" sinceVersion="13" description="another trader&apos;s or the venue&apos;s, which pays the account&apos;s whole debt; 0 for none"/>
         <field name="writeOff" id="6" type="uint8" sinceVersion="13" description="1 to end the account&apos;s whole debt without a payer"/>
-        <field name="endHold" id="7" type="uint8" sinceVersion="16" description="1 only to end the holds for this balance&apos;s payments that wait for a shard"/>
+        <field name="endHold" id="7" type="uint8" sinceVersion="16" description="1 only to end the holds for this balance&apos;s payments that wait for booking"/>
     </sbe:message>
 
     <sbe:message name="SetHome" id="52" sinceVersion="10" description="Only as a copy: the shard of an asset">

@@ -505,7 +505,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="SnapshotHold" id="78" sinceVersion="16" description="A payment that waits for a shard, and holds its trader back; by ascending id">
+    <sbe:message name="SnapshotHold" id="78" sinceVersion="16" description="A payment that waits for booking, and holds its trader back; by ascending id">
         <field name="paymentId" id="1" type="int64"/>
         <field name="balanceKey" id="2" type="int64" description="the account&apos;s id in the upper half, and the asset&apos;s in the lower"/>
     </sbe:message>

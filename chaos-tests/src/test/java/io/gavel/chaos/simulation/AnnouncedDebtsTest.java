@@ -4,7 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.Payment;
-import io.gavel.cluster.metrics.ShardFigures;
+import io.gavel.cluster.metrics.FundingFigures;
 import io.gavel.engine.shard.SharedDebts;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.schema.PaymentKind;
@@ -116,7 +116,7 @@ class AnnouncedDebtsTest extends TwoShards
         first.restart();
         scene.pass(12 * VirtualTime.SECOND);
         assertEquals(INSUFFICIENT_BALANCE, payOut(2));
-        final ShardFigures figures = new ShardFigures();
+        final FundingFigures figures = new FundingFigures();
         final JsonObject status = new JsonObject();
         figures.look(first.venue());
         figures.appendTo(status);

@@ -140,6 +140,8 @@ final class WorldFlow
         comeToRest();
         world.customers.forEach(this::check);
         require(unfinished().isEmpty(), () -> "never finished: " + unfinished());
+        require(0 == venue.scene.shards.get(0).venue().accounts().debtors().holds.count(),
+            () -> "a hold has outlasted the booking of its payment");
         venue.scene.shards.forEach(SimulatedShard::compare);
     }
 

@@ -9,17 +9,20 @@ import io.gavel.venue.Feature;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Which withdrawals wait and for how long, noted by the service's thread and read by any. */
 public final class FundingFigures
 {
     private static final int SYMBOLS_MAX = 16;
+    private static final int SHOWN_HOLDS_MAX = 20;
 
     private final WithdrawalAges ages = new WithdrawalAges();
     private volatile List<String> unreconciled = List.of();
     private volatile List<String> awaitingStaff = List.of();
     private volatile List<String> awaitingCustodian = List.of();
+    private volatile String holds = "";
     private int epochSeen = -1;
     private int assetsSeen;
 
@@ -29,6 +32,7 @@ public final class FundingFigures
         final Custody custody = venue.custody();
         final int epoch = venue.lineage().epoch();
         ages.look(custody.payments());
+        holds = 0 == venue.accounts().debtors().holds.count() ? "" : holds(venue);
         // An asset begins to wait only with a new epoch, or when a shard brings its lost terms back.
         if (0 == venue.shards().ownId &&
             (epoch != epochSeen || custody.assetCount() != assetsSeen || !unreconciled.isEmpty()))
@@ -41,6 +45,16 @@ public final class FundingFigures
                 (asset) -> hasParts ? asset.payers.awaitsCustodian(epoch) : asset.reconciledEpoch != epoch);
             unreconciled = symbols(venue, (asset) -> asset.reconciledEpoch != epoch);
         }
+    }
+
+    private static String holds(final Venue venue)
+    {
+        return venue.accounts().debtors().holds.all().stream().limit(SHOWN_HOLDS_MAX).map((id) ->
+        {
+            final long balance = venue.accounts().debtors().heldBalances.get(id);
+            return "payment " + id + " of account " + (balance >> Integer.SIZE) + " in " +
+                venue.assets().symbols().symbol((int)balance);
+        }).collect(Collectors.joining(", "));
     }
 
     private static List<String> symbols(final Venue venue, final Predicate<Custody.FundedAsset> waits)
@@ -69,9 +83,13 @@ public final class FundingFigures
         return json;
     }
 
-    /** Where any asset waits, adds the first symbols of all that do, and of those that wait for each party. */
+    /** Adds the first holds, and the first symbols of the assets that wait, and of those that wait for each party. */
     public void appendTo(final JsonObject json)
     {
+        if (!holds.isEmpty())
+        {
+            json.put("holds", holds);
+        }
         final List<String> symbols = unreconciled;
         if (!symbols.isEmpty())
         {

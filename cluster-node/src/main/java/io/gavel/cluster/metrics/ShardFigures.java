@@ -19,8 +19,7 @@ import java.util.stream.IntStream;
 /** Where this cluster stands among the shards of its venue, noted by the service's thread and read by any. */
 public final class ShardFigures
 {
-    private static final int SHOWN_HOLDS_MAX = 20;
-    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, "", List.of(), List.of(), 0);
+    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, List.of(), List.of(), 0);
 
     // Null until the state has been looked at.
     private volatile Figures figures;
@@ -29,7 +28,7 @@ public final class ShardFigures
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
-        String holds, List<Long> sentSeqs, List<Long> receivedSeqs, int controlsHash)
+        List<Long> sentSeqs, List<Long> receivedSeqs, int controlsHash)
     {
     }
 
@@ -45,7 +44,7 @@ public final class ShardFigures
         }
         figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
-            venue.accounts().funds().assetsOwed(), holds(venue),
+            venue.accounts().funds().assetsOwed(),
             IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).sentSeq).toList(),
             IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).receivedSeq).toList(),
             controlsHash(venue));
@@ -60,16 +59,6 @@ public final class ShardFigures
         }
 
         return hash;
-    }
-
-    private static String holds(final Venue venue)
-    {
-        return venue.accounts().debtors().holds.all().stream().limit(SHOWN_HOLDS_MAX).map((id) ->
-        {
-            final long balance = venue.accounts().debtors().heldBalances.get(id);
-            return "payment " + id + " of account " + (balance >> Integer.SIZE) + " in " +
-                venue.assets().symbols().symbol((int)balance);
-        }).collect(Collectors.joining(", "));
     }
 
     /** Nothing until the node has loaded its state. */
@@ -97,7 +86,7 @@ public final class ShardFigures
             json.put("shard", new JsonObject().put("id", now.map.ownId()).put("map", now.map.text())
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
-                .put("holds", now.holds).put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
+                .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
                 .put("controlsHash", now.controlsHash));
         }
     }

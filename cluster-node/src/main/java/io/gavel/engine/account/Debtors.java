@@ -18,7 +18,7 @@ public final class Debtors
     public final SortedKeys announced = new SortedKeys();
     /** When each of them was announced. Before behaviour 15, all have the time of the newest. */
     public final Long2LongHashMap announcedNs = new Long2LongHashMap(0);
-    /** The ids of the payments that wait for a shard, to read only. Each counts as a debt. */
+    /** The ids of the payments that wait for booking, to read only. Each counts as a debt. */
     public final SortedKeys holds = new SortedKeys();
     /** The account and the asset of each, to read only. */
     public final Long2LongHashMap heldBalances = new Long2LongHashMap(0);

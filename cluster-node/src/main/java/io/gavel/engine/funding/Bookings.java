@@ -104,7 +104,10 @@ public final class Bookings
             event.formerAssetId(old.instruction().assetId());
         }
         custody.payments().put(after);
-        holds.onBooked(after.paymentId(), status);
+        if (null == old || old.status() != status)
+        {
+            holds.onBooked(after.paymentId(), status);
+        }
 
         return after;
     }

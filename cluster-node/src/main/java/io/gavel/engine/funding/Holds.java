@@ -12,12 +12,18 @@ import io.gavel.venue.Feature;
 
 import java.util.List;
 
-/** Holds a trader back like a debtor, from a reversal or restatement that the shards can't book yet until they have. */
+/** Holds a trader back like a debtor, from a reversal or restatement that can't be booked yet until it is. */
 final class Holds
 {
     private static final int HOLDS_MAX = 65_536;
-    private static final List<RejectReason> OF_SHARDS =
-        List.of(RejectReason.NEEDS_FUNDS, RejectReason.SHARD_NOT_READY, RejectReason.WRONG_SHARD);
+    // A full venue refuses reports too, so this many holds need no room.
+    private static final int RESERVED_HOLDS = 1_024;
+    // None of these says that the report is wrong.
+    private static final List<RejectReason> OBSTACLES = List.of(
+        RejectReason.NEEDS_FUNDS, RejectReason.SHARD_NOT_READY, RejectReason.WRONG_SHARD,
+        RejectReason.CUSTODIAN_DAY_LIMIT, RejectReason.ACTION_UNDER_WAY, RejectReason.TOO_MANY,
+        RejectReason.BALANCE_OVERFLOW, RejectReason.NO_FEE_ACCOUNT, RejectReason.NOT_RECONCILED,
+        RejectReason.CORPORATE_ACTION_MISSED);
 
     private final CommandContext context;
     private final Debtors debtors;
@@ -31,9 +37,9 @@ final class Holds
     /** A report that takes money from an account was answered. */
     void afterReport(final long paymentId, final int accountId, final int assetId)
     {
-        if (context.venue.behaviour().has(Feature.HELD_REVERSALS) && OF_SHARDS.contains(context.reason()) &&
+        if (context.venue.behaviour().has(Feature.HELD_REVERSALS) && OBSTACLES.contains(context.reason()) &&
             !debtors.holds.contains(paymentId) && debtors.holds.count() < HOLDS_MAX &&
-            context.hasRoomFor(Table.BALANCES, Table.DEBT_BYTES))
+            (debtors.holds.count() < RESERVED_HOLDS || context.hasRoomFor(Table.BALANCES, Table.DEBT_BYTES)))
         {
             debtors.hold(paymentId, Ledger.key(accountId, assetId));
             new SharedDebts(context.venue).wakeCouriers();

@@ -71,7 +71,8 @@ public final class Restatements
             checks.means(known, command.accountId(), command.assetId(), command.amountMinor());
         final Version version = versions.read(command.assetId(), command.assetVersion(), isSame ? known : null);
         final int assetId = isSame ? known.instruction().assetId() : version.assetId();
-        final RejectReason form = checkForm(command, isSame ? known : null, status, assetId);
+        final RejectReason asset = isSame ? checks.checkCustodian(known) : checks.checkCustodian(assetId);
+        final RejectReason form = NONE != asset ? asset : checkForm(command, status);
         final Outcome outcome = new Outcome(status,
             DECLINED == status ? FundingTerms.NONE : checks.payerId(assetId, command.custodianId()),
             command.reference(), version);
@@ -103,18 +104,25 @@ public final class Restatements
         {
             restateEnded(known, outcome);
         }
-        if (outcome.takesMoney() && (null == known ? namesLost(command, assetId) : isSame && isNews(known, status)))
+        if (outcome.takesMoney() && (null == known || isSame) && null != custody.asset(assetId) &&
+            isCredible(command, known, outcome))
         {
             bookings.holds.afterReport(command.paymentId(), (int)command.accountId(), assetId);
         }
         placements.afterReport(command.paymentId(), version, command.custodianId());
     }
 
-    // A restored shard refuses a command before it has checked these.
-    private boolean namesLost(final RestateWithdrawalDecoder command, final int assetId)
+    // A restore or a corporate action refuses a command before these checks. What is taken can't be spent anyway.
+    private boolean isCredible(final RestateWithdrawalDecoder command, final Payment known, final Outcome outcome)
     {
-        return command.paymentId() > 0 && venue.lineage().events().isLost(command.paymentId()) &&
-            null != custody.asset(assetId) && NONE == checks.checkAccount(command.accountId(), command.trader());
+        if (!venue.behaviour().has(Feature.HELD_REVERSALS) || NONE != checkForm(command, outcome.status))
+        {
+            return false;
+        }
+
+        return null == known ? command.paymentId() > 0 && venue.lineage().events().isLost(command.paymentId()) :
+            TAKEN != known.status() && isNews(known, outcome.status) && hasTermsOf(known.instruction(), command) &&
+            WRONG_PAYMENT_STATUS != checkClaim(known, outcome);
     }
 
     private static boolean isNews(final Payment known, final PaymentStatus status)
@@ -144,16 +152,13 @@ public final class Restatements
         }
     }
 
-    private RejectReason checkForm(
-        final RestateWithdrawalDecoder command, final Payment known, final PaymentStatus status, final int assetId)
+    private RejectReason checkForm(final RestateWithdrawalDecoder command, final PaymentStatus status)
     {
-        final RejectReason asset = null == known ? checks.checkCustodian(assetId) : checks.checkCustodian(known);
         final RejectReason named = checks.checkNamed(command.custodianId());
         final RejectReason account = checks.checkAccount(command.accountId(), command.trader());
         final boolean isStaffsNo = DECLINED == status && checks.arePaymentsOwned() && !checks.isOfCustodian();
 
-        return NONE != asset ? asset :
-            NONE != named ? named :
+        return NONE != named ? named :
             !checks.arePaymentsOwned() && !checks.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
             NONE != account ? account :
             !Fields.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||

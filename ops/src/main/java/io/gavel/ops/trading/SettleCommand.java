@@ -28,7 +28,7 @@ public final class SettleCommand extends OperatorCommand
     @Option(names = "--write-off", description = "End the debt without a payer. It counts as a deposit by hand.")
     private boolean writesOff;
 
-    @Option(names = "--end-hold", description = "Only end the hold for a reversal that the shards could not book.")
+    @Option(names = "--end-hold", description = "Only end the hold for a reversal that the venue could not book.")
     private boolean endsHold;
 
     private Change change;

@@ -34,7 +34,15 @@ final class FundingFindings
 
     static Stream<Verdict> of(final Sample sample)
     {
-        return Stream.concat(unreconciled(sample), stuck(sample));
+        return Stream.of(unreconciled(sample), holds(sample), stuck(sample)).flatMap(found -> found);
+    }
+
+    private static Stream<Verdict> holds(final Sample sample)
+    {
+        return sample.leader().stream().map(leader -> leader.document().path("holds").asText())
+            .filter(holds -> !holds.isEmpty())
+            .map(holds -> new Verdict(Verdict.Level.WARNING, "Traders are held back for payments that are not booked.",
+                List.of("Held: " + holds + "."), "Report each again, or use ./gavel account settle --end-hold."));
     }
 
     private static Stream<Verdict> stuck(final Sample sample)

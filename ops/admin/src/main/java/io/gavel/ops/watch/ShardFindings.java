@@ -147,7 +147,7 @@ final class ShardFindings
         final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
         return Stream.of(
             map.stream().flatMap((known) -> strangers(known, shards)), restored(led), venue.between().stream(),
-            map.stream().flatMap(ShardFindings::joining), moves(led), debts(led), holds(led), backups(shards))
+            map.stream().flatMap(ShardFindings::joining), moves(led), debts(led), backups(shards))
             .flatMap((found) -> found);
     }
 
@@ -216,13 +216,6 @@ final class ShardFindings
             "Accounts have debts since a restore or a reversed deposit.",
             "Shard " + each.path("id") + " has lent what accounts could not pay.",
             "List the debts by ./gavel account debts, and collect each by ./gavel account settle."));
-    }
-
-    private static Stream<Verdict> holds(final List<JsonNode> led)
-    {
-        return led.stream().map((each) -> each.path("holds").asText()).filter((holds) -> !holds.isEmpty())
-            .map((holds) -> warning("Traders are held back for payments that are not booked.", "Held: " + holds + ".",
-            "Report each again once all shards and a courier run, or use ./gavel account settle --end-hold."));
     }
 
     private static Verdict warning(final String sentence, final String reason, final String nextStep)
