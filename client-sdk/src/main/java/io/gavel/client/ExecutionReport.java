@@ -119,7 +119,7 @@ public record ExecutionReport(
         return this;
     }
 
-    /** Of a rejection as {@code SHARD_NOT_READY}: the shard whose funds are out of reach. Else -1. */
+    /** Of the answer {@code SHARD_NOT_READY}: the shard whose funds are out of reach. Else -1. */
     public int missingShardId()
     {
         return rejectReason == RejectReason.SHARD_NOT_READY ? (int)lastPxTicks - 1 : -1;
@@ -140,7 +140,7 @@ public record ExecutionReport(
     /** Price of this trade, for one of the base asset; 0 where nothing traded. */
     public BigDecimal lastPx()
     {
-        return priceOf(lastPxTicks);
+        return priceOf(isRejected() ? 0 : lastPxTicks);
     }
 
     /** Price at which a stop order comes alive; 0 where it is no stop order. */

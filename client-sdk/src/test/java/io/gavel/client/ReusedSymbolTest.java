@@ -111,6 +111,23 @@ class ReusedSymbolTest
     }
 
     @Test
+    void shouldSayThatARepeatedOrderWasPlacedAlthoughItsSymbolHasGone()
+    {
+        begin(NodeBuild.newestBehaviour());
+        final NewOrder order = NewOrder.limit("FB", Side.BUY, 1, "10").account(account).clOrdId("once");
+        assertEquals(RejectReason.NONE, trader.now(trader.client().placeOrder(order)).rejectReason());
+        trader.transport().disconnect();
+        trader.run();
+        reuse();
+        final CompletableFuture<ExecutionReport> repeat = trader.client().placeOrder(order);
+        final CompletableFuture<ExecutionReport> other = trader.client().placeOrder(order.clOrdId("other"));
+
+        assertRejected(trader.connected(), List.of(other));
+        assertEquals(RejectReason.DUPLICATE_CL_ORD_ID, trader.now(repeat).rejectReason());
+        assertEquals("other", other.join().clOrdId());
+    }
+
+    @Test
     void shouldLearnOfAssetsWithoutInstrumentsOnComingBackToAnOlderVenue()
     {
         begin(14);

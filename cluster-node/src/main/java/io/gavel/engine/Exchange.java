@@ -395,16 +395,18 @@ public final class Exchange
         final int participantId = frame.onBehalfOf(sender.participantId());
         final Participant participant =
             participantId == sender.participantId() ? sender : venue.participants().get(participantId);
-        final RejectReason reason = frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()) ?
+        // A new order is looked at: its report names it, and says DUPLICATE_CL_ORD_ID where it was placed before.
+        final boolean isNewOrder =
+            InboundMessage.Kind.ADMIN != frame.kind() && NewOrderSingleDecoder.TEMPLATE_ID == frame.templateId();
+        final RejectReason reason =
+            !isNewOrder && frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()) ?
             RejectReason.INSTRUMENT_CHANGED : Permissions.checkActingFor(participant, sender);
         if (RejectReason.NONE != reason)
         {
             refuse(connection, reason);
             return;
         }
-        // A new order is looked at: its report names it, and says DUPLICATE_CL_ORD_ID where it was placed before.
-        if (frame.isLate(venue.timeNs()) &&
-            (InboundMessage.Kind.ADMIN == frame.kind() || NewOrderSingleDecoder.TEMPLATE_ID != frame.templateId()))
+        if (!isNewOrder && frame.isLate(venue.timeNs()))
         {
             refuse(connection, RejectReason.DEADLINE_PASSED);
             return;

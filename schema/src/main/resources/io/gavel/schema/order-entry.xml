@@ -19,8 +19,8 @@
  From version 16 on an order or a replace may instead end with an int64 and a byte. The int64 is the eventSeq since which it
  has waited at its sender, or 0. The byte is 2 for the first try, 3 for a further one, 4 for the last one, and 5 + n for the last
  one while shard n is out of reach. In its NEEDS_FUNDS report, side is SELL if the base asset lacks and else BUY, lastPxTicks is
- the amount wanted, and stopPriceTicks the least amount that is of use. In its SHARD_NOT_READY report, lastPxTicks is 1 + n.
- A lastQtyLots of 1 in the former asks for positions. A SendFunds whose automatic is 4 then makes a sending for each account of
+ the amount wanted, and stopPriceTicks the least amount that is of use.
+ A stopPriceTicks of -1 asks for positions. A SendFunds whose automatic is 4 then makes a sending for each account of
  the owner. Its row comes a second time with -1 as the total's high half, and balance + sent - received as the low half. An
  AwaitFunds with that high half waits for the sendSeq in its low half. An AdminReport with NEEDS_FUNDS has the why "lacks N".
 

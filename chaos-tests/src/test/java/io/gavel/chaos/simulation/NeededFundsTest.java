@@ -237,11 +237,26 @@ class NeededFundsTest extends TwoShards
 
         assertEquals(1, expect(SHARD_NOT_READY, NewOrder.market("AAA", BUY, 10)).missingShardId());
         assertEquals(1, expect(SHARD_NOT_READY, NewOrder.stop("AAA", BUY, 10, valueOf(200))).missingShardId());
+        assertEquals(0, expect(SHARD_NOT_READY, NewOrder.limit("AAA", BUY, 10, "100")).lastPx().signum());
         expect(INSUFFICIENT_BALANCE, NewOrder.limit("AAA", SELL, 1, "100"));
         final AdminReport payment = await(load.admin().withdraw(1, "USD", valueOf(600)));
         assertEquals(SHARD_NOT_READY, payment.rejectReason());
         assertTrue(payment.why().contains("shard 1"), payment.why());
         expect(NONE, NewOrder.limit("AAA", BUY, 4, "100"));
+    }
+
+    @Test
+    void shouldKeepNoCashForManyBracketsThatNeedNone()
+    {
+        load.done(load.admin().deposit(1, "BBB", valueOf(200)));
+        for (int i = 0; i < 300; i++)
+        {
+            expect(NONE, NewOrder.limit("BBB", SELL, 1, "100").bracket(valueOf(90), null, null));
+        }
+        scene.pass(VirtualTime.SECOND);
+        faults.killCourier(0);
+
+        expect(NONE, NewOrder.limit("AAA", BUY, 10, "100"));
     }
 
     // EUR trades on shard 0, and pays for BBB on shard 1.

@@ -423,10 +423,18 @@ final class Trip<T extends Report> implements Lanes.Step
 
             return missingId < 0 ? send(shardId, goesOn ? FundsCodes.NEXT_TRY : FundsCodes.LAST_TRY) :
                 routing.setsTerms || routing.settlesDebt ?
-                send(shardId, FundsCodes.TRY_WITHOUT_SHARD + missingId) :
+                send(shardId, FundsCodes.TRY_WITHOUT_SHARD + missingId).thenApply((last) -> naming(missingId, last)) :
                 completedFuture(refusal(RejectReason.SHARD_NOT_READY, "shard " + missingId + " is out of reach"));
         }).thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
             fund(shardId, next, round + 1, search) : completedFuture(next));
+    }
+
+    // Only the caller's answer names the shard. In the event, every reader would take that for a price.
+    @SuppressWarnings("unchecked")
+    private T naming(final int missingId, final T report)
+    {
+        return report instanceof ExecutionReport order && order.rejectReason() == RejectReason.SHARD_NOT_READY ?
+            (T)at(order, order.eventSeq(), order.epoch(), 1 + missingId) : report;
     }
 
     // Before behaviour 15 a shard names no amount. It gets half of what there is, and then all.
@@ -446,7 +454,7 @@ final class Trip<T extends Report> implements Lanes.Step
         final ExecutionReport order = (ExecutionReport)report;
         final Listing listed = order.instrument();
         final boolean isNamed = order.lastPxTicks() > 0;
-        if (order.lastQtyLots() != 0)
+        if (isNamed && order.stopPriceTicks() == FundsCodes.POSITION)
         {
             return search.tellPositions(
                 new Funding.Need(onBehalfOf, order.accountId(), listed.base().assetId(), shardId));
@@ -526,18 +534,20 @@ final class Trip<T extends Report> implements Lanes.Step
             final long place = places.of(report.eventSeq());
 
             return (T)(report instanceof ExecutionReport execution ?
-                at(execution, place, placement.map().merged().epochOf(place)) : with(report, place,
+                at(execution, place, placement.map().merged().epochOf(place), execution.lastPxTicks()) :
+                with(report, place,
                 report instanceof AdminReport admin ? admin.resultId() : ((CommandReport)report).resultId()));
         }));
     }
 
     // The same report at another place among the events.
-    private static ExecutionReport at(final ExecutionReport report, final long place, final int placeEpoch)
+    private static ExecutionReport at(
+        final ExecutionReport report, final long place, final int placeEpoch, final long lastPxTicks)
     {
         return new ExecutionReport(
             place, report.timeNs(), report.reportSeq(), report.clientSeq(), report.participantId(), report.accountId(),
             report.orderId(), report.clOrdId(), report.origClOrdId(), report.matchId(), report.priceTicks(),
-            report.orderQtyLots(), report.lastPxTicks(), report.lastQtyLots(), report.cumQtyLots(),
+            report.orderQtyLots(), lastPxTicks, report.lastQtyLots(), report.cumQtyLots(),
             report.leavesQtyLots(), report.rejectReason(), report.execType(), report.ordStatus(), report.side(),
             report.ordType(), report.timeInForce(), report.cancelReason(), report.feeMinor(), report.stopPriceTicks(),
             report.liquidity(), report.instrument(), placeEpoch);

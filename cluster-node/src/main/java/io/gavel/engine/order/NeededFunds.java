@@ -63,12 +63,8 @@ final class NeededFunds
     {
         if (RejectReason.NEEDS_FUNDS == told && attempt >= FundsCodes.FIRST_TRY)
         {
-            report.side(lacksBase ? Side.SELL : Side.BUY).lastPxTicks(wantedMinor).stopPriceTicks(leastMinor)
-                .lastQtyLots(needsPositions ? 1 : 0);
-        }
-        else if (RejectReason.SHARD_NOT_READY == told && attempt >= FundsCodes.TRY_WITHOUT_SHARD)
-        {
-            report.lastPxTicks(1 + attempt - FundsCodes.TRY_WITHOUT_SHARD);
+            report.side(lacksBase ? Side.SELL : Side.BUY).lastPxTicks(wantedMinor)
+                .stopPriceTicks(needsPositions ? FundsCodes.POSITION : leastMinor);
         }
     }
 }

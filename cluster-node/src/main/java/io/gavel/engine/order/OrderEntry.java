@@ -103,8 +103,7 @@ public final class OrderEntry
         {
             findRows((int)accountId, participant.participantId(), instrumentId);
         }
-        final RejectReason own =
-            check(accountId, participant, connection.participantId(), command.isLate(venue.timeNs()));
+        final RejectReason own = check(accountId, participant, connection.participantId(), checkTail(command));
         final RejectReason reason =
             NONE == own && 0 == command.attempt() ? NONE : withOtherShards(own, command, connection, Orders.NIL);
         if (NONE != reason)
@@ -120,6 +119,13 @@ public final class OrderEntry
         accept(participant, connection, command.clientSeq());
         answer.set(order.orderId, venue.eventSeq(), NONE);
         matcher.enter(order, risk.isWithinDayNotional());
+    }
+
+    private RejectReason checkTail(final InboundMessage command)
+    {
+        return command.isLate(venue.timeNs()) ? RejectReason.DEADLINE_PASSED :
+            command.hasClaims() && command.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()) ?
+            RejectReason.INSTRUMENT_CHANGED : NONE;
     }
 
     private boolean mayAskForFunds(final InboundMessage command, final Connection connection)
@@ -296,7 +302,7 @@ public final class OrderEntry
     }
 
     private RejectReason check(
-        final long account, final Participant participant, final int senderId, final boolean isLate)
+        final long account, final Participant participant, final int senderId, final RejectReason ofTail)
     {
         final int participantId = participant.participantId();
         final boolean isThere = accounts.exists(account);
@@ -309,7 +315,7 @@ public final class OrderEntry
         }
         RejectReason reason =
             clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : idUse.check(participant, clOrdId, form.reusedOrderId);
-        reason = NONE != reason ? reason : isLate ? RejectReason.DEADLINE_PASSED :
+        reason = NONE != reason ? reason : NONE != ofTail ? ofTail :
             null == instrument || instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
             hasMissedAction() ? RejectReason.CORPORATE_ACTION_MISSED :

@@ -9,27 +9,48 @@ import org.agrona.collections.IntHashSet;
 
 /**
  * The cash that open orders will need and do not hold: buy stops without a limit, and sells whose exit is one. It
- * follows from the orders, so no snapshot has it.
+ * follows from the orders, so no snapshot has it. It is kept from the first question on, which only shards ask.
  */
 public final class StopFunds
 {
     /** A balance with more such orders is taken to need all that there is. */
     private static final int COUNTED_MAX = 256;
+    private static final int ROOM_PER_SLOT_MAX = 16;
     private static final long ALL_MINOR = Ledger.TOTAL_MAX / 2;
 
     private final Int2ObjectHashMap<IntHashSet> slotsByBalance = new Int2ObjectHashMap<>();
+    private boolean isKept;
 
     /** An order that is not plain has become open, or has ended. */
     void onListed(final Orders orders, final int slot, final boolean isListed)
     {
-        // A snapshot has the prices of a bracket behind its order.
-        if (isListed && (Side.SELL == orders.side(slot) ? orders.reservesExit(slot) : 0 != stopTicks(orders, slot)))
+        if (!isKept)
+        {
+            return;
+        }
+        if (isListed && 0 != stopTicks(orders, slot))
         {
             slotsByBalance.computeIfAbsent(orders.quoteRow(slot), (row) -> new IntHashSet()).add(slot);
         }
         else if (slotsByBalance.containsKey(orders.quoteRow(slot)))
         {
-            slotsByBalance.get(orders.quoteRow(slot)).remove(slot);
+            final IntHashSet slots = slotsByBalance.get(orders.quoteRow(slot));
+            if (slots.remove(slot) && slots.capacity() > ROOM_PER_SLOT_MAX * (1 + slots.size()))
+            {
+                slots.compact();
+            }
+        }
+    }
+
+    private void beginKeeping(final Venue venue)
+    {
+        isKept = true;
+        for (int slot = 0; slot < venue.pool().slotCount(); slot++)
+        {
+            if (venue.isOpen(slot) && venue.orders().isListed(slot))
+            {
+                onListed(venue.orders(), slot, true);
+            }
         }
     }
 
@@ -45,14 +66,14 @@ public final class StopFunds
     /** What the orders of a row of the ledger need, but for one. The sum does not depend on the order of the walk. */
     public long neededMinor(final Venue venue, final int balance, final int exceptSlot)
     {
+        if (!isKept)
+        {
+            beginKeeping(venue);
+        }
         final IntHashSet slots = slotsByBalance.get(balance);
         if (null == slots || slots.size() > COUNTED_MAX)
         {
             return null == slots ? 0 : ALL_MINOR;
-        }
-        if (slots.capacity() > 8 * COUNTED_MAX)
-        {
-            slots.compact();
         }
         final Orders orders = venue.orders();
         long sum = 0;

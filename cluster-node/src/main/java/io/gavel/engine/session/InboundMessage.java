@@ -253,6 +253,11 @@ public final class InboundMessage
         return bytes;
     }
 
+    public boolean hasClaims()
+    {
+        return 0 != claims;
+    }
+
     /** Whether a claim of a whole command has an id whose symbol has gone to another. */
     public boolean namesFormerBearer(final SymbolTable assets, final SymbolTable instruments)
     {
