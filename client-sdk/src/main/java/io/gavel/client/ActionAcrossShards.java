@@ -51,8 +51,17 @@ final class ActionAcrossShards
                     homeId() != 0 && funded.stream().anyMatch((each) -> each.asset().assetId() == asset.assetId());
 
                 return isFundedAway && first.rejectReason() == WRONG_SHARD ? askFirstShard() :
-                    isFundedAway ? completedFuture(first) : retryWithDebts(first);
+                    isFundedAway ? completedFuture(first) : retryAtHome(first).thenCompose(this::retryWithDebts);
             }));
+    }
+
+    // Shares that were fetched for another asset's dividend are on their way back.
+    private CompletableFuture<AdminReport> retryAtHome(final AdminReport first)
+    {
+        return first.rejectReason() != WRONG_SHARD ? completedFuture(first) :
+            until(() -> links.askAll(ShardQueries::status).thenApply((all) -> all.stream()
+            .allMatch((each) -> each.strayAssets() == 0 && each.inTransitTo(all.get(homeId())) == 0)), POLLS_MAX)
+            .thenCompose((isHome) -> operator.submit(command));
     }
 
     private boolean mayHelp(final RejectReason reason)

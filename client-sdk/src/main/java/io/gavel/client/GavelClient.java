@@ -646,7 +646,7 @@ public final class GavelClient implements AutoCloseable
     /** The groups of instruments, and where in their trading day they are, by ascending id. */
     public CompletableFuture<List<InstrumentGroup>> groups()
     {
-        return ask(Queries.groups());
+        return route.isSpread() ? route.router().reads().groups(onBehalfOf) : ask(Queries.groups());
     }
 
     /** When a group, 0 to 255, trades; empty where it has no calendar. */

@@ -141,6 +141,18 @@ public record Venue(
         beginClOrdIds();
     }
 
+    public void tradingDate(final int date)
+    {
+        counts.tradingDate = date;
+    }
+
+    /** On a share's home shard: whether some of it is elsewhere, as when it pays another asset's dividend. */
+    public boolean hasLeftHome(final int assetId)
+    {
+        return accounts().funds().netSentMinorIn(assetId) >
+            (0 == shards().formerHomesOf(assetId) ? 0 : shards().netSentAtHome.get(assetId));
+    }
+
     /** Whether kill switches and the market's halt have versions, by which shards agree on them. */
     public boolean hasVersionedControls()
     {

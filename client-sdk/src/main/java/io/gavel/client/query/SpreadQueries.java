@@ -2,6 +2,7 @@ package io.gavel.client.query;
 
 import io.gavel.client.Account;
 import io.gavel.client.CorporateAction;
+import io.gavel.client.InstrumentGroup;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingStates;
@@ -27,6 +28,12 @@ public interface SpreadQueries
 
     /** Shard 0 has those that name no instrument. */
     CompletableFuture<List<RiskLimit>> limits(int onBehalfOf, Scope scope, long ownerId);
+
+    /** A group without a calendar is known only to the shards of its instruments. */
+    default CompletableFuture<List<InstrumentGroup>> groups(final int onBehalfOf)
+    {
+        return ask(0, onBehalfOf, Queries.groups());
+    }
 
     /** The instruments of a shard that is out of reach show as halted. */
     CompletableFuture<TradingStates> tradingStates(int onBehalfOf);

@@ -2,8 +2,8 @@ package io.gavel.client.shard;
 
 import io.gavel.client.Account;
 import io.gavel.client.CorporateAction;
-import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
+import io.gavel.client.InstrumentGroup;
 import io.gavel.client.ListingStatus;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.OutOfReachException;
@@ -122,9 +122,10 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
     CompletableFuture<Optional<OpenOrder>> find(final int onBehalfOf, final String clOrdId)
     {
         final CompletableFuture<Optional<OpenOrder>> found = new CompletableFuture<>();
-        Futures.all(cores.filled()
+        final List<CompletableFuture<Void>> answers = cores.filled()
             .mapToObj((id) -> unlessRefused(askUnlessAway(id, onBehalfOf, Queries.order(0, clOrdId)))
-            .thenAccept((order) -> order.ifPresent((open) -> found.complete(order)))).toList())
+            .thenAccept((order) -> order.ifPresent((open) -> found.complete(order)))).toList();
+        Futures.all(answers)
             .whenComplete((none, failure) ->
             {
                 if (failure == null)
@@ -138,8 +139,8 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
             });
 
         final CompletableFuture<Void> timeUp = cores.after(cores.core(0).answerTimeout());
-        timeUp.thenRun(() -> found.completeExceptionally(
-            new GavelException("a shard does not say whether it has the order")));
+        timeUp.thenRun(() -> IntStream.range(0, answers.size()).filter((id) -> !answers.get(id).isDone())
+            .forEach((id) -> found.completeExceptionally(cores.presence(id).failure(false))));
         found.whenComplete((order, failure) -> timeUp.cancel(false));
 
         return found;
@@ -153,18 +154,34 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
             parts.stream().skip(1).flatMap(List::stream).filter((each) -> each.symbol() != null)).toList());
     }
 
+    private <T> CompletableFuture<List<T>> askThoseInReach(final Supplier<Query<?, ?, T>> query)
+    {
+        return Futures.all(IntStream.range(0, cores.count()).filter((id) -> id == 0 || cores.isConnected(id))
+            .mapToObj((id) -> unlessRefused(askUnlessAway(id, Message.ONESELF, query.get()))
+            .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof OutOfReachException ?
+            completedFuture(Optional.empty()) : failedFuture(failure))).toList())
+            .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());
+    }
+
+    @Override
+    public CompletableFuture<List<InstrumentGroup>> groups(final int onBehalfOf)
+    {
+        return ask(0, onBehalfOf, Queries.groups()).thenCombine(askThoseInReach(Queries::groups), (first, parts) ->
+        {
+            final Map<Integer, InstrumentGroup> groups = new TreeMap<>();
+            Stream.concat(first.stream(), parts.stream().flatMap(List::stream))
+                .forEach((each) -> groups.putIfAbsent(each.groupId(), each));
+
+            return List.copyOf(groups.values());
+        });
+    }
+
     @Override
     public CompletableFuture<TradingStates> tradingStates(final int onBehalfOf)
     {
         return ask(0, onBehalfOf, Queries.listings())
-            .thenCompose((listings) -> Futures.all(IntStream.range(0, cores.count())
-            .filter((id) -> id == 0 || cores.isConnected(id))
-            .mapToObj((id) -> unlessRefused(askUnlessAway(id, Message.ONESELF, Queries.tradingStates()))
-            .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof OutOfReachException ?
-            completedFuture(Optional.empty()) : failedFuture(failure))).toList())
-            .thenApply((answers) ->
+            .thenCompose((listings) -> askThoseInReach(Queries::tradingStates).thenApply((parts) ->
             {
-                final List<TradingStates> parts = answers.stream().flatMap(Optional::stream).toList();
                 final Map<Integer, TradingState> states = new HashMap<>();
                 parts.forEach(
                     (part) -> part.instruments().forEach((each) -> states.put(each.instrument().instrumentId(), each)));

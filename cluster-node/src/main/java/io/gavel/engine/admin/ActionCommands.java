@@ -207,13 +207,12 @@ final class ActionCommands
     private RejectReason checkOwnAsset(final int assetId, final long requestKey)
     {
         final RejectReason reason = checkAsset(assetId, requestKey);
-        final long atHome = 0 == venue.shards().formerHomesOf(assetId) ? 0 : venue.shards().netSentAtHome.get(assetId);
 
         // It may have left before it was traded, or for a dividend. The action would miss those holders.
         return NONE != reason ? reason :
             isTrial(assetId) ? (venue.shards().isReady() ? NONE : RejectReason.SHARD_NOT_READY) :
             venue.shards().isFundedAway(assetId) ? RejectReason.WRONG_SHARD :
-            venue.accounts().funds().netSentMinorIn(assetId) > atHome ?
+            venue.hasLeftHome(assetId) ?
             RejectReason.WRONG_SHARD : venue.shards().checkHome(assetId);
     }
 

@@ -2,6 +2,7 @@ package io.gavel.engine.market;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.venue.Feature;
 
 /**
  * Begins new days for limits and client order ids. Where days roll, the limits of each instrument follow either the
@@ -63,7 +64,11 @@ final class Days
         }
         venue.fees().tiers().onRoll(venue.timeNs(), venue.matchId());
         final boolean isOfAll = due == venue.instruments().count();
-        venue.restoreDay(venue.day() + (isOfAll ? 1 : 0), date);
+        if (isOfAll || !venue.behaviour().has(Feature.KEPT_FIRST_DAY))
+        {
+            venue.restoreDay(venue.day() + (isOfAll ? 1 : 0), date);
+        }
+        venue.tradingDate(date);
         if (!isOfAll && due > 0)
         {
             venue.accountExposures().forgetTraded((id) -> isDue[id]);

@@ -215,6 +215,11 @@ public final class Phases implements Trading.Pauses
     {
         final TradingPhase phase = groupPhase(instrument);
         final boolean isAuction = TradingPhase.CONTINUOUS == phase && auctionUntilNs > 0;
+        if (venue.behaviour().has(Feature.WHOLE_MOVES) && venue.shards().isMoving(instrument.baseAssetId()))
+        {
+            // On the old shard and on the new one, as its terms may have crossed or not.
+            instrument.trading().pausedUntilNs = isAuction ? auctionUntilNs : 0;
+        }
         enter(instrument, isAuction ? TradingPhase.VOLATILITY_AUCTION : phase, PhaseReason.OPERATOR,
             isAuction ? auctionUntilNs : 0);
     }

@@ -193,7 +193,7 @@ public final class PreTradeRisk
     private boolean travels(final int assetId)
     {
         return venue.shards().isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS) &&
-            !venue.shards().staysAtHome(assetId, venue.instruments());
+            (!venue.shards().staysAtHome(assetId, venue.instruments()) || venue.hasLeftHome(assetId));
     }
 
     /** Whether a buy meets a limit on a position of which other shards may have a part. */

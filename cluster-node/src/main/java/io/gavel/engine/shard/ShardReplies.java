@@ -166,12 +166,13 @@ final class ShardReplies
             withPositions(page));
     }
 
-    // The indexes of the rows whose asset travels, and trades on the other shard.
+    // The indexes of the rows whose asset trades on the other shard, but for a share that moves there as a whole.
     private int[] withPositions(final int[] rows)
     {
         return Ints.all(0, rows.length, (i) -> venue.behaviour().has(Feature.NEEDED_FUNDS) &&
             shards.homeOf(funds.assetId(rows[i])) == funds.shardId(rows[i]) &&
-            !shards.staysAtHome(funds.assetId(rows[i]), venue.instruments()) &&
+            !(shards.isMoving(funds.assetId(rows[i])) &&
+            shards.staysAtHome(funds.assetId(rows[i]), venue.instruments())) &&
             null != venue.instruments().firstOfBase(funds.assetId(rows[i])));
     }
 
