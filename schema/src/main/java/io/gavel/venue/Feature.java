@@ -52,6 +52,8 @@ public enum Feature
     FINAL_MOVES(11),
     /** Moving is a state of its own, and an instrument moves with all that belongs to it. */
     WHOLE_MOVES(15),
+    /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
+    KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */
     PARTICIPANT_FEES(12),
     /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */

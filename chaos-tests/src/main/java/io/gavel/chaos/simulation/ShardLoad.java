@@ -181,7 +181,7 @@ final class ShardLoad
         return known.get(dice(known.size()));
     }
 
-    /** A command that one engine answers in the same way. */
+    /** An order, a change of one, or a command that moves balances. */
     CompletableFuture<?> trade()
     {
         final int accountId = account();

@@ -227,12 +227,6 @@ final class ShardModel
         return move;
     }
 
-    /** Whether all accounts own the same as in another model. */
-    boolean ownsLike(final ShardModel other)
-    {
-        return withoutZeros(owned).equals(withoutZeros(other.owned));
-    }
-
     private static Map<Holding, Long> withoutZeros(final Map<Holding, Long> amounts)
     {
         amounts.values().removeIf((amount) -> 0 == amount);

@@ -123,7 +123,7 @@ final class ShardPayments
             new FeeRates(GavelOperator.NO_PARTICIPANT, dice(2), 0, 1_000, 0, 1_200)))));
     }
 
-    /** A command that one engine answers in the same way. */
+    /** A deposit by hand, or a step of a withdrawal before its bank has it. */
     CompletableFuture<AdminReport> pay()
     {
         final int accountId = 1 + dice(ShardLoad.ACCOUNTS - 1);

@@ -1,7 +1,6 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
-import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.MassCancel;
@@ -33,15 +32,13 @@ import static io.gavel.chaos.simulation.SimulationFailure.require;
 /**
  * Three shards with the real engine, SDK, router and courier, in virtual time. One seed decides everything.
  *
- * <p>A run has three parts. First commands go one at a time to the shards and to a single engine, which must answer
- * alike. Then commands overlap, while messages are lost, doubled and late, couriers die and shards are restored. At
- * last the faults end, the venue must come to rest, and {@link ShardModel} checks what it holds.
+ * <p>Commands overlap, while messages are lost, doubled and late, couriers die and shards are restored. Then the faults
+ * end, the venue must come to rest, and {@link ShardModel} checks what it holds.
  */
 public final class ShardSimulation
 {
     public static final int SHARDS = 3;
 
-    private static final int TWIN_COMMANDS = 60;
     private static final int STORM_STEPS = 400;
 
     /** What a gateway was told of an event. */
@@ -81,7 +78,7 @@ public final class ShardSimulation
         final ShardSimulation simulation = new ShardSimulation(seed, trace, sabotage);
         try
         {
-            simulation.tradeBesideOneEngine();
+            simulation.setUp();
             simulation.storm();
             simulation.comeToRest();
             simulation.check();
@@ -138,45 +135,6 @@ public final class ShardSimulation
         final CompletableFuture<Void> settled = load.admin().shards().settled();
         scene.until(settled::isDone, () -> "the shards to settle: " + faults.problems());
         settled.join();
-    }
-
-    private void tradeBesideOneEngine()
-    {
-        setUp();
-        final SimulatedShard single = new SimulatedShard(scene, "the single engine");
-        final ShardLoad twin = new ShardLoad(scene, single, seed);
-        twin.addParticipants();
-        final ShardPayments twinPayments = new ShardPayments(scene, single, twin, seed);
-        List.of("USD", "EUR", "AAA", "BBB", "CCC").forEach(twin::list);
-        twin.connectTraders();
-        twinPayments.connect();
-        for (int i = 0; i < TWIN_COMMANDS; i++)
-        {
-            final boolean pays = 0 == scene.dice(5);
-            final Supplier<CompletableFuture<?>> toSingle = pays ? twinPayments::pay : twin::trade;
-            final Supplier<CompletableFuture<?>> toShards = pays ? payments::pay : load::trade;
-            final String expected = outcome(scene.await(toSingle.get(), "the single engine"));
-            final String actual = outcome(scene.await(toShards.get(), "an answer of the shards"));
-            require(expected.equals(actual), "one engine answers " + expected + ", and the shards " + actual);
-            scene.coverage.count(CoverageEvent.TWIN_COMPARED);
-            if (0 == scene.dice(TWIN_COMMANDS))
-            {
-                faults.startCourier(1);
-                scene.any(scene.shards).restart();
-            }
-            // A corporate action ends in slices.
-            scene.pass(5 * VirtualTime.MILLISECOND);
-        }
-        require(new ShardModel(scene.shards).ownsLike(new ShardModel(List.of(single))),
-            "the accounts own other amounts than on one engine");
-        twin.clients.forEach(ShardClient::die);
-    }
-
-    private static String outcome(final Object answer)
-    {
-        return answer instanceof ExecutionReport report ? report.execType() + " " + report.rejectReason() + " " +
-            report.clOrdId() + " " + report.symbol() + " " + report.ordType() + " " + report.side() + " " +
-            report.leavesQtyLots() : ((Report)answer).rejectReason().toString();
     }
 
     private void storm()

@@ -42,6 +42,12 @@ final class VirtualTime
         events.add(new Event(nowNs + Math.max(0, delayNs), asked++, action));
     }
 
+    /** Goes to a later time at once, as if every process had paused. What was due meanwhile happens late. */
+    void leapTo(final long laterNs)
+    {
+        nowNs = Math.max(nowNs, laterNs);
+    }
+
     /** Goes on to what is due next; false where nothing is due up to this time, which it is then. */
     boolean step(final long untilNs)
     {
@@ -52,7 +58,7 @@ final class VirtualTime
             return false;
         }
         events.remove();
-        nowNs = next.timeNs();
+        nowNs = Math.max(nowNs, next.timeNs());
         steps++;
         next.action().run();
         return true;

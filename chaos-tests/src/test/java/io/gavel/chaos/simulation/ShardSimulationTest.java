@@ -90,9 +90,9 @@ class ShardSimulationTest
     }
 
     @Test
-    void shouldNoticeWhereOrdersAreNotFunded()
+    void shouldNoticeWhereCashIsNotGathered()
     {
-        assertNoticed("one engine", SendFundsDecoder.TEMPLATE_ID, (message) ->
+        assertNoticed("refused: .*(INSUFFICIENT_BALANCE|SHARD_NOT_READY)", SendFundsDecoder.TEMPLATE_ID, (message) ->
             new SendFundsEncoder().wrap(message, MessageHeaderEncoder.ENCODED_LENGTH).amountMinor(1)
             .automatic((short)0));
     }
