@@ -197,6 +197,12 @@ final class Comparison
 
             return;
         }
+        if (wasMoving && isRefusedOrderIn(haltedIds, actual) &&
+            RejectReason.DUPLICATE_CL_ORD_ID.name().equals(ComparedReads.text(expected)))
+        {
+            // The new shard does not have the ids yet.
+            return;
+        }
         same(step.kind().name(), text(expected, haltedIds), text);
         for (final ComparedVenue venue : List.of(shards, single))
         {
@@ -256,7 +262,12 @@ final class Comparison
     private static boolean isRefusedForMove(final Object answer, final Set<Integer> assetIds)
     {
         return answer instanceof Report report && RejectReason.ACTION_UNDER_WAY == report.rejectReason() ||
-            answer instanceof ExecutionReport order && RejectReason.INSTRUMENT_HALTED == order.rejectReason() &&
+            isRefusedOrderIn(assetIds, answer) && RejectReason.INSTRUMENT_HALTED == ((Report)answer).rejectReason();
+    }
+
+    private static boolean isRefusedOrderIn(final Set<Integer> assetIds, final Object answer)
+    {
+        return answer instanceof ExecutionReport order && order.isRejected() && null != order.instrument() &&
             assetIds.contains(order.instrument().base().assetId());
     }
 
