@@ -14,7 +14,7 @@ public enum Feature
     /** The log of corporate actions. */
     ACTION_LOG(8),
     SHARDS(9),
-    /** Each kill switch, the market's halt and the day have a version, and the highest one wins on every shard. */
+    /** Each kill switch and the market's halt have a version, and the highest one wins on every shard. */
     VERSIONED_CONTROLS(15),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
