@@ -82,7 +82,7 @@ class FrozenVenueTest
 
     @ParameterizedTest
     @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047", "17d9014d", "bef1be7e", "f38f4288",
-        "cc4a01dd", "9e918651", "2c4d26d3", "d2363d87", "3de10578"})
+        "cc4a01dd", "9e918651", "2c4d26d3", "d2363d87", "3de10578", "241076cb"})
     void shouldStartOnTheReleasedNodeAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);

@@ -56,6 +56,7 @@ class FrozenFilesTest
         "cluster-node/" + FROZEN + "/2c4d26d3",
         "cluster-node/" + FROZEN + "/d2363d87",
         "cluster-node/" + FROZEN + "/3de10578",
+        "cluster-node/" + FROZEN + "/241076cb",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "market-data-gateway/" + FROZEN + "/853b9c3b",
         "market-data-gateway/" + FROZEN + "/96832047",
