@@ -98,7 +98,7 @@ final class ActionAcrossShards
 
     private CompletableFuture<AdminReport> move(final int shardId)
     {
-        return shards.move(asset.symbol(), shardId).thenCompose((report) ->
+        return shards.move(asset, shardId).thenCompose((report) ->
             report.isRejected() ? completedFuture(report) : shards.settled().thenApply((done) -> report));
     }
 

@@ -159,6 +159,12 @@ public final class ShardDesk
             .why(why));
     }
 
+    /** The same by the asset's id, which holds if the asset is renamed meanwhile. It never waits. */
+    CompletableFuture<AdminReport> move(final Asset asset, final int shardId)
+    {
+        return changeMap(message(new MoveAssetEncoder()).assetId(asset.assetId()).shardId(shardId).why(why));
+    }
+
     /** Completes once no shard is being filled, none lacks a change of reference data, and no asset moves. */
     public CompletableFuture<Void> settled()
     {
