@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import java.util.EnumSet;
 import java.util.List;
 
 /** Counts what happened. */
@@ -26,7 +27,8 @@ public final class Coverage
     /** What can happen in the simulation that was counted: that of shards, or that of one cluster. */
     public List<CoverageEvent> events()
     {
-        final List<CoverageEvent> all = List.of(CoverageEvent.values());
+        @SuppressWarnings("deprecation")
+        final List<CoverageEvent> all = List.copyOf(EnumSet.complementOf(EnumSet.of(CoverageEvent.TWIN_COMPARED)));
         final int split = CoverageEvent.SHARD_MESSAGE.ordinal();
 
         return counts[split] > 0 ? all.subList(split, all.size()) : all.subList(0, split);
