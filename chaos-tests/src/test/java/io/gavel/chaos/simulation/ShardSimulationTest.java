@@ -64,6 +64,12 @@ class ShardSimulationTest
     }
 
     @Test
+    void shouldSettleWhenANewShardIsOfferedAnOutdatedControl()
+    {
+        assertEquals(1, ShardSimulation.run(436).of(CoverageEvent.SHARD_ADDED_LATE));
+    }
+
+    @Test
     void shouldDoTheSameForTheSameSeed()
     {
         assertEquals(trace(7), trace(7));

@@ -3,10 +3,16 @@ package io.gavel.engine.shard;
 import io.gavel.engine.ControlTable;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.HaltEncoder;
+import io.gavel.schema.ResumeTradingEncoder;
+import io.gavel.schema.Scope;
 import io.gavel.schema.SetSwitchDecoder;
+import io.gavel.schema.SetSwitchEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.util.function.BooleanSupplier;
 
@@ -94,6 +100,24 @@ public final class Controls
     boolean isUrgent(final byte[] command)
     {
         return read(command).stops || 0 == read(command).key;
+    }
+
+    /** The copy that gives a new shard a control's value with its version, so that it takes no outdated offer. */
+    static MessageEncoderFlyweight current(final Venue venue, final long control)
+    {
+        final long switchId = Math.floorDiv(control, HOLDERS);
+        final long negatedVersion = -venue.shards().controls.version(control);
+        if (DirectStops.MARKET_HALT == switchId)
+        {
+            return venue.markets().isHalted() ? Commands.begin(new HaltEncoder()).clientSeq(negatedVersion) :
+                Commands.begin(new ResumeTradingEncoder()).clientSeq(negatedVersion);
+        }
+        final Scope scope = Scope.get((short)(switchId >> Integer.SIZE));
+        final int holder = Math.floorMod(control, HOLDERS);
+        final int engagedBy = venue.killSwitches().engagedBy(scope, (int)switchId);
+
+        return Commands.begin(new SetSwitchEncoder()).clientSeq(negatedVersion).scope(scope).ownerId((int)switchId)
+            .holder((short)holder).engagedBy((short)(engagedBy & (0 == holder ? KillSwitches.COPIED : holder)));
     }
 
     private long version(final Change change)

@@ -171,6 +171,12 @@ final class CopyPages
                 new Section(venue.assets().count(), (i) -> fundingTerms(venue.custody().asset(assetIds.id(i + 1)))),
                 new Section(1, (i) -> feeTiers(venue.fees().tiers()))));
         }
+        // The hash by which shards are compared is made of these pages too, and has no versions.
+        if (venue.hasVersionedControls() && target.isJoining)
+        {
+            sections.add(new Section(shards.controls.all.count(),
+                (i) -> commands.add(Controls.current(venue, shards.controls.all.at(i)))));
+        }
 
         return write(cursor, target.filledAtCopy, sections);
     }

@@ -21,7 +21,7 @@ import io.gavel.venue.Reach;
 final class DirectStops
 {
     static final long NO_SWITCH = -1;
-    private static final long MARKET_HALT = -2;
+    static final long MARKET_HALT = -2;
 
     private final Venue venue;
     private final Shards shards;
