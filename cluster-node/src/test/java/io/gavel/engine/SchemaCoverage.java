@@ -46,7 +46,7 @@ final class SchemaCoverage implements EngineOutput
     private static boolean isOfShards(final int adminTemplateId)
     {
         return SkipIdsDecoder.TEMPLATE_ID == adminTemplateId ||
-            AdminCommand.of(adminTemplateId).name().startsWith("TAKE_OVER") ||
+            String.valueOf(AdminCommand.of(adminTemplateId)).startsWith("TAKE_OVER") ||
             adminTemplateId >= AddShardDecoder.TEMPLATE_ID && adminTemplateId <= SetLastPriceDecoder.TEMPLATE_ID;
     }
 

@@ -180,9 +180,15 @@ class RestoredIdsTest extends TwoShards
             settle();
             faults.killCourier(0);
             final List<Consumer<Exchange>> backup = first.backup();
+            final List<Consumer<Exchange>> secondBackup = second.backup();
             await(load.operator.api().assets());
             load.done(change.get());
-            given("instrument", first.venue().instruments().lastId());
+            // The SDK itself carries a new tick to shard 1. It is lost only if both shards lose it.
+            scene.pass(VirtualTime.SECOND);
+            if (given("instrument", first.venue().instruments().lastId()) == second.venue().instruments().lastId())
+            {
+                restore(second, secondBackup);
+            }
             restoreFirst(backup);
             faults.startCourier(0);
             await(load.operator.api().assets());

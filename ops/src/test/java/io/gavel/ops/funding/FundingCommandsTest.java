@@ -219,8 +219,12 @@ class FundingCommandsTest extends FundingFixture
 
         done("halt AAPL --why test");
         done("shard move AAPL 1 --why test");
-        refused("corporate-action split AAPL 2:1 --why test", "./gavel shard move AAPL 0");
-        refused("corporate-action dividend AAPL 1 --payer @house --why test", "./gavel shard move AAPL 0");
+        refused("corporate-action split AAPL 2:1 --why test", "AAPL has open payments, which");
+
+        done("funding deposit @alice 10 AAPL --reference in-1 --status CREDITED" + BANK);
+        done("account deposit @house 1000000 USD --why test");
+        done("corporate-action split AAPL 2:1 --why test");
+        done("corporate-action dividend AAPL 1 --payer @house --why test");
     }
 
     @Test
