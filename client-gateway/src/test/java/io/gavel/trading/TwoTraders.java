@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
+import io.gavel.client.OutOfReachException;
 import io.gavel.schema.Side;
 import io.gavel.trading.TradedVenue.Trader;
 import org.agrona.CloseHelper;
@@ -11,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /**
@@ -37,8 +40,13 @@ public abstract class TwoTraders
     @AfterEach
     void emptyTheBook()
     {
-        trader.sdk().massCancel(MassCancel.all()).join();
-        other.sdk().massCancel(MassCancel.all()).join();
+        // A test may just have started a shard again, which the clients have yet to reach.
+        await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO)
+            .ignoreExceptionsMatching(failure -> failure.getCause() instanceof OutOfReachException).untilAsserted(() ->
+            {
+                trader.sdk().massCancel(MassCancel.all()).join();
+                other.sdk().massCancel(MassCancel.all()).join();
+            });
     }
 
     /** A limit order of the other trader for AAPL. */
