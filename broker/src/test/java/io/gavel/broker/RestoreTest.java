@@ -127,6 +127,7 @@ class RestoreTest
                 second.stopAll();
                 Restore.rebuild(second.dataDir(0), directory.resolve("backup"), ReadingProgress.NONE);
                 second.startAll();
+                Firm.until(() -> client.shards().isConnected(1));
                 broker.place(bob, "lost", Firm.limit(Side.SELL, 2, "90")).join();
                 Firm.accepted(client.operator().corporateActions().split("KEPT", 2, 1, Payment.NONE, 0));
                 Firm.accepted(client.operator().deposit(accountId, "AAPL", BigDecimal.TEN));
@@ -138,6 +139,7 @@ class RestoreTest
                 Restore.run(directory.resolve("backup"), List.of(second.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE,
                     ReadingProgress.NONE);
                 second.startAll();
+                Firm.until(() -> client.shards().isConnected(1));
 
                 Firm.until(() -> status(partlyFilled).isFinal());
                 assertEquals(List.of("1 0", "9910 0"), balances(alice));

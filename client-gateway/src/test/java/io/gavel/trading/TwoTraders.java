@@ -41,7 +41,7 @@ public abstract class TwoTraders
     void emptyTheBook()
     {
         // A test may just have started a shard again, which the clients have yet to reach.
-        await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO)
+        await().pollInSameThread().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO)
             .ignoreExceptionsMatching(failure -> failure.getCause() instanceof OutOfReachException).untilAsserted(() ->
             {
                 trader.sdk().massCancel(MassCancel.all()).join();
