@@ -351,10 +351,17 @@ class GavelClientTest
     @Test
     void shouldThrowWhereAResultIsWaitedForOnTheClientsThread()
     {
-        final CompletableFuture<Object> outcome = alice.placeOrder(aliceBuys(1, "1.00"))
-            .handle((placed, failure) -> assertThrows(
-                IllegalStateException.class, () -> alice.account(venue.aliceAccount()).join()));
-        assertInstanceOf(IllegalStateException.class, get(outcome));
+        // The listener holds the answer back: what is chained to a complete future would run on the test's thread.
+        final CompletableFuture<Void> chained = new CompletableFuture<>();
+        try (GavelClient client = GavelClient.connect(
+            venue.context("alice").connectionId(5).executionListener((report) -> get(chained))))
+        {
+            final CompletableFuture<Object> outcome = client.placeOrder(aliceBuys(1, "1.00"))
+                .handle((placed, failure) -> assertThrows(
+                    IllegalStateException.class, () -> client.account(venue.aliceAccount()).join()));
+            chained.complete(null);
+            assertInstanceOf(IllegalStateException.class, get(outcome));
+        }
     }
 
     @Test

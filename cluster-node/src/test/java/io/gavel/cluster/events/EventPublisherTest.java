@@ -1,5 +1,6 @@
 package io.gavel.cluster.events;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -270,7 +271,7 @@ class EventPublisherTest
             final EventArchive.Recording recording = archive.find();
             archive.record(recording, publication.sessionId());
             final UnsafeBuffer torn = new UnsafeBuffer(new byte[20_000]);
-            final long end = publication.offer(torn, 0, torn.capacity());
+            final long end = await().until(() -> publication.offer(torn), (result) -> result > 0);
             assertTrue(end > position, "offer " + end);
             final AeronArchive client = archive.archive();
             while (client.getRecordingPosition(recording.recordingId()) < end)
