@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -66,8 +67,7 @@ class ShardCommandsTest
     @Order(1)
     void shouldAddOnlyAnEmptyClusterAndDoSoOnce()
     {
-        await().until(() -> ShardPage.ask(first.members()).isPresent());
-        assertFalse(ShardPage.ask(first.members()).orElseThrow().isSharded());
+        assertFalse(await().until(() -> ShardPage.ask(first.members()), Optional::isPresent).orElseThrow().isSharded());
         refused("shard move AAPL 1", "has no shards");
         refused("shard add", "either MEMBERS or --cancel");
         refused("shard add --cancel", "no shard is being filled");
@@ -84,9 +84,8 @@ class ShardCommandsTest
         says("shard add " + second.members(), "shard 1 is at " + second.members());
         says("shard add " + second.members(), "shard 1 is at " + second.members());
 
-        await().until(() -> ShardPage.ask(first.members()).orElseThrow().count() == 2);
-        assertEquals(
-            second.members().toString(), ShardPage.ask(first.members()).orElseThrow().shards().get(1).members());
+        await().until(() -> ShardPage.ask(first.members()).filter(map -> map.count() == 2)
+            .map(map -> map.shards().get(1).members()), Optional.of(second.members().toString())::equals);
     }
 
     @Test
@@ -110,7 +109,7 @@ class ShardCommandsTest
             assertFalse(operator.shards().move("AAPL", 1).join().isRejected());
         }
         refused("shard move MSFT 1 --now", "repeat ./gavel shard move AAPL 1");
-        says("status", "The move of AAPL has not ended.");
+        await().atMost(PATIENCE).untilAsserted(() -> says("status", "The move of AAPL has not ended."));
         says("shard move AAPL 1", "AAPL is on shard 1");
         says("shard move MSFT 1 --now", "MSFT is on shard 1");
         says("shard move MSFT 0 --now", "MSFT is on shard 0");

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -104,7 +105,8 @@ class ShardFaultsTest
         final CompletableFuture<Run> running = CompletableFuture.supplyAsync(
             () -> gavel("backup --any-node --for 8s --dir " + backup + " --metrics-port " + port));
         await().atMost(PATIENCE).until(() -> gavel("status").out().contains("Shard 1 is not being backed up."));
-        assertEquals("FAILED", NodeStatus.json(URI.create("http://127.0.0.1:" + port + "/status")).orElseThrow()
+        final URI status = URI.create("http://127.0.0.1:" + port + "/status");
+        assertEquals("FAILED", await().until(() -> NodeStatus.json(status), Optional::isPresent).orElseThrow()
             .at("/shards/0/state").asText());
         assertTrue(metrics(port).matches("(?s).*\ngavel_backup_failed_copies\\S* 1.*"), metrics(port));
         final Run run = running.get();
