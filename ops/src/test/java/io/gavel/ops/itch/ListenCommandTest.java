@@ -15,14 +15,12 @@ import java.io.StringWriter;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import static io.gavel.itch.ItchField.*;
 import static io.gavel.itch.receiver.ScriptedFeed.HOST;
-import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,19 +95,31 @@ class ListenCommandTest
     private int listen(final String... args)
     {
         final String address = HOST + ":" + gateway.getAddress().getPort();
-        final CompletableFuture<Integer> status = CompletableFuture.supplyAsync(() -> run(Stream.concat(Stream.of(args),
-            Stream.of("--members", address, "--gateway", "http://" + address, "--for", "1s")).toArray(String[]::new)));
-        await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(60)).until(() ->
+        // The packet waits in the socket before the command's time begins to run.
+        final PrintWriter progress = new PrintWriter(err, true)
         {
-            ScriptedFeed.send(port, feed.packet(1, feed.size()));
-            return status.isDone();
-        });
-        return status.join();
+            @Override
+            public void println(final String line)
+            {
+                super.println(line);
+                if (line.contains("listening on"))
+                {
+                    assertDoesNotThrow(() -> ScriptedFeed.send(port, feed.packet(1, feed.size())));
+                }
+            }
+        };
+        return run(progress, Stream.concat(Stream.of(args),
+            Stream.of("--members", address, "--gateway", "http://" + address, "--for", "1s")).toArray(String[]::new));
     }
 
     private int run(final String... args)
     {
-        return Gavel.execute(Caller.PROGRAM, new PrintWriter(out, true), new PrintWriter(err, true),
+        return run(new PrintWriter(err, true), args);
+    }
+
+    private int run(final PrintWriter progress, final String... args)
+    {
+        return Gavel.execute(Caller.PROGRAM, new PrintWriter(out, true), progress,
             Stream.concat(Stream.of("itch", "listen"), Stream.of(args)).toArray(String[]::new));
     }
 }
