@@ -40,7 +40,9 @@ class OutageTest extends TwoTradersOnANode
         try (ClientGateway hasty = venue.launch(settings -> settings.patience = Duration.ofSeconds(2)))
         {
             final DialectClient impatient = new DialectClient(hasty.url(), trader);
-            ok(impatient.alpaca("GET", "account", ""));
+            // A new gateway may need longer than its patience to catch up.
+            ok(await().atMost(Duration.ofMinutes(1))
+                .until(() -> impatient.alpaca("GET", "account", ""), answer -> answer.status() < 500));
             venue.cluster().stopAll();
             final CompletableFuture<Answer> patient =
                 client.binanceLater("POST", "order", MARKET_BUY + "&recvWindow=1500");

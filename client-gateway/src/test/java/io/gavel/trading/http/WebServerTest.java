@@ -236,8 +236,6 @@ class WebServerTest
     @Test
     void shouldAnswerAPlainPostDirectlyAndRefuseItAsAnyOther() throws IOException
     {
-        settings.idleTimeout = Duration.ofMillis(500);
-        settings.patience = Duration.ofMillis(700);
         start();
         final String rest = " HTTP/1.0\r\nContent-Length: 1\r\n\r\n";
 
@@ -245,7 +243,15 @@ class WebServerTest
         List.of("200 OK", "Type: application/json", "no-store", "\"direct\"").forEach(part -> assertHas(part, direct));
         assertHas("\"ordinary\"", answer("POST /direct?a=b" + rest + "!"));
         assertHas("METHOD_NOT_ALLOWED", answer("PUT /direct" + rest + "!"));
-        final String late = answer("POST /direct" + rest + "?");
+    }
+
+    @Test
+    void shouldAnswerALatePlainPostAsAnyOther() throws IOException
+    {
+        settings.idleTimeout = Duration.ofMillis(500);
+        settings.patience = Duration.ofMillis(700);
+        start();
+        final String late = answer("POST /direct HTTP/1.0\r\nContent-Length: 1\r\n\r\n?");
         List.of(" 504 ", "problem+json", "no-store", "NO_ANSWER_YET").forEach(part -> assertHas(part, late));
     }
 

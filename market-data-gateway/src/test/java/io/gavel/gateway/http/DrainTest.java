@@ -38,7 +38,8 @@ class DrainTest
 
             final CompletableFuture<Void> drained = CompletableFuture.runAsync(() -> server.drain(Duration.ofHours(1)));
             assertTrue(rest(idle).endsWith("1"));
-            assertThrows(IOException.class, () -> new Socket("127.0.0.1", port).close());
+            // The JDK lets go of a closed channel's port only when its thread next selects.
+            await().untilAsserted(() -> assertThrows(IOException.class, () -> new Socket("127.0.0.1", port).close()));
             assertFalse(drained.isDone());
 
             slow.complete("2");
