@@ -253,7 +253,7 @@ class BrokerOnShardsTest
         final Cables cables = openWithCables();
         final Order near = firm.rest(alice, buy("AAPL", 10, "90"));
         final Order far = firm.rest(alice, buy("MSFT", 10, "50"));
-        cables.cut.add(1);
+        cut(cables, 1);
         firm.street.sell("MSFT", 4, "50.00").join();
         firm.street.sell("AAPL", 10, "100.00").join();
 
@@ -305,8 +305,7 @@ class BrokerOnShardsTest
     {
         final Cables cables = openWithCables();
         final Order order = firm.rest(alice, buy("MSFT", 10, "50"));
-        cables.cut.add(0);
-        Firm.until(() -> !"trading".equals(firm.broker.venueStates().get(Firm.HOME)));
+        cut(cables, 0);
 
         cancel(order);
         Firm.until(() -> firm.sandbox.operatorClient().openOrders(firm.omnibus.accountId()).join().isEmpty());
@@ -325,8 +324,7 @@ class BrokerOnShardsTest
         firm.street.buy("AAPL", 5, "100.00").join();
         firm.await(firm.place(bob, Firm.limit(Side.SELL, 5, "100")), Order.Status.FILLED);
         firm.broker.withdraw(bob, firm.key(), "USD", Firm.number("500.5")).join();
-        cables.cut.add(1);
-        Firm.until(() -> !"trading".equals(firm.broker.venueStates().get(Firm.HOME)));
+        cut(cables, 1);
 
         // Only the dividend gives bob the cash that the bust takes.
         dividend("AAPL", "200");
@@ -346,6 +344,13 @@ class BrokerOnShardsTest
         firm.logon = () -> cables.context("firm");
         firm.start();
         return cables;
+    }
+
+    /** Returns once the broker has noticed. Until then it still routes orders to that shard. */
+    private void cut(final Cables cables, final int shardId)
+    {
+        cables.cut.add(shardId);
+        Firm.until(() -> !"trading".equals(firm.broker.venueStates().get(Firm.HOME)));
     }
 
     private Order cancel(final Order order)
