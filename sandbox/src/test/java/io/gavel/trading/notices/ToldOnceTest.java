@@ -211,6 +211,7 @@ class ToldOnceTest
         cluster.stopAll();
         Restore.rebuild(cluster.dataDir(0), directory.resolve("backup"), ReadingProgress.NONE);
         cluster.startAll();
+        await().atMost(LONG).until(() -> !buyer.sdk().isSharded() || buyer.sdk().shards().isConnected(0));
         IntStream.of(2, 3, 4, 5).forEach(this::fill);
         awaitTold(List.of(1, 2, 3, 4, 5));
         // The restore is to lose a trader, whose id is then the buyer's.
@@ -319,6 +320,7 @@ class ToldOnceTest
 
     private Connection connect(final String file) throws SQLException
     {
-        return DriverManager.getConnection("jdbc:sqlite:" + directory.resolve(file));
+        return DriverManager.getConnection(
+            "jdbc:sqlite:" + directory.resolve(file) + "?busy_timeout=" + LONG.toMillis());
     }
 }
