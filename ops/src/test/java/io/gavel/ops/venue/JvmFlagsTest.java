@@ -48,6 +48,16 @@ class JvmFlagsTest
         assertTrue(ofUp.get("gateway").contains("-XX:MaxNewSize=80m"), ofUp::toString);
     }
 
+    @Test
+    void shouldKeepTheOptimisingCompilerInCommandsWhoseServersInheritIt() throws IOException
+    {
+        makeDistribution();
+        for (final String command : List.of("up", "demo", "drill", "bench"))
+        {
+            assertEquals(List.of(), launch(command).stream().filter(Jvm.SHORT_LIVED::equals).toList(), command);
+        }
+    }
+
     /** It is its own JDK, whose java prints its arguments. */
     private void makeDistribution() throws IOException
     {
