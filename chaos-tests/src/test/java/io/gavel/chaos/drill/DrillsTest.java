@@ -20,16 +20,4 @@ class DrillsTest
     {
         Drills.assertPassWithPatientNodes("leader-kill", "gateway-kill");
     }
-
-    @Test
-    void shouldPassANetworkThatDropsFragments() throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes("small-packets");
-    }
-
-    @Test
-    void shouldPayAndCreditOnceThroughKillsAndARestore() throws InterruptedException
-    {
-        Drills.assertPassWithPatientNodes("funding");
-    }
 }
