@@ -38,6 +38,7 @@ public final class BoundedEndpoint extends JoiningEndpoint
     private final IntSupplier termLengthMax;
     private final Runnable onRefused;
     private BooleanSupplier isGateClosed = () -> false;
+    private Runnable onPayload = () -> {};
 
     private record Bounds(Datagrams datagrams, IntSupplier termLengthMax, Runnable onRefused)
     {
@@ -60,7 +61,7 @@ public final class BoundedEndpoint extends JoiningEndpoint
 
     /** The ports of a node. The one for commands gets a gate, and is not read while that is closed. */
     static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final Strictness strictness,
-        final Stalls stalls, final Function<UdpChannelTransport, BooleanSupplier> gates)
+        final Stalls stalls, final Function<UdpChannelTransport, BooleanSupplier> gates, final Runnable onIngressPacket)
     {
         return (channel, dispatcher, status, driver) ->
         {
@@ -70,6 +71,7 @@ public final class BoundedEndpoint extends JoiningEndpoint
             if ("ingress".equals(channel.channelUri().get("alias")))
             {
                 port.isGateClosed = gates.apply(port);
+                port.onPayload = onIngressPacket;
             }
 
             return port;
@@ -137,6 +139,10 @@ public final class BoundedEndpoint extends JoiningEndpoint
         {
             onRefused.run();
             return 0;
+        }
+        if (length > DataHeaderFlyweight.HEADER_LENGTH)
+        {
+            onPayload.run();
         }
         return super.onDataPacket(header, buffer, length, source, transportIndex);
     }

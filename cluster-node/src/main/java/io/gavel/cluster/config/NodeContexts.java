@@ -69,6 +69,8 @@ public final class NodeContexts
     private static final String UDP = "aeron:udp?endpoint=";
     // Votes, terms and the catalog change only at elections and snapshots. A repair after a power cut relies on them.
     private static final Durability RARE_WRITES = Durability.SYNC;
+    // With more cores, the processor time that rests between rounds save is not worth the wait.
+    private static final int RESTING_CORES_MAX = 4;
     private static final int SNAPSHOT_MTU = 16 * 1024;
     // Little enough to stay in the processor's cache, and enough for what is written while the archive's thread sleeps.
     // The terms are sparse, as the driver makes three for each part of a snapshot while the service and the log wait.
@@ -90,6 +92,7 @@ public final class NodeContexts
     private final Aeron.Context serviceClient = new Aeron.Context().awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE);
     private Consumer<ConsensusModule.Context> moduleSetUp = Objects::requireNonNull;
     private Function<UdpChannelTransport, BooleanSupplier> ingressGates = (port) -> () -> false;
+    private Runnable onIngressPacket = () -> {};
     private Supplier<IdleStrategy> archiveIdle;
     private Supplier<IdleStrategy> consensusIdle;
     private Supplier<IdleStrategy> serviceIdle;
@@ -177,7 +180,7 @@ public final class NodeContexts
             letSleep(new SleepingThreads(driver, consensus));
         }
         driver.receiveChannelEndpointSupplier(
-            BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates));
+            BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates, onIngressPacket));
         final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
         final Runnable guard = ArchiveGuard.install(
             archive, context.operatorVerifier(), credentials, strictness, context.feedsMax(), additions);
@@ -200,6 +203,11 @@ public final class NodeContexts
     private void letSleep(final SleepingThreads threads)
     {
         ingressGates = threads::gateOf;
+        if (context.sizes().durability().syncLevel() > 0 &&
+            Runtime.getRuntime().availableProcessors() <= RESTING_CORES_MAX)
+        {
+            onIngressPacket = threads::onIngressPacket;
+        }
         archiveIdle = threads::archive;
         consensusIdle = threads::consensus;
         serviceIdle = threads::service;

@@ -7,6 +7,10 @@ import java.util.function.Supplier;
 /**
  * Leaves new commands in the leader's socket while earlier ones are being committed. They would wait for the disk in
  * any case, and now share one wake-up, one packet and one sync. It is for the thread that runs the driver.
+ *
+ * <p>Rounds that follow each other at once fill a small machine at any rate. There the gate can rest: after a round
+ * of several packets, it stays closed for as long again as the round took. A client that waits for each answer sends
+ * one packet a round, and so causes no rest.
  */
 final class IngressGate
 {
@@ -18,6 +22,15 @@ final class IngressGate
     private long closedNs;
     private long seenAppends;
     private long committedAtClose;
+    private boolean isCommitted;
+    private long opensNs;
+    private int packets;
+
+    /** Counts a packet of commands. A gate that is not told of packets never rests. */
+    void onPacket()
+    {
+        packets++;
+    }
 
     /** Names the key by which the driver waits for the socket. The key is null while that is not open. */
     void guard(final Supplier<SelectionKey> key)
@@ -45,10 +58,20 @@ final class IngressGate
         {
             closedNs = nowNs;
             committedAtClose = commitPosition;
+            isCommitted = false;
+            opensNs = nowNs + CLOSED_MAX_NS;
             setClosed(true);
         }
-        else if (isClosed && (commitPosition != committedAtClose || nowNs - closedNs >= CLOSED_MAX_NS))
+        else if (isClosed && !isCommitted && commitPosition != committedAtClose)
         {
+            isCommitted = true;
+            final long restNs = mayClose && packets > 1 ? nowNs - closedNs : 0;
+            opensNs = nowNs + Math.min(restNs, opensNs - nowNs);
+        }
+
+        if (isClosed && nowNs - opensNs >= 0)
+        {
+            packets = 0;
             setClosed(false);
             return true;
         }

@@ -85,6 +85,12 @@ public final class SleepingThreads
         return gate::isClosed;
     }
 
+    /** For each packet of commands, if the gate is to rest after rounds that had several. */
+    public void onIngressPacket()
+    {
+        gate.onPacket();
+    }
+
     public IdleStrategy archive()
     {
         return archive;

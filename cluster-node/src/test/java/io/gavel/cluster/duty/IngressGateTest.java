@@ -43,6 +43,32 @@ class IngressGateTest
     }
 
     @Test
+    void shouldRestOnlyAfterARoundOfSeveralPackets()
+    {
+        gate.onPacket();
+        gate.onPacket();
+        gate.poll(true, 64, 0, 1_000);
+        assertFalse(gate.poll(true, 64, 64, 1_500));
+        assertFalse(gate.poll(true, 64, 64, 1_999));
+        assertTrue(gate.poll(true, 64, 64, 2_000));
+
+        gate.onPacket();
+        gate.poll(true, 128, 64, 3_000);
+        assertTrue(gate.poll(true, 128, 128, 3_500));
+    }
+
+    @Test
+    void shouldCutARestShortAtTheBound()
+    {
+        gate.onPacket();
+        gate.onPacket();
+        gate.poll(true, 64, 0, 0);
+
+        assertFalse(gate.poll(true, 64, 64, IngressGate.CLOSED_MAX_NS - 1));
+        assertTrue(gate.poll(true, 64, 64, IngressGate.CLOSED_MAX_NS));
+    }
+
+    @Test
     void shouldStayOpenWhileTheDriverIsBehind()
     {
         gate.poll(false, 64, 0, 0);
