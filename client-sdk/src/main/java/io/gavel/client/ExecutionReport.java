@@ -143,10 +143,10 @@ public record ExecutionReport(
         return priceOf(isRejected() ? 0 : lastPxTicks);
     }
 
-    /** Price at which a stop order comes alive; 0 where it is no stop order. */
+    /** Price at which a stop order comes alive; 0 where it is no stop order, or the report names lacking funds. */
     public BigDecimal stopPrice()
     {
-        return priceOf(stopPriceTicks);
+        return priceOf(rejectReason == RejectReason.NEEDS_FUNDS && lastPxTicks > 0 ? 0 : stopPriceTicks);
     }
 
     /** What this execution cost, in the quote asset: on top of the price for a buyer, out of it for a seller. */

@@ -3,6 +3,7 @@ package io.gavel.reporter.kafka;
 import io.gavel.reporter.kafka.EventField.Kind;
 import io.gavel.reporter.kafka.ListingLog.Instrument;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -30,6 +31,8 @@ final class EventFormat
     private final EventField accountId;
     private final EventField scope;
     private final EventField exactRole;
+    private final EventField rejectReason;
+    private final EventField lastPx;
     private final boolean hasSymbol;
     private final boolean changesListings;
 
@@ -51,6 +54,8 @@ final class EventFormat
         accountId = layout.field("accountId", "fromAccountId", "buyAccountId", "ownerId");
         scope = layout.field("scope");
         exactRole = layout.field(EventLayout.EXACT_ROLE);
+        rejectReason = layout.field("rejectReason");
+        lastPx = layout.field("lastPxTicks");
         hasSymbol = null != layout.field("symbol");
         changesListings = layout.name().matches("(Asset|Instrument)(Added|Renamed)");
     }
@@ -146,8 +151,17 @@ final class EventFormat
             case TICK_SIZE -> json.raw(member.label).quoted(trimmed(value, Listing.TICK_SIZE_DECIMALS));
             case AMOUNT -> writeAmount(member, value, null == member.unit && null != instrument ?
                 instrument.listing().quote() : asset(member.unit, buffer, offset));
+            case PRICE -> writeSteps(member, isLackingAmount(field, buffer, offset) ? 0 : value, instrument);
             default -> writeSteps(member, value, instrument);
         }
+    }
+
+    // A report that asks for funds may have amounts in two of its prices.
+    private boolean isLackingAmount(final EventField price, final DirectBuffer buffer, final int offset)
+    {
+        return null != rejectReason && null != lastPx &&
+            RejectReason.NEEDS_FUNDS.value() == rejectReason.number(buffer, offset) &&
+            lastPx.number(buffer, offset) > 0 && (price == lastPx || "stopPriceTicks".equals(price.name()));
     }
 
     private void writeEnum(final byte[] value)

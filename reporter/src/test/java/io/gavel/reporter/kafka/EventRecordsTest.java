@@ -139,6 +139,19 @@ class EventRecordsTest
     }
 
     @Test
+    void shouldNotWriteLackingFundsAsPrices()
+    {
+        feed(events.instrument(1, "AAPL", 1));
+        final ExecutionReportEncoder report = new ExecutionReportEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .instrumentId(1).rejectReason(RejectReason.NEEDS_FUNDS).priceTicks(900).lastPxTicks(5).stopPriceTicks(3);
+        assertEquals(List.of("9.00", "0.00", "0.00"),
+            List.of(feed(buffer).text("price"), last().text("lastPx"), last().text("stopPrice")));
+
+        report.lastPxTicks(0);
+        assertEquals("0.03", feed(buffer).text("stopPrice"), "a report without amounts has the order's stop price");
+    }
+
+    @Test
     void shouldAddTheEpochToEachIdAfterARestore()
     {
         feed(events.deposit(1, 1).epoch(9, 0).deposit(1, 1));
