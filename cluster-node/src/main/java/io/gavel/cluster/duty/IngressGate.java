@@ -8,14 +8,17 @@ import java.util.function.Supplier;
  * Leaves new commands in the leader's socket while earlier ones are being committed. They would wait for the disk in
  * any case, and now share one wake-up, one packet and one sync. It is for the thread that runs the driver.
  *
- * <p>Rounds that follow each other at once fill a small machine at any rate. There the gate can rest: after a round
- * of several packets, it stays closed for as long again as the round took. A client that waits for each answer sends
- * one packet a round, and so causes no rest.
+ * <p>Rounds that follow each other at once fill a small machine at any rate. There the gate can rest: while some
+ * recent round had several packets, it stays closed after each round for as long again as that took. A client that
+ * waits for each answer sends one packet a round, and so causes no rest.
  */
 final class IngressGate
 {
     /** After this time the next commands go on, so that a slow disk or a distant node does not hold them up. */
     static final long CLOSED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(4);
+
+    /** A steady flow has rounds of one packet too, which must not end the rests. */
+    static final int RESTS_IN_A_ROW = 8;
 
     private Supplier<SelectionKey> socket = () -> null;
     private boolean isClosed;
@@ -25,6 +28,7 @@ final class IngressGate
     private boolean isCommitted;
     private long opensNs;
     private int packets;
+    private int restsLeft;
 
     /** Counts a packet of commands. A gate that is not told of packets never rests. */
     void onPacket()
@@ -65,7 +69,8 @@ final class IngressGate
         else if (isClosed && !isCommitted && commitPosition != committedAtClose)
         {
             isCommitted = true;
-            final long restNs = mayClose && packets > 1 ? nowNs - closedNs : 0;
+            restsLeft = packets > 1 ? RESTS_IN_A_ROW : Math.max(0, restsLeft - 1);
+            final long restNs = mayClose && restsLeft > 0 ? nowNs - closedNs : 0;
             opensNs = nowNs + Math.min(restNs, opensNs - nowNs);
         }
 

@@ -43,18 +43,20 @@ class IngressGateTest
     }
 
     @Test
-    void shouldRestOnlyAfterARoundOfSeveralPackets()
+    void shouldRestOnlyForSomeRoundsAfterOneOfSeveralPackets()
     {
         gate.onPacket();
-        gate.onPacket();
-        gate.poll(true, 64, 0, 1_000);
-        assertFalse(gate.poll(true, 64, 64, 1_500));
-        assertFalse(gate.poll(true, 64, 64, 1_999));
-        assertTrue(gate.poll(true, 64, 64, 2_000));
+        for (int round = 1; round <= IngressGate.RESTS_IN_A_ROW + 1; round++)
+        {
+            final long beganNs = round * 1_000L;
+            final boolean rests = round <= IngressGate.RESTS_IN_A_ROW;
+            gate.onPacket();
+            gate.poll(true, round, round - 1, beganNs);
 
-        gate.onPacket();
-        gate.poll(true, 128, 64, 3_000);
-        assertTrue(gate.poll(true, 128, 128, 3_500));
+            assertEquals(!rests, gate.poll(true, round, round, beganNs + 100));
+            assertFalse(gate.poll(true, round, round, beganNs + 199));
+            assertEquals(rests, gate.poll(true, round, round, beganNs + 200));
+        }
     }
 
     @Test
