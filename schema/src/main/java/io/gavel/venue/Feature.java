@@ -18,6 +18,8 @@ public enum Feature
     VERSIONED_CONTROLS(15),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
+    /** An exit pays at most the fee rate that its entry reserved for it. */
+    RESERVED_EXIT_FEES(16),
     /** Exits, stops and auctions wait while a shard is restored, and nobody trades who may have no orders. */
     CONTROLLED_MATCHING(14),
     /** A restated withdrawal must have its known terms, and a payment that changes its asset names the old one. */
