@@ -13,6 +13,7 @@ import io.gavel.schema.RejectReason;
  * @param commandTemplateId of the admin schema.
  * @param rejectReason      {@code NONE} where it was done.
  * @param why               the reason that the operator gave; empty where made from the short record.
+ *                          If a kill or a halt has not reached a shard, it names that shard instead.
  */
 public record AdminReport(
     long eventSeq,

@@ -192,8 +192,8 @@ public final class ShardDesk
     {
         final boolean isFilled = cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining);
 
-        // Only operators may ask for unconfirmed stops, and only from behaviour 15 on.
-        return cores.askAll(() -> ShardQueries.copies(0, CopiedCommands.CONTROLS, 0, false))
+        // Only operators may ask for unconfirmed stops and releases, and only from behaviour 15 on.
+        return cores.askAll(() -> ShardQueries.copies(0, CopiedCommands.CONTROLS, 1, false))
             .handle((pages, refusal) -> pages == null || pages.stream().allMatch((each) -> each.commands().length == 0))
             .thenCompose((isAgreed) -> cores.askAll(ShardQueries::status).thenApply((all) -> isFilled && isAgreed &&
             all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor())));

@@ -20,6 +20,7 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
+import io.gavel.engine.shard.Absence;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
@@ -49,6 +50,7 @@ public final class Exchange
     private final AdminAdapter admin;
     private final Queries queries;
     private final ShardAdapter shards;
+    private final Absence absence;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
@@ -93,6 +95,7 @@ public final class Exchange
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
         shards = new ShardAdapter(venue, output, events, replies, admin);
+        absence = new Absence(venue, output, calendars::onCaughtUp);
         replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
@@ -207,6 +210,7 @@ public final class Exchange
         else if (isWhole && ShardAdapter.takes(frame.templateId()))
         {
             shards.onMessage(frame, session);
+            absence.poll();
             // A copy may have delisted an instrument, or closed its group.
             trading.massCancels().start();
             finishInput();
@@ -235,10 +239,8 @@ public final class Exchange
             case Timers.GROUP_STEPS -> calendars.onStepTimer();
             case Timers.INDICATIVES -> phases.onIndicativeTimer();
             case Timers.CORPORATE_ACTION -> admin.onActionTimer();
-            default ->
-            {
-                // Asked for once, and overtaken by an earlier one.
-            }
+            // The pulse, or one that an earlier timer has overtaken.
+            default -> absence.poll();
         }
         finishInput();
         events.flush();
@@ -282,6 +284,7 @@ public final class Exchange
                 .previousEpoch(previous);
             events.flush();
         }
+        absence.onNewTerm();
         connections.onNewLeadershipTerm();
     }
 
@@ -417,6 +420,7 @@ public final class Exchange
             // Whatever took an instrument to a closed group.
             trading.massCancels().start();
             shards.onNews();
+            absence.poll();
             return;
         }
         if (!Roles.mayTrade(participant.role()) ||

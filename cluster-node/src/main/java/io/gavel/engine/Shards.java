@@ -52,6 +52,11 @@ public final class Shards
     public Epochs merged = Epochs.NONE;
     /** Counts the questions that only a running courier asks. It is for monitoring, and no part of the state. */
     public long courierCalls;
+    /** While it is behind: the log time from which it counts as caught up; 0 until a courier asks. */
+    public long opensAtNs;
+    public long pulseNs;
+    /** The newest event when a client last counted the day's orders, in order to close the day. */
+    public long dayCountedSeq;
 
     private final List<Peer> peers = new ArrayList<>();
     // By asset: its shard, and above that a bit for each former one.
@@ -61,6 +66,7 @@ public final class Shards
     private final KillSwitches killSwitches;
     private final Custody custody;
     private boolean isRestored;
+    private long behindSinceNs;
 
     public Shards(final OrderPool pool, final KillSwitches killSwitches, final Custody custody)
     {
@@ -158,7 +164,24 @@ public final class Shards
     public void restored(final boolean value)
     {
         isRestored = value;
-        killSwitches.closeShard(!isReady());
+        killSwitches.closeShard(!isReady() || isBehind());
+    }
+
+    /** Whether it was away, and has yet to get the stops that it has missed. */
+    public boolean isBehind()
+    {
+        return 0 != behindSinceNs;
+    }
+
+    public long behindSinceNs()
+    {
+        return behindSinceNs;
+    }
+
+    public void behindSince(final long timeNs)
+    {
+        behindSinceNs = timeNs;
+        restored(isRestored);
     }
 
     /** Whether this is shard 0, and can keep one more change for the others. */

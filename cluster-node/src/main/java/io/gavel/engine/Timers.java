@@ -16,6 +16,8 @@ public final class Timers
     public static final int GROUP_STEPS = 6;
     public static final int INDICATIVES = 7;
     public static final int CORPORATE_ACTION = 8;
+    /** Only leaves an entry in the log. It is not kept here, as it would change the business hash. */
+    public static final int PULSE = 15;
     public static final int COUNT = 16;
 
     /** Time between two slices of the same work. */

@@ -118,7 +118,11 @@ public final class ReportedVenue implements EngineOutput, EventSource
     @Override
     public void onTimerWanted(final long timerId, final long deadlineNs)
     {
-        timers.put(timerId, deadlineNs);
+        // Days pass here, and no shard is away.
+        if (Timers.PULSE != timerId % Timers.COUNT)
+        {
+            timers.put(timerId, deadlineNs);
+        }
     }
 
     /** A position is an eventSeq. */

@@ -16,6 +16,10 @@ public enum Feature
     SHARDS(9),
     /** Each kill switch and the market's halt have a version, and the highest one wins on every shard. */
     VERSIONED_CONTROLS(15),
+    /** A shard that was away trades only once it has the stops and changes that it has missed. */
+    CAUGHT_UP_SHARDS(16),
+    /** A late release ends no newer stop, and a late close of the day frees no newer client order id. */
+    LATE_COMMANDS(16),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
     /** An exit pays at most the fee rate that its entry reserved for it. */

@@ -96,6 +96,7 @@
         <field name="fenced" id="4" type="uint8" description="1 where a newer session has the connection"/>
         <field name="malformed" id="5" type="int32" description="messages that could not be decoded"/>
         <field name="resumesDoneNs" id="6" type="int64" description="when its resumes would be done at one a second"/>
+        <field name="backlogUntilNs" id="7" type="int64" sinceVersion="17" description="until when its commands may be ones that have waited for this shard"/>
     </sbe:message>
 
     <sbe:message name="SnapshotAccounts" id="10" description="By ascending id">
@@ -443,6 +444,10 @@
         <field name="copyDigest" id="11" type="int64" description="of all changes before the first SnapshotCopy"/>
         <field name="directHaltKey" id="12" type="int64" sinceVersion="12" description="stopKey of a halt of the market whose copy has not come; else 0"/>
         <field name="arrivalDay" id="30" type="int32" sinceVersion="16" description="while this shard awaits the terms of a move: the day on which that began; else 0"/>
+        <field name="behindSinceNs" id="40" type="int64" sinceVersion="17" description="when it came back, until it has caught up; else 0"/>
+        <field name="opensAtNs" id="41" type="int64" sinceVersion="17" description="when it counts as caught up; 0 until a courier asks"/>
+        <field name="pulseNs" id="42" type="int64" sinceVersion="17" description="from when the next pulse is asked for"/>
+        <field name="dayCountedSeq" id="43" type="int64" sinceVersion="17" description="the newest event at the last COUNT_DAY_ORDERS"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>

@@ -150,6 +150,7 @@
         <validValue name="FIND_BLIND_TRADER" description="only asks: the result is the next trader behind this id who has a client that sees one shard, or 0">9</validValue>
         <validValue name="CONFIRM_DEBTS" description="on shard 0, from version 15: the shard has this version of its debts; with 0, it waits until the shard lacks an announced debt">10</validValue>
         <validValue name="COUNT_DAY_ORDERS" description="from version 16, only asks: the result is the count of open orders for the day">15</validValue>
+        <validValue name="CATCH_UP" description="from version 17: the result names the absence after which the shard is behind, or is 0; that value lets it trade; with 0, it waits until the shard is behind">25</validValue>
     </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">
         <validValue name="HMAC_SHA256">1</validValue>
@@ -329,7 +330,7 @@
         <validValue name="DUPLICATE_OUTSIDE_ID" description="Another asset has the outside id.">138</validValue>
         <validValue name="NEEDS_FUNDS" description="Too little is available on this shard, and others may have more. The SDK and the gateways fetch it, and send the command again.">139</validValue>
         <validValue name="WRONG_SHARD" description="The instrument, the asset or the command belongs to another shard. Or the command needs a client that uses all shards.">140</validValue>
-        <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data. Or its funds are out of reach.">141</validValue>
+        <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data. Or its funds are out of reach. Or it was away, and may have missed a stop.">141</validValue>
         <validValue name="INVALID_SHARD" description="There is no such shard; a new one is not empty, has malformed members, or finds no free order slots; or a delivery is of a lost epoch.">142</validValue>
         <validValue name="FUNDING_NOT_OFFERED" description="The asset has no funding terms, or they name no custodian.">143</validValue>
         <validValue name="INVALID_FUNDING_TERMS" description="The minimum or the fee is not 0 to 2^60; a limit or the threshold is below -1; or the waiting time is not 0 to 365 days.">144</validValue>

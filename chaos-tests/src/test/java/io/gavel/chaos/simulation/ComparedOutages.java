@@ -3,6 +3,7 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.GavelException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.engine.Venue;
 import io.gavel.schema.RejectReason;
 
 import java.util.List;
@@ -111,6 +112,7 @@ final class ComparedOutages
         if (isShardAway())
         {
             scene.pass(VirtualTime.SECOND);
+            scene.until(() -> !isReturning(away.venue()), () -> "the catching up of " + away);
             away = null;
         }
         venue.await(venue.admin().shards().settled());
@@ -119,6 +121,13 @@ final class ComparedOutages
             require(attempt < 200, () -> "the couriers don't come to an end: " + venue.faults.problems());
             scene.pass(100 * VirtualTime.MILLISECOND);
         }
+    }
+
+    // Until then it refuses releases.
+    private static boolean isReturning(final Venue shard)
+    {
+        return shard.shards().isBehind() || IntStream.range(0, shard.sessions().count())
+            .anyMatch((i) -> shard.sessions().at(i).backlogUntilNs > shard.timeNs());
     }
 
     private boolean areAllConnected()

@@ -9,6 +9,7 @@ import io.gavel.schema.Side;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,6 +42,30 @@ class ShardUpgradeTest extends TwoShards
     void shouldKeepSwitchesAndFundsIfACourierRunsBetweenTheSteps()
     {
         upgrade(true);
+    }
+
+    @Test
+    void shouldEndNoNewerStopByTheCopiesOfAShardThatIsNotActivated()
+    {
+        final int newest = NodeBuild.newestBehaviour();
+        faults.killCourier(0);
+        second.upgrade();
+        scene.pass(VirtualTime.SECOND);
+        for (int version = RELEASED + 1; version <= newest; version++)
+        {
+            load.done(load.operator.api().shard(1).operator().activateBehaviour(version, version));
+        }
+        load.done(load.admin().risk().kill(Scope.ACCOUNT, BUYER));
+        load.done(load.admin().risk().release(Scope.ACCOUNT, BUYER));
+        load.done(load.admin().day().haltMarket());
+        load.done(load.admin().day().resumeMarket(Duration.ZERO));
+        load.done(load.operator.api().shard(1).operator().risk().kill(Scope.ACCOUNT, BUYER));
+        load.done(load.operator.api().shard(1).operator().day().haltMarket());
+        faults.startCourier(0);
+        settle();
+
+        assertTrue(second.venue().killSwitches().isKilled(Scope.ACCOUNT, BUYER));
+        assertTrue(second.venue().markets().isHalted());
     }
 
     private void upgrade(final boolean isCarriedBetween)

@@ -145,6 +145,11 @@ public final class CourierTasks implements Shards.Tasks
 
     private void start(final int shardId)
     {
+        if (shardId < filledCount)
+        {
+            run("catching shard " + shardId + " up", shardId, () -> new CatchUp(links, shardId).attempt(true)
+                .thenCompose((isAnswered) -> isAnswered ? completedFuture(null) : links.after(PAUSE)));
+        }
         run("tending shard " + shardId, shardId, () -> tend(shardId));
         run("cash for stops on shard " + shardId, shardId, new StopFunding(links, shardId)::step);
         if (shardId > 0)

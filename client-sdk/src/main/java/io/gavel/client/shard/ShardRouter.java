@@ -12,6 +12,7 @@ import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.Shards;
 import io.gavel.client.query.SharedQuestion;
 import io.gavel.client.query.SpreadQueries;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,6 +48,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
 
     // The last cancel on disconnect that was set for all shards; else null.
     private volatile Protection protection;
+    private volatile boolean mayCatchUp = true;
 
     private record Protection(byte[] command, Set<ShardCore> told)
     {
@@ -62,6 +64,18 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
             new SharedQuestion<>(() -> cores.ask(id, Queries.self()).thenApply(Identity::eventSeq))).toList();
         lanes = new Lanes(cores, WAIT_MAX);
         timerLanes = new Lanes(cores, WAIT_MAX);
+        // Shard 0 tells the map after each logon, and every few seconds to an idle client.
+        cores.watch(this::catchUp);
+    }
+
+    // So an operator needs no courier for a shard that was away. Where this fails, status says that the shard waits.
+    private void catchUp(final ShardMap map)
+    {
+        if (map.isSharded() && mayCatchUp && cores.core(0).behaviourVersion() >= Feature.CAUGHT_UP_SHARDS.behaviour())
+        {
+            cores.filled().filter((id) -> !cores.presence(id).isAway())
+                .forEach((id) -> new CatchUp(cores, id).attempt(false).thenAccept((may) -> mayCatchUp = may));
+        }
     }
 
     /** A cancel on disconnect goes to the shards that there are now. */

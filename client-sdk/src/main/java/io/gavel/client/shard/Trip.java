@@ -484,7 +484,8 @@ final class Trip<T extends Report> implements Lanes.Step
             return Futures.all(each).thenApply(Trip::worst);
         }
         final CompletableFuture<?>[] awaited =
-            IntStream.range(0, each.size()).filter(cores::isConnected).mapToObj(each::get)
+            IntStream.range(0, each.size()).filter((id) -> id > 0 || cores.isConnected(0))
+            .mapToObj((id) -> cores.presence(id).untilAway(each.get(id).copy(), true))
             .toArray(CompletableFuture[]::new);
 
         return CompletableFuture.anyOf(CompletableFuture.allOf(awaited), cores.after(WAIT_MAX))
@@ -492,9 +493,31 @@ final class Trip<T extends Report> implements Lanes.Step
             .filter((one) -> one.isDone() && !one.isCompletedExceptionally())
             .min(Comparator.comparing((CompletableFuture<T> one) -> one.join().isRejected())).orElse(each.get(0)))
             .thenCompose((best) -> best)
-            .thenCompose((report) -> report.isRejected() || !cores.isConnected(0) ||
+            .thenCompose((report) ->
             routing.templateId() == KillDecoder.TEMPLATE_ID || routing.templateId() == HaltDecoder.TEMPLATE_ID ?
+            completedFuture(namingMissed(each, report)) : report.isRejected() || !cores.isConnected(0) ?
             completedFuture(report) : router.copied.ask().handle((done, failure) -> report));
+    }
+
+    // A shard that only this client can't reach trades on until a courier brings the stop.
+    @SuppressWarnings("unchecked")
+    private T namingMissed(final List<CompletableFuture<T>> answers, final T report)
+    {
+        final int missedId = IntStream.range(0, answers.size())
+            .filter((id) -> !answers.get(id).isDone() || answers.get(id).isCompletedExceptionally())
+            .findFirst().orElse(ANY);
+        if (missedId == ANY || report.isRejected() && report.rejectReason() != RejectReason.ALREADY_SO)
+        {
+            return report;
+        }
+        if (router.merged != null)
+        {
+            throw cores.presence(missedId).failure(true);
+        }
+
+        return (T)new AdminReport(report.eventSeq(), report.timeNs(), report.reportSeq(), report.clientSeq(),
+            ((AdminReport)report).resultId(), routing.templateId(), report.rejectReason(),
+            "shard " + missedId + " is out of reach");
     }
 
     // A rejection if there is one. Else the earliest answer, which says so if any shard still cancels.

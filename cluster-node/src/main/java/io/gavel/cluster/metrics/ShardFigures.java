@@ -25,6 +25,7 @@ public final class ShardFigures
     private volatile Figures figures;
     private volatile long courierSeenNs = System.nanoTime();
     private volatile boolean hasSeenCourier;
+    private volatile boolean isBehind;
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
@@ -42,6 +43,7 @@ public final class ShardFigures
             courierSeenNs = System.nanoTime();
             hasSeenCourier = true;
         }
+        isBehind = shards.isBehind();
         figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
             venue.accounts().funds().assetsOwed(),
@@ -87,7 +89,7 @@ public final class ShardFigures
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
                 .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
-                .put("controlsHash", now.controlsHash));
+                .put("controlsHash", now.controlsHash).put("behind", isBehind));
         }
     }
 

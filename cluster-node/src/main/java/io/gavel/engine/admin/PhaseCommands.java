@@ -11,7 +11,9 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Calendars;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.market.Phases;
+import io.gavel.engine.shard.NewDayIds;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 
 import java.util.function.IntPredicate;
 
@@ -103,15 +105,17 @@ final class PhaseCommands
         {
             events.begin(new DayClosedEncoder());
         }
-        if (hasServedNewDay())
+        final NewDayIds newIds = new NewDayIds(venue, context.decidedNs());
+        if (context.isCopy() && venue.behaviour().has(Feature.LATE_COMMANDS) ? !newIds.find() : hasServedNewDay())
         {
             calendars.closeDayKeepingIds();
             return;
         }
         calendars.closeDay();
+        newIds.useAgain();
     }
 
-    // After a late copy, the ids of the new day can't be told from the old. All stay taken, or a retry would trade.
+    // Behaviour 15 can't tell the ids of the new day from the old, and keeps them all after a late copy.
     private boolean hasServedNewDay()
     {
         final long lateNs = context.decidedNs() + COPY_DELAY_NS_MAX;

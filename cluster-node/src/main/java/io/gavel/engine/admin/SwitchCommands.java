@@ -68,7 +68,8 @@ final class SwitchCommands
         {
             final int holder = command.holder();
             final int replaced = BY_VENUE == holder || BY_TRADER == holder ? holder | holder << DIRECT_SHIFT : COPIED;
-            set(scope, id, switches.engagedBy(scope, id) & ~replaced | command.engagedBy() & COPIED);
+            final int kept = ~replaced | controls.unconfirmedHolders(context.message());
+            set(scope, id, switches.engagedBy(scope, id) & kept | command.engagedBy() & COPIED);
         }
     }
 

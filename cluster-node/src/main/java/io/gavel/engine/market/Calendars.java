@@ -171,8 +171,20 @@ public final class Calendars
         step();
     }
 
+    /** A shard that was behind takes the steps that have waited, now that it knows who may trade. */
+    public void onCaughtUp()
+    {
+        step();
+        onStepTimer();
+        phases.onCaughtUp();
+    }
+
     private void resume()
     {
+        if (venue.shards().isBehind())
+        {
+            return;
+        }
         if (isTakenByAll(venue.markets().resume(), RESUMED_PER_SLICE))
         {
             venue.markets().resume(null);
@@ -185,6 +197,10 @@ public final class Calendars
 
     private void step()
     {
+        if (venue.shards().isBehind())
+        {
+            return;
+        }
         final List<Markets.Step> steps = venue.markets().steps();
         int left = INSTRUMENTS_PER_SLICE;
         while (left > 0 && !steps.isEmpty())

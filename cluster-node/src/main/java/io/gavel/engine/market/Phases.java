@@ -67,8 +67,10 @@ public final class Phases implements Trading.Pauses
             return;
         }
         final TradingPhase before = state.phase();
+        final boolean mayTrade = TradingPhase.CONTINUOUS == target || TradingPhase.CLOSING_AUCTION == before;
         final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
             venue.corporateAction().freezes(instrument) || venue.shards().isArriving(instrument.baseAssetId()) ||
+            venue.shards().isBehind() && mayTrade ||
             venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
         final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
         final boolean isDayToTell = !awaitsClose(instrument, target, reason) && followDay(instrument, target);
@@ -119,6 +121,20 @@ public final class Phases implements Trading.Pauses
                     enter(each, TradingPhase.CLOSING_AUCTION, PhaseReason.SCHEDULE, 0);
                 }
                 resume(each, 0);
+            }
+        }
+    }
+
+    /** Auctions end that were due while the shard was behind, and instruments go on that were halted for that. */
+    void onCaughtUp()
+    {
+        onEndTimer();
+        for (int index = 1; index <= venue.instruments().count(); index++)
+        {
+            final Instrument each = venue.instruments().at(index);
+            if (TradingPhase.HALTED == each.trading().phase())
+            {
+                enter(each, groupPhase(each), PhaseReason.OPERATOR, 0);
             }
         }
     }
@@ -264,6 +280,11 @@ public final class Phases implements Trading.Pauses
     @Override
     public void onPauseDue(final Instrument instrument)
     {
+        if (venue.shards().isBehind())
+        {
+            enter(instrument, TradingPhase.HALTED, PhaseReason.OPERATOR, 0);
+            return;
+        }
         final boolean isHalt = venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
         enter(instrument, TradingPhase.VOLATILITY_AUCTION, isHalt ? PhaseReason.OPERATOR : PhaseReason.VOLATILITY,
             venue.timeNs() + instrument.trading().collar.pauseNs());
@@ -286,6 +307,10 @@ public final class Phases implements Trading.Pauses
     /** Auctions of limited time end, one slice of them. */
     public void onEndTimer()
     {
+        if (venue.shards().isBehind())
+        {
+            return;
+        }
         for (int left = AUCTIONS_PER_SLICE; left > 0 && !ends.isEmpty() &&
             ends.get(0).trading().phaseUntilNs() <= venue.timeNs(); left--)
         {

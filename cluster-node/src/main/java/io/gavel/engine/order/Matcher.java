@@ -86,7 +86,7 @@ final class Matcher implements MatchListener
     void enterExit(final Order exit)
     {
         instrument = exit.instrument;
-        if (venue.shards().isRestored() && instrument.trading().isContinuous() &&
+        if ((venue.shards().isRestored() || venue.shards().isBehind()) && instrument.trading().isContinuous() &&
             venue.behaviour().has(Feature.CONTROLLED_MATCHING))
         {
             pauses.onPauseDue(instrument);

@@ -15,6 +15,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.*;
+import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.ShardMap;
 
@@ -45,6 +46,7 @@ public final class Connections implements ExpiryQueue.Terms
 
     private static final int FIRST_TRADER_TIMER = 2 * Limits.PARTICIPANTS_MAX * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
     private static final int EVERY_CONNECTION = -1;
+    private static final long CATCH_UP_WAIT_NS = 5_000_000_000L;
 
     private final Venue venue;
     private final EngineOutput output;
@@ -106,6 +108,10 @@ public final class Connections implements ExpiryQueue.Terms
         }
         final long olderSessionId = connection.ownerSessionId();
         connection.owner().set(sessionId);
+        if (venue.shards().isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS))
+        {
+            session.expectBacklog(isSameVenue, venue.timeNs());
+        }
         session.resume(connection);
         if (venue.behaviour().has(Feature.SHARDS))
         {
@@ -136,7 +142,15 @@ public final class Connections implements ExpiryQueue.Terms
                 RejectReason.INVALID_CONNECTION :
             null == participant.connection(connectionId) && !new Admission(venue).hasRoomForConnection(participant) ?
             RejectReason.TOO_MANY :
+            awaitsCatchUp(participant.role()) ? RejectReason.RATE_EXCEEDED :
             session.mayResume(venue.timeNs()) ? RejectReason.NONE : RejectReason.RATE_EXCEEDED;
+    }
+
+    // Every SDK then asks again after a second. So its orders wait as in an election, and are not refused.
+    private boolean awaitsCatchUp(final Role role)
+    {
+        return (Role.TRADER == role || Role.GATEWAY == role) && venue.shards().isBehind() &&
+            venue.timeNs() < venue.shards().behindSinceNs() + CATCH_UP_WAIT_NS;
     }
 
     /** A session is gone: its connection has no owner until the next Resume. */
@@ -250,7 +264,7 @@ public final class Connections implements ExpiryQueue.Terms
     {
         if (0 != timer(id).deadlineNs)
         {
-            run(id, venue.timeNs() + timer(id).durationNs);
+            run(id, venue.timeNs() + timer(id).durationNs + (awaitsCatchUp(Role.TRADER) ? CATCH_UP_WAIT_NS : 0));
         }
     }
 

@@ -15,6 +15,7 @@ public final class Session
     public static final int RESUMES_AT_ONCE = 64;
 
     private static final long SECOND_NS = 1_000_000_000L;
+    private static final long BACKLOG_NS = 2 * SECOND_NS;
 
     private final long sessionId;
     private final int participantId;
@@ -23,6 +24,8 @@ public final class Session
     public int malformed;
     /** When the resumes so far would be done, at one a second: log time. */
     public long resumesDoneNs;
+    /** On a shard: until this log time its commands may be ones that have waited while the client was cut off. */
+    public long backlogUntilNs;
 
     Session(final long sessionId, final int participantId)
     {
@@ -61,6 +64,18 @@ public final class Session
     public boolean awaits(final long clientSeq)
     {
         return null != connection && !isFenced() && clientSeq == connection.outcomes().last() + 1;
+    }
+
+    /** Before {@link #resume}. A client that returns sends what has waited as soon as it has the answer. */
+    void expectBacklog(final boolean wasHereBefore, final long nowNs)
+    {
+        backlogUntilNs = wasHereBefore && (null == connection || nowNs < backlogUntilNs) ? nowNs + BACKLOG_NS : 0;
+    }
+
+    /** Never while the clock stands still, as a sandbox's may for good. */
+    public boolean maySendBacklog(final long nowNs)
+    {
+        return nowNs < backlogUntilNs && nowNs + BACKLOG_NS != backlogUntilNs;
     }
 
     /** Takes a connection, whose owner it is, or was. */

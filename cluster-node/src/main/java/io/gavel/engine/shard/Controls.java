@@ -7,14 +7,20 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.HaltEncoder;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeTradingEncoder;
 import io.gavel.schema.Scope;
 import io.gavel.schema.SetSwitchDecoder;
 import io.gavel.schema.SetSwitchEncoder;
+import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Feature;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.util.function.BooleanSupplier;
+
+import static io.gavel.engine.risk.KillSwitches.BY_TRADER;
+import static io.gavel.engine.risk.KillSwitches.BY_VENUE;
 
 /**
  * Gives versions to the controls: the market's halt, and each holder's part of a kill switch. Any shard takes a
@@ -23,7 +29,7 @@ import java.util.function.BooleanSupplier;
 public final class Controls
 {
     // Clocks differ. So a release ends an unconfirmed stop only if it is this much newer.
-    private static final long CLOCK_MARGIN_NS = 1_000_000_000L;
+    static final long CLOCK_MARGIN_NS = 1_000_000_000L;
     private static final int HOLDERS = 4;
 
     private final Venue venue;
@@ -39,6 +45,43 @@ public final class Controls
     {
         this.venue = venue;
         shards = venue.shards();
+    }
+
+    /**
+     * Why a client's change is not executed; else NONE. A release that may have waited has an unknown age, and could
+     * end a newer stop. If it went to all shards, it comes from one that took it in time, with its true version.
+     */
+    RejectReason check(final InboundMessage command, final long sessionId)
+    {
+        final boolean mayBeLate = shards.isBehind() || venue.sessions().get(sessionId).maySendBacklog(venue.timeNs());
+        if ((0 != shards.ownId || mayBeLate) && shards.knowsStop(DirectStops.key(command)))
+        {
+            // Its copy has come first, and maybe newer changes too.
+            return RejectReason.ALREADY_SO;
+        }
+        final boolean stops = AdminCommand.KILL == command.adminCommand() ||
+            AdminCommand.HALT == command.adminCommand();
+
+        return mayBeLate && !stops ? RejectReason.SHARD_NOT_READY : RejectReason.NONE;
+    }
+
+    /** The holders whose kill no copy without a version releases, because shard 0 has not confirmed it. */
+    public int unconfirmedHolders(final InboundMessage copy)
+    {
+        final long control = DirectStops.switchId(copy) * HOLDERS;
+        final long key = DirectStops.key(copy);
+
+        return copy.firstField() < 0 ? 0 : (outlasts(control + BY_VENUE, key) ? BY_VENUE : 0) |
+            (outlasts(control + BY_TRADER, key) ? BY_TRADER : 0);
+    }
+
+    // Whether a control has an unconfirmed stop that is not the one of this key.
+    private boolean outlasts(final long control, final long key)
+    {
+        final byte[] own = shards.controls.change(control);
+
+        return venue.behaviour().has(Feature.LATE_COMMANDS) && own.length > 0 && read(own).stops &&
+            (0 == key || key != read(own).key);
     }
 
     /** Notes a client's change, as a Halt, a ResumeTrading or a SetSwitch. */
@@ -77,12 +120,15 @@ public final class Controls
         {
             keep(copy.control, own, Math.max(version(copy), copy.version + 1));
         }
-        else if (execute.getAsBoolean())
+        else if ((copy.version > 0 || !outlasts(copy.control, copy.key)) && execute.getAsBoolean())
         {
             // A copy from before behaviour 15 has no version, and is for all holders.
             for (int holder = 1; holder < HOLDERS && 0 == copy.version; holder++)
             {
-                shards.controls.confirm(copy.control + holder);
+                if (!outlasts(copy.control + holder, copy.key))
+                {
+                    shards.controls.confirm(copy.control + holder);
+                }
             }
             shards.controls.put(copy.control, copy.version, ControlTable.CONFIRMED);
             shards.rememberStop(copy.key);

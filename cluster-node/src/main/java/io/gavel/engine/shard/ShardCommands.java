@@ -106,9 +106,7 @@ public final class ShardCommands
         {
             case BY_INSTRUMENT -> changesArrivingTerms(command) ? ACTION_UNDER_WAY : NONE;
             case LOCAL, BY_ASSET, BY_ORDER, BY_TRADE, EACH -> NONE;
-            // Its copy has come first, and maybe newer changes too.
-            case URGENT -> 0 != shards.ownId && venue.hasVersionedControls() &&
-                shards.knowsStop(DirectStops.key(command)) ? ALREADY_SO : NONE;
+            case URGENT -> venue.hasVersionedControls() ? controls.check(command, context.sessionId()) : NONE;
             case FIRST_ONLY -> 0 == shards.ownId ? NONE : RejectReason.WRONG_SHARD;
             case COPIED -> shards.isSharded() ? checkCopied(command.adminCommand()) : NONE;
             case ONLY_AS_COPY -> RejectReason.NOT_PERMITTED;

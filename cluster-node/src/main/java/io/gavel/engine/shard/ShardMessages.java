@@ -55,6 +55,8 @@ import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
 public final class ShardMessages
 {
     private static final long COURIER_WAIT_NS_MAX = 4_000_000_000L;
+    // An older courier does not say when a shard has caught up, so it gets this much time.
+    private static final long OLDER_COURIER_NS = 3_000_000_000L;
 
     private final Venue venue;
     private final Shards shards;
@@ -183,6 +185,10 @@ public final class ShardMessages
         {
             courierSessionId = asker.sessionId();
             courierUntilNs = venue.timeNs() + COURIER_WAIT_NS_MAX;
+            if (shards.isBehind() && 0 == shards.opensAtNs && Role.OPERATOR == sender.role())
+            {
+                shards.opensAtNs = venue.timeNs() + OLDER_COURIER_NS;
+            }
         }
         if (courierSessionId == asker.sessionId() && venue.timeNs() < courierUntilNs)
         {
@@ -314,6 +320,11 @@ public final class ShardMessages
         else if (ShardStepType.COUNT_DAY_ORDERS.value() == type && venue.hasVersionedControls())
         {
             result = venue.orders().openDayCount();
+            shards.dayCountedSeq = venue.behaviour().has(Feature.LATE_COMMANDS) ? venue.eventSeq() : 0;
+        }
+        else if (ShardStepType.CATCH_UP.value() == type && venue.behaviour().has(Feature.CAUGHT_UP_SHARDS))
+        {
+            return onCatchUp(value);
         }
         else if (ShardStepType.END_RESTORE.value() == type && value == venue.lineage().epoch())
         {
@@ -342,6 +353,17 @@ public final class ShardMessages
         }
         shards.confirmControls();
         replies.result(asker, result, NONE);
+
+        return NONE;
+    }
+
+    private RejectReason onCatchUp(final long value)
+    {
+        if (shards.isBehind() && (0 == value || shards.behindSinceNs() == value))
+        {
+            shards.opensAtNs = 0 == value ? Long.MAX_VALUE : venue.timeNs();
+        }
+        await(() -> 0 != value || shards.isBehind(), (to) -> replies.result(to, shards.behindSinceNs(), NONE));
 
         return NONE;
     }

@@ -63,6 +63,8 @@ final class ShardRecords
             .copyDigest(shards.copies.digest(shards.copies.firstCursor()))
             .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId).arrivalDay(shards.arrivalDay)
             .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId).directHaltKey(shards.directHaltKey)
+            .behindSinceNs(shards.behindSinceNs()).opensAtNs(shards.opensAtNs).pulseNs(shards.pulseNs)
+            .dayCountedSeq(shards.dayCountedSeq)
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
         shards.merged.restores().forEach((each) -> restores.next().afterSeq(each.afterSeq()).epoch(each.epoch()));
@@ -116,6 +118,10 @@ final class ShardRecords
         shards.movingAssetId = from.movingAssetId();
         shards.moveSourceId = from.moveSourceId();
         shards.restored(0 != from.restored());
+        shards.behindSince(Math.max(0, from.behindSinceNs()));
+        shards.opensAtNs = Math.max(0, from.opensAtNs());
+        shards.pulseNs = Math.max(0, from.pulseNs());
+        shards.dayCountedSeq = Math.max(0, from.dayCountedSeq());
         shards.merged = new Epochs(0 == shards.ownId ? venue.lineage().venueId() : 0, List.of());
         from.restores().forEach((row) -> shards.merged = shards.merged.then(row.epoch(), row.afterSeq()));
     }

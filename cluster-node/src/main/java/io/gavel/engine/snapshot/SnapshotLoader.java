@@ -370,6 +370,7 @@ public final class SnapshotLoader
         final Session session = venue.sessions().open(from.sessionId(), from.participantId());
         session.malformed = from.malformed();
         session.resumesDoneNs = from.resumesDoneNs();
+        session.backlogUntilNs = Math.max(0, from.backlogUntilNs());
         if (Session.NO_CONNECTION != from.connectionId())
         {
             session.resume(venue.participants().get(from.participantId()).connection(from.connectionId()));

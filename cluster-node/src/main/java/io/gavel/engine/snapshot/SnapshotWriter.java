@@ -299,7 +299,7 @@ public final class SnapshotWriter extends RecordWriter
             final Session session = venue.sessions().at(i);
             send(begin(record).sessionId(session.sessionId()).participantId(session.participantId())
                 .connectionId(session.connectionId()).fenced(flag(session.isFenced())).malformed(session.malformed)
-                .resumesDoneNs(session.resumesDoneNs));
+                .resumesDoneNs(session.resumesDoneNs).backlogUntilNs(session.backlogUntilNs));
         }
     }
 

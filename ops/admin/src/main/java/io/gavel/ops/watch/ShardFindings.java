@@ -146,8 +146,9 @@ final class ShardFindings
         final List<Sample> shards = venue.clusters();
         final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
         return Stream.of(
-            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), venue.between().stream(),
-            map.stream().flatMap(ShardFindings::joining), moves(led), debts(led), backups(shards))
+            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), behind(led),
+            venue.between().stream(), map.stream().flatMap(ShardFindings::joining), moves(led), debts(led),
+            backups(shards))
             .flatMap((found) -> found);
     }
 
@@ -170,6 +171,14 @@ final class ShardFindings
             Verdict.Level.CRITICAL, "Shard " + each.path("id") + " refuses orders and payments since a restore.",
             List.of("Shard " + each.path("id") + " has begun a new epoch, and is not reconciled."),
             "Start all shards, then run ./gavel shard reconcile."));
+    }
+
+    private static Stream<Verdict> behind(final List<JsonNode> led)
+    {
+        return led.stream().filter((each) -> each.path("behind").asBoolean()).map((each) -> new Verdict(
+            Verdict.Level.CRITICAL, "Shard " + each.path("id") + " refuses orders until it has caught up.",
+            List.of("Shard " + each.path("id") + " was away, and may have missed a kill switch or a halt."),
+            "Start ./gavel courier. If one runs, its log names what waits."));
     }
 
     // A backup whose copy of one shard has failed goes on with the others.

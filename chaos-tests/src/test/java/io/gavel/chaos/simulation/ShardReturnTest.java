@@ -1,0 +1,195 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.chaos.simulation.VirtualTime.SECOND;
+import static io.gavel.schema.RejectReason.ACCOUNT_KILLED;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.Scope.ACCOUNT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A shard that was away skips no stop, and commands that come late undo nothing newer. */
+class ShardReturnTest extends TwoShards
+{
+    private static final List<String> SYMBOLS = List.of("AAA", "BBB");
+
+    private GavelOperator at(final int shardId)
+    {
+        return load.operator.api().shard(shardId).operator();
+    }
+
+    private CompletableFuture<ExecutionReport> sell(final int shardId)
+    {
+        return trader().placeOrder(NewOrder.limit(SYMBOLS.get(shardId), Side.SELL, 1, "0.05").account(1));
+    }
+
+    private RejectReason sellAs(final String id)
+    {
+        return await(trader().placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "9").account(1).clOrdId(id)
+            .timeInForce(TimeInForce.IOC))).rejectReason();
+    }
+
+    private void endCarriers()
+    {
+        faults.killCourier(0);
+        load.operator.die();
+        scene.pass(11 * SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldApplyAMissedKillToAnOrderThatHasWaited(final int shardId)
+    {
+        scene.shards.get(shardId).goDown(4 * SECOND);
+        load.done(at(1 - shardId).risk().kill(ACCOUNT, 1));
+
+        assertEquals(ACCOUNT_KILLED, await(sell(shardId)).rejectReason());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 1"})
+    void shouldEndAnAuctionOnlyAfterAMissedSuspension(final int suspendedId, final int trades)
+    {
+        load.done(load.admin().day().halt("BBB"));
+        load.done(load.admin().day().resumeTrading("BBB", Duration.ofSeconds(5)));
+        await(sell(1));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "0.05").account(3)));
+        second.goDown(10 * SECOND);
+        at(0).risk().setAccountStatus(suspendedId, AccountStatus.SUSPENDED);
+        scene.pass(12 * SECOND);
+
+        assertEquals(trades, second.venue().matchId());
+    }
+
+    @Test
+    void shouldTakeCancelsButNoOrdersUntilACourierComes()
+    {
+        final long orderId = await(sell(1)).orderId();
+        endCarriers();
+        second.goDown(4 * SECOND);
+        scene.pass(20 * SECOND);
+        second.restart();
+
+        assertEquals(RejectReason.SHARD_NOT_READY, await(sell(1)).rejectReason());
+        assertFalse(await(trader().cancelOrder(orderId)).isRejected());
+        faults.startCourier(0);
+        scene.pass(SECOND);
+        assertEquals(NONE, await(sell(1)).rejectReason());
+    }
+
+    @Test
+    void shouldTakeNoElectionOfAnIdleShardForAnAbsence()
+    {
+        load.clients.forEach(ShardClient::die);
+        endCarriers();
+        scene.pass(10 * SECOND);
+        second.goDown(2 * SECOND);
+        scene.pass(3 * SECOND);
+
+        assertFalse(second.venue().shards().isBehind());
+    }
+
+    @Test
+    void shouldOpenForACourierThatKnowsNoCatchingUp()
+    {
+        endCarriers();
+        second.goDown(4 * SECOND);
+        scene.pass(5 * SECOND);
+        final DirectBuffer question = ShardQueries.sendings(0, 0, true).message();
+        second.onIngress(second.open(0, new ShardLink(scene, second, 0, () -> {})),
+            Arrays.copyOf(question.byteArray(), question.capacity()));
+
+        assertEquals(NONE, await(sell(1)).rejectReason());
+    }
+
+    @Test
+    void shouldOpenForAnOperatorWithoutACourier()
+    {
+        faults.killCourier(0);
+        scene.shards.forEach((each) -> each.goDown(4 * SECOND));
+
+        assertEquals(NONE, await(sell(1)).rejectReason());
+    }
+
+    @Test
+    void shouldCatchUpFromAThirdShardWhileShardZeroIsDown()
+    {
+        load.done(add(newCluster()));
+        settle();
+        scene.pass(SECOND);
+        second.goDown(4 * SECOND);
+        load.done(at(0).risk().kill(ACCOUNT, 1));
+        scene.pass(SECOND);
+        first.goDown(60 * SECOND);
+
+        assertEquals(ACCOUNT_KILLED, await(sell(1)).rejectReason());
+        assertFalse(first.isUp());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldEndNoNewerStopByCommandsThatHaveWaited(final int shardId)
+    {
+        load.done(load.admin().risk().kill(ACCOUNT, 1));
+        load.done(load.admin().day().haltMarket());
+        scene.shards.get(shardId).goDown(10 * SECOND);
+        load.admin().risk().release(ACCOUNT, 1);
+        // Without a key, as an older SDK sends it.
+        List.of(0, 1).forEach((id) -> at(id).day().resumeMarket(Duration.ZERO));
+        scene.pass(2 * SECOND);
+        load.done(at(1 - shardId).risk().kill(ACCOUNT, 1));
+        load.done(at(1 - shardId).day().haltMarket());
+        scene.pass(25 * SECOND);
+
+        scene.shards.forEach((each) -> assertTrue(each.venue().killSwitches().isKilled(ACCOUNT, 1)));
+        scene.shards.forEach((each) -> assertTrue(each.venue().markets().isHalted()));
+    }
+
+    @Test
+    void shouldNameTheShardThatAKillHasNotReached()
+    {
+        second.goDown(30 * SECOND);
+
+        assertEquals("shard 1 is out of reach", await(load.admin().risk().kill(ACCOUNT, 1)).why());
+        assertTrue(await(load.trader(5).killSwitch(5, true).handle((report, failure) -> "" + failure))
+            .contains("shard 1 is out of reach"));
+    }
+
+    @Test
+    void shouldFreeOnlyTheOldDaysIdsByALateClose()
+    {
+        assertEquals(NONE, sellAs("old"));
+        faults.killCourier(0);
+        scene.pass(2 * SECOND);
+        // Its sender ends before he can carry the copy, which an older client never does.
+        final int day = first.venue().day();
+        load.admin().closeDay();
+        scene.until(() -> day != first.venue().day(), () -> "the close");
+        load.operator.die();
+        assertEquals(NONE, sellAs("new"));
+        faults.startCourier(0);
+        scene.pass(SECOND);
+        second.restart();
+
+        assertEquals(List.of(NONE, RejectReason.DUPLICATE_CL_ORD_ID), List.of(sellAs("old"), sellAs("new")));
+    }
+}

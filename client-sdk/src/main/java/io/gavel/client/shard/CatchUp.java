@@ -1,0 +1,62 @@
+package io.gavel.client.shard;
+
+import io.gavel.client.ShardStatus;
+import io.gavel.client.query.Futures;
+import io.gavel.client.query.Progress;
+import io.gavel.client.query.ShardLinks;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.ShardStepType;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import static java.util.concurrent.CompletableFuture.anyOf;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Brings a shard that was away the changes and stops of all shards that answer, and then lets it trade. */
+record CatchUp(ShardLinks links, int targetId)
+{
+    private static final Duration ANSWER_WAIT = Duration.ofSeconds(3);
+
+    /** Gives false if the shard refuses the question: to all but operators, and before behaviour 16. */
+    CompletableFuture<Boolean> attempt(final boolean waits)
+    {
+        // A source may die halfway. The next attempt then goes on without it.
+        return ShardReads.unlessRefused(step(waits ? 0 : -1)).thenCompose((absence) ->
+            absence.isEmpty() || absence.get().value() == 0 ? completedFuture(absence.isPresent()) :
+            anyOf(end(absence.get().value()), links.after(ShardRouter.WAIT_MAX)).thenApply((over) -> true));
+    }
+
+    private CompletableFuture<Progress> step(final long value)
+    {
+        return links.ask(targetId, ShardQueries.step(ShardStepType.CATCH_UP, targetId, value));
+    }
+
+    private CompletableFuture<Progress> end(final long absence)
+    {
+        final IntStream sources = IntStream.range(0, links.count()).filter((id) -> id != targetId);
+
+        return Futures.all(sources.mapToObj(this::bringFrom).toList()).thenCompose((done) -> step(absence));
+    }
+
+    // Copies go first, as a stop may name a new account. They go again, as one may confirm a stop meanwhile.
+    private CompletableFuture<Void> bringFrom(final int sourceId)
+    {
+        return anyOf(links.ask(sourceId, ShardQueries.status()), links.after(ANSWER_WAIT))
+            .handle((first, outOfReach) -> first instanceof ShardStatus)
+            .thenCompose((isThere) -> !isThere ? completedFuture(null) : copy(sourceId)
+            .thenCompose((done) -> new Deliveries(links).controls(sourceId, targetId, Duration.ZERO))
+            .thenCompose((done) -> copy(sourceId)));
+    }
+
+    private CompletableFuture<Void> copy(final int sourceId)
+    {
+        return links.ask(sourceId, ShardQueries.status()).thenCompose((source) ->
+            targetId == 0 || sourceId != 0 && source.isRestored() ? completedFuture(null) :
+            Futures.repeat(() -> links.ask(targetId, ShardQueries.status()).thenCompose((target) ->
+            target.copyCursor() >= source.copyCursor() ? completedFuture(false) :
+            new Deliveries(links).copies(sourceId, targetId, target, 0, target.copyCursor(), false)
+            .thenApply((progress) -> Deliveries.copied(progress, targetId) < source.copyCursor()))));
+    }
+}

@@ -1,0 +1,70 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Shards;
+import io.gavel.engine.Timers;
+import io.gavel.engine.Venue;
+import io.gavel.venue.Feature;
+
+/**
+ * Finds by a gap in the log that this shard was away, and so may have missed a stop. It is then behind: nothing trades
+ * until it has caught up. A timer, the pulse, keeps an idle shard's log free of such gaps.
+ */
+public final class Absence
+{
+    // Clients wait about as long for a shard before they go on without it.
+    private static final long GAP_NS_MAX = 3_000_000_000L;
+    private static final long PULSE_NS = 500_000_000L;
+
+    private final Venue venue;
+    private final Shards shards;
+    private final EngineOutput output;
+    private final Runnable onCaughtUp;
+
+    public Absence(final Venue venue, final EngineOutput output, final Runnable onCaughtUp)
+    {
+        this.venue = venue;
+        this.output = output;
+        this.onCaughtUp = onCaughtUp;
+        shards = venue.shards();
+    }
+
+    public void onNewTerm()
+    {
+        if (applies() && shards.isReady() && venue.timeNs() - venue.previousTimeNs() > GAP_NS_MAX)
+        {
+            shards.behindSince(venue.timeNs());
+            shards.opensAtNs = 0;
+            for (int i = 0; i < venue.sessions().count(); i++)
+            {
+                venue.sessions().at(i).backlogUntilNs = Long.MAX_VALUE;
+            }
+        }
+        pulse();
+    }
+
+    /** Opens the shard if that is due, and keeps the pulse going. A restored shard waits to be reconciled instead. */
+    public void poll()
+    {
+        if (shards.isBehind() && (shards.isRestored() || 0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs()))
+        {
+            shards.behindSince(0);
+            onCaughtUp.run();
+        }
+        pulse();
+    }
+
+    private void pulse()
+    {
+        if (applies() && shards.pulseNs <= venue.timeNs())
+        {
+            shards.pulseNs = venue.timeNs() + PULSE_NS;
+            output.onTimerWanted(shards.pulseNs | Timers.PULSE, shards.pulseNs + Timers.SLICE_PAUSE_NS);
+        }
+    }
+
+    private boolean applies()
+    {
+        return shards.isSharded() && venue.behaviour().has(Feature.CAUGHT_UP_SHARDS);
+    }
+}
