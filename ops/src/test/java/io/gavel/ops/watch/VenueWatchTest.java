@@ -91,6 +91,15 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldNameAShardThatHasNotCaughtUp()
+    {
+        Arrays.stream(nodes).forEach(node -> node.putObject("shard").put("id", 1).put("behind", true)
+            .put("map", "venueId=1\nownId=1"));
+        assertEquals(List.of("Shard 1 refuses orders until it has caught up."),
+            ShardFindings.of(at(0)).map(Verdict::sentence).toList());
+    }
+
+    @Test
     void shouldNameNodesWhoseListsOfMembersDiffer()
     {
         // Node 2 is of a release that does not tell its list.

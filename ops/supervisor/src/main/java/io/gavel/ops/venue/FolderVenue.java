@@ -43,6 +43,7 @@ final class FolderVenue implements AutoCloseable
 {
     private static final long POLL_MS = 100;
     private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REMINDER = Duration.ofSeconds(30);
 
     private final VenueFolder folder;
@@ -442,13 +443,15 @@ final class FolderVenue implements AutoCloseable
         }
     }
 
-    /** Waits until each of them serves or has failed. */
+    /** Waits until each of them serves or has failed, and a courier has let the shard trade. */
     void awaitServices() throws InterruptedException
     {
         for (final FolderProcess service : services)
         {
             new Patience(SERVICE_TIMEOUT, POLL_MS).await(() -> !process(service).isAlive() || serves(service));
         }
+        new Patience(CATCH_UP_TIMEOUT, POLL_MS)
+            .await(() -> own(ask()).noneMatch(node -> node.document().path("shard").path("behind").asBoolean()));
     }
 
     /** A line for each process that has ended or does not answer. */
