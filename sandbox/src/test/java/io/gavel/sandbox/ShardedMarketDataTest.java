@@ -379,6 +379,28 @@ class ShardedMarketDataTest
     }
 
     @Test
+    void shouldListALateTriggerBehindThoseThatWereRead()
+    {
+        await().atMost(Duration.ofMinutes(1)).until(() ->
+            Stream.of(0, 1).allMatch(id -> 200 == send(request("/v1/alerts?shard=" + id)).statusCode()));
+        addAlert("AAA", "'price':'10.00'");
+        addAlert("BBB", "'price':'10.00'");
+        final int port = URI.create(marketData.get(0).url()).getPort();
+        marketData.get(0).close();
+        tradeAndWait(1, "10");
+        trade("BBB", 1, "10");
+        await().until(() -> 1 == get("/v1/alerts/triggers?shard=1").get("triggers").size());
+        final int statusWithoutShard = send(request("/v1/alerts/triggers")).statusCode();
+
+        marketData.set(0, launch(0, port));
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions()
+            .until(() -> 2 == get("/v1/alerts/triggers").get("triggers").size());
+
+        assertEquals(List.of("AAA"), values(get("/v1/alerts/triggers?after=1000000000001"), "triggers", "symbol"));
+        assertEquals(502, statusWithoutShard);
+    }
+
+    @Test
     void shouldEndTheAlertsOfASymbolThatMovesAndTellTheirUser()
     {
         await().atMost(Duration.ofMinutes(1)).until(() ->

@@ -8,14 +8,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A user's triggers of all shards by time, so that the id of the last one is a cursor for all. */
+/**
+ * A user's triggers of all shards in the order in which they were stored, so that the id of the last one is a cursor
+ * for all. By the times of their trades, a gateway that lags would add triggers before the cursor.
+ */
 record JoinedTriggers(MarketGateways gateways, ShardedQueries queries, MarketRequest request)
 {
     private static final String LIST = "triggers";
     private static final String ID = "triggerId";
     private static final int PAGE_MAX = 1_000;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final Comparator<Part.Row> BY_TIME =
-        Comparator.<Part.Row>comparingLong(row -> row.number("timeNs")).thenComparingLong(row -> row.number(ID));
+        Comparator.comparingLong(JoinedTriggers::storedNs).thenComparingLong(row -> row.number(ID));
 
     CompletableFuture<ObjectNode> answer()
     {
@@ -31,9 +35,20 @@ record JoinedTriggers(MarketGateways gateways, ShardedQueries queries, MarketReq
         }).thenApply(parts ->
         {
             // A reader that went on without a shard would pass over its triggers for good.
-            parts.stream().filter(part -> afterId > 0).forEach(Part::answer);
+            parts.stream().filter(part -> afterId > 0 || isAway(part)).forEach(Part::answer);
             return ShardedQueries.first(parts).with(parts, LIST, merged(parts, limit), null);
         });
+    }
+
+    private static boolean isAway(final Part part)
+    {
+        return !part.isAnswered() && part.refusal().httpStatus() >= TOO_MANY_REQUESTS;
+    }
+
+    // The triggers of an older gateway have only their trades' times.
+    private static long storedNs(final Part.Row row)
+    {
+        return row.fields().path("storedNs").asLong(row.number("timeNs"));
     }
 
     private CompletableFuture<Part> page(final int shardId, final long afterId, final int limit)
@@ -49,11 +64,13 @@ record JoinedTriggers(MarketGateways gateways, ShardedQueries queries, MarketReq
             .orElse(CompletableFuture.completedFuture(part)));
     }
 
-    // Each shard's triggers keep their order, although other venues' trades may make the times step back.
+    // Each shard's triggers keep their order. The list ends where any shard may still add one.
     private static List<Part.Row> merged(final List<Part> parts, final int limit)
     {
-        final List<ArrayList<Part.Row>> rest = parts.stream().map(part -> new ArrayList<>(part.rows(LIST).toList()))
-            .toList();
+        final long endNs = parts.stream().filter(Part::isAnswered)
+            .mapToLong(part -> part.body().path("readNs").asLong(Long.MAX_VALUE)).min().orElse(0);
+        final List<ArrayList<Part.Row>> rest = parts.stream()
+            .map(part -> new ArrayList<>(part.rows(LIST).takeWhile(row -> storedNs(row) < endNs).toList())).toList();
         final List<Part.Row> rows = new ArrayList<>();
         for (int i = 0; i < limit; i++)
         {

@@ -50,6 +50,12 @@ public final class AlertJson
     /** A list of triggers, and how far their webhooks have been told. */
     public static String triggers(final List<Trigger> triggers)
     {
+        return triggers(triggers, TriggerClock.nextNs());
+    }
+
+    /** @param readNs the {@link TriggerClock} before the list was read. */
+    public static String triggers(final List<Trigger> triggers, final long readNs)
+    {
         return Json.object(json ->
         {
             json.writeArrayFieldStart("triggers");
@@ -59,6 +65,7 @@ public final class AlertJson
                     ",\"webhook\":\"" + trigger.state() + "\",\"attempts\":" + trigger.attempts() + "}");
             }
             json.writeEndArray();
+            json.writeStringField("readNs", Long.toString(readNs));
         });
     }
 

@@ -319,6 +319,14 @@ record AlertTables(int shardId)
             Stream.concat(Stream.of(Math.max(afterId, baseId()), lastId()), Stream.of(values)).toArray());
     }
 
+    /** It waits for a turn that is under way, whose triggers have their times already. */
+    List<Trigger> triggersOf(final Transaction sql, final String user, final long afterId, final int max,
+        final String condition) throws SQLException
+    {
+        head(sql, " FOR SHARE");
+        return triggers(sql, afterId, max, "owner = ? AND " + condition, user);
+    }
+
     /** Deletes old changes, and old triggers unless their webhooks are pending. */
     void trim(final Transaction sql) throws SQLException
     {

@@ -35,6 +35,7 @@ record Cause(Listing instrument, Trade trade, long eventSeq, long timeNs)
             fields.writeNumberField("matchId", null == trade ? 0 : trade.matchId());
             fields.writeNumberField("eventSeq", eventSeq);
             fields.writeStringField("timeNs", Long.toString(timeNs));
+            fields.writeStringField("storedNs", Long.toString(TriggerClock.nextNs()));
         });
         // A webhook's receiver would take any call for a trigger.
         final Trigger.State state =

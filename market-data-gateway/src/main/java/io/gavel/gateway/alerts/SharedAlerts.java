@@ -246,13 +246,13 @@ public final class SharedAlerts implements Alerts, TradeListener
         final String user, final long afterId, final int max, final boolean isDead)
     {
         return ask(false, (tables, sql) ->
-            tables.triggers(sql, afterId, max, "owner = ? AND " + (isDead ? "state = 'DEAD'" : "NOT is_end"), user));
+            tables.triggersOf(sql, user, afterId, max, isDead ? "state = 'DEAD'" : "NOT is_end"));
     }
 
     @Override
     public CompletableFuture<List<Trigger>> ends(final String user, final long afterId, final int max)
     {
-        return ask(false, (tables, sql) -> tables.triggers(sql, afterId, max, "owner = ? AND is_end", user));
+        return ask(false, (tables, sql) -> tables.triggersOf(sql, user, afterId, max, "is_end"));
     }
 
     @Override

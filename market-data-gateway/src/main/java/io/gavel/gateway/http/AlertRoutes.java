@@ -7,6 +7,7 @@ import io.gavel.gateway.alerts.AlertJson;
 import io.gavel.gateway.alerts.Alerts;
 import io.gavel.gateway.alerts.Condition;
 import io.gavel.gateway.alerts.Condition.Kind;
+import io.gavel.gateway.alerts.TriggerClock;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.republish.ApiException;
@@ -74,10 +75,11 @@ record AlertRoutes(Republisher republisher, AlertAccess alerts)
         final String user = user(request);
         final String ended = request.text("ended");
         ApiException.check(List.of("", "true", "false").contains(ended), "ended: expected true or false");
+        final long readNs = TriggerClock.nextNs();
         return ("true".equals(ended) ? alerts.alerts().ends(user, after(request), limit(request)) :
             alerts.alerts().triggers(
             user, after(request), limit(request), "DEAD".equals(request.text("webhook"))))
-            .thenApplyAsync(AlertJson::triggers, request.eventLoop());
+            .thenApplyAsync(found -> AlertJson.triggers(found, readNs), request.eventLoop());
     }
 
     private CompletableFuture<String> remove(final RestRequest request)
