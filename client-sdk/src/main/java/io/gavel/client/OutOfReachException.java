@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** A request needs a shard that is out of reach. The message names it. The rest of the venue goes on. */
@@ -16,6 +17,16 @@ public final class OutOfReachException extends GavelException
             (mayBeDone ? "the outcome there is unknown" : "this request has changed nothing, so try again later"));
         this.mayBeDone = mayBeDone;
         this.isOver = isOver;
+    }
+
+    /** For a restriction that shard 0 has taken, and that these shards have not confirmed. */
+    public OutOfReachException(final List<Integer> shardIds)
+    {
+        super("the change is stored, but may not hold yet on " +
+            String.join(" and ", shardIds.stream().map((id) -> "shard " + id).toList()) +
+            ": a courier has to bring it there");
+        mayBeDone = true;
+        isOver = () -> true;
     }
 
     /** Whether a command was sent, so that the shard may have executed it, or may do so when it is back. */

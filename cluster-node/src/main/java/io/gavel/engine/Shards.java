@@ -26,6 +26,7 @@ import java.util.List;
 public final class Shards
 {
     private static final int STOP_KEYS_MAX = 1_024;
+    private static final int MOVED_KEYS_MAX = 1 << 18;
     private static final long BLIND_FOR_NS = 7 * 86_400_000_000_000L;
     private static final int REPORT_TIME_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
@@ -39,6 +40,8 @@ public final class Shards
     /** By share that has moved here and was fetched since: what was sent less received while all of it was here. */
     public final Long2LongHashMap netSentAtHome = new Long2LongHashMap(Long.MAX_VALUE);
     public final ControlTable controls = new ControlTable();
+    /** The requests that were done on the shards from which assets have moved here. */
+    public final RequestKeys movedKeys = new RequestKeys(MOVED_KEYS_MAX, 0);
     public int ownId;
     /** The count of changes with which the move began that is under way; 0 where there is none. */
     public long moveId;
@@ -57,6 +60,8 @@ public final class Shards
     public long pulseNs;
     /** The newest event when a client last counted the day's orders, in order to close the day. */
     public long dayCountedSeq;
+
+    Runnable afterCountChange = () -> {};
 
     private final List<Peer> peers = new ArrayList<>();
     // By asset: its shard, and above that a bit for each former one.
@@ -114,6 +119,7 @@ public final class Shards
     {
         peers.add(new Peer(count(), venueId, members, firstSlot));
         useSlots();
+        afterCountChange.run();
 
         return get(count() - 1);
     }
@@ -128,6 +134,7 @@ public final class Shards
             merged = Epochs.NONE;
         }
         useSlots();
+        afterCountChange.run();
     }
 
     /** New shards take their slots from the top of those of shard 0, which end here. */

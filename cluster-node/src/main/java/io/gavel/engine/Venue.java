@@ -19,6 +19,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Sessions;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.venue.Feature;
+import io.gavel.venue.LimitShare;
 
 import java.util.List;
 
@@ -65,11 +66,23 @@ public record Venue(
         counts.custody = new Custody((id) -> participants.get(id).hashSalt());
         counts.shards = new Shards(pool, killSwitches, counts.custody);
 
-        return new Venue(behaviour, assets, pool, new Instruments(assets, pool, orders),
+        final Venue venue = new Venue(behaviour, assets, pool, new Instruments(assets, pool, orders),
             participants, accounts, orders, new Sessions(), new Markets(),
             new LimitTable(accounts.ids()), new LimitTable(participants.ids()), new Exposures(), new Exposures(),
             killSwitches, new FeeSchedule(participants.ids()),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
+        behaviour.afterSchemaChange(venue::shareLimits);
+        counts.shards.afterCountChange = venue::shareLimits;
+
+        return venue;
+    }
+
+    private void shareLimits()
+    {
+        final LimitShare share = shards().isSharded() && behaviour.has(Feature.SHARED_LIMITS) ?
+            new LimitShare(shards().ownId, shards().count()) : LimitShare.WHOLE;
+        accountLimits.share(share);
+        participantLimits.share(share);
     }
 
     /** The ids that skip after a restore, by the kind that SkipIds names. */
@@ -114,10 +127,11 @@ public record Venue(
         return accountExposures.owner(orders.accountExposure(slot));
     }
 
-    /** The request keys of a trader, or those {@link RequestKeys#OF_OPERATORS} or {@link RequestKeys#OF_STOPS}. */
+    /** The request keys of a trader, or those that a constant such as {@link RequestKeys#OF_OPERATORS} names. */
     public RequestKeys requestKeys(final int participantId)
     {
         return RequestKeys.OF_OPERATORS == participantId ? requestKeys :
+            RequestKeys.OF_MOVES == participantId ? shards().movedKeys :
             RequestKeys.OF_STOPS == participantId ? shards().stopKeys : participants.get(participantId).requestKeys();
     }
 

@@ -101,6 +101,7 @@ public enum AdminCommand
     TAKE_OVER_TRADING(new TakeOverTradingDecoder(), ONLY_AS_COPY, OPERATOR),
     TAKE_OVER_TRADED(new TakeOverTradedDecoder(), ONLY_AS_COPY, OPERATOR),
     TAKE_OVER_IDS(new TakeOverIdsDecoder(), ONLY_AS_COPY, OPERATOR),
+    TAKE_OVER_REQUEST(new TakeOverRequestDecoder(), ONLY_AS_COPY, OPERATOR),
     SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR),
     SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR);
 

@@ -58,6 +58,12 @@ public enum Feature
     FINAL_MOVES(11),
     /** Moving is a state of its own, and an instrument moves with all that belongs to it. */
     WHOLE_MOVES(15),
+    /** Request keys move with an asset, and no roll of the day drops what moves. */
+    MOVED_REQUESTS(16),
+    /** Each shard has a share of the limits that count over all instruments. */
+    SHARED_LIMITS(16),
+    /** An order that reuses a client order id is accepted once, also where the id is not known as used. */
+    SINGLE_REUSE(16),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */

@@ -474,6 +474,14 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="TakeOverRequest" id="93" sinceVersion="17" description="Only as a copy: a request with a key that the source of a move knows as done">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="movedKey" id="2" type="int64" description="a hash of the sender, the key and the digest"/>
+        <field name="digest" id="3" type="int64"/>
+        <field name="resultId" id="4" type="int64"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="SetFundingTerms" id="56" sinceVersion="11" description="Who the custodian of an asset is, and what holds for its withdrawals">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="minimumMinor" id="2" type="int64" description="of a withdrawal"/>

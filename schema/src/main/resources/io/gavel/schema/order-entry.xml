@@ -636,6 +636,12 @@
         <field name="requestKey" id="2" type="int64"/>
     </sbe:message>
 
+    <sbe:message name="ClOrdIdQuery" id="9" sinceVersion="17" description="Answered by ShardResult: 1 where the shard would refuse the asker&apos;s order as a duplicate, else 0">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="reusedOrderId" id="2" type="int64" description="as in NewOrderSingle"/>
+        <data name="clOrdId" id="3" type="ClOrdId"/>
+    </sbe:message>
+
     <sbe:message name="ShardMapReply" id="77" sinceVersion="10" description="The shards, and the assets that are or were at home on another than shard 0">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="nextAssetId" id="2" type="int32" description="0 behind the last page"/>

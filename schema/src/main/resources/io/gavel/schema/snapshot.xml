@@ -273,7 +273,7 @@
         <field name="scope" id="1" type="Scope"/>
         <group name="limits" id="2" dimensionType="groupSizeEncoding">
             <field name="value" id="3" type="int64"/>
-            <field name="arrivalNs" id="4" type="int64" description="of ORDER_RATE: theoretical arrival time"/>
+            <field name="arrivalNs" id="4" type="int64" description="of ORDER_RATE: theoretical arrival time; of MAX_OPEN_ORDERS: a bit for each other shard where the owner is above his share"/>
             <field name="ownerId" id="5" type="int32"/>
             <field name="instrumentId" id="6" type="int32"/>
             <field name="burst" id="7" type="int32"/>

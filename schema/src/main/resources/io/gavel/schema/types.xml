@@ -150,6 +150,8 @@
         <validValue name="FIND_BLIND_TRADER" description="only asks: the result is the next trader behind this id who has a client that sees one shard, or 0">9</validValue>
         <validValue name="CONFIRM_DEBTS" description="on shard 0, from version 15: the shard has this version of its debts; with 0, it waits until the shard lacks an announced debt">10</validValue>
         <validValue name="COUNT_DAY_ORDERS" description="from version 16, only asks: the result is the count of open orders for the day">15</validValue>
+        <validValue name="FIND_EXCESS" description="from version 17, only asks: the result is the first place from this one on whose owner has more open orders than his share, or 2^31 - 1">20</validValue>
+        <validValue name="TELL_EXCESS" description="from version 17: the shard has answered FIND_EXCESS for the upper half of the value with the lower half">21</validValue>
         <validValue name="CATCH_UP" description="from version 17: the result names the absence after which the shard is behind, or is 0; that value lets it trade; with 0, it waits until the shard is behind">25</validValue>
     </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">

@@ -197,7 +197,7 @@ final class ComparedCommands
             case MAX_ORDER_NOTIONAL, MAX_DAY_NOTIONAL -> dice.below(60_000);
             case MAX_POSITION_LOTS -> dice.below(250);
             case RESTRICTED -> 1;
-            // Each shard counts these for itself, so they are never reached here.
+            // A shard has only its share of these, or a window of its own: see ShardLimitsTest.
             default -> 10_000;
         };
         final boolean isOfAccount = dice.oneIn(2);

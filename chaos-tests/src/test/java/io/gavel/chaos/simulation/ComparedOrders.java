@@ -68,7 +68,6 @@ final class ComparedOrders
         return venue.hour.plus(ComparedVenue.EXPIRY);
     }
 
-    // Only the client gateway keeps an id unique over the assets of all shards.
     private String clOrdId(final Listing listing)
     {
         return name + "-" + listing.base().assetId();
@@ -76,7 +75,10 @@ final class ComparedOrders
 
     private NewOrder withIdOf(final ComparedReports.Order earlier)
     {
-        final NewOrder order = order(venue.operator().knownInstrument(dice.symbol(earlier.instrumentId())))
+        // A client gateway checks the last trader's ids, and is not simulated.
+        final boolean mayCrossShards = earlier.accountId() <= 2 * (ShardLoad.TRADERS - 1) && dice.oneIn(2);
+        final NewOrder order = order(
+            mayCrossShards ? dice.listing() : venue.operator().knownInstrument(dice.symbol(earlier.instrumentId())))
             .account(earlier.accountId()).clOrdId(earlier.clOrdId());
 
         return dice.oneIn(2) ? order : order.reuseClOrdIdOf(earlier.orderId());

@@ -1,6 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.GavelException;
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.engine.Venue;
@@ -50,6 +51,7 @@ final class ComparedOutages
     boolean explains(final Object answer)
     {
         return isAnyMissing() && RejectReason.SHARD_NOT_READY.name().equals(ComparedReads.text(answer)) ||
+            areCouriersDead && answer instanceof OutOfReachException late && late.getMessage().contains("a courier") ||
             isShardAway() && answer instanceof GavelException refusal && refusal.getMessage().contains(away.toString());
     }
 

@@ -51,10 +51,11 @@ final class Comparison
     private static final Set<AdminCommand> STOPS = EnumSet.of(AdminCommand.KILL, AdminCommand.RELEASE);
     private static final Set<AdminCommand> ROLL_TIERS = EnumSet.of(
         AdminCommand.SET_FEE_TIERS, AdminCommand.CLOSE_DAY, AdminCommand.SET_CALENDAR, AdminCommand.SET_PHASE);
-    // The operator's own client carries these.
+    // These are answered as done only once they hold on each shard within reach.
     private static final Set<AdminCommand> NEED_NO_COURIER = EnumSet.of(AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE,
         AdminCommand.SET_CALENDAR, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.DELIST_INSTRUMENT,
-        AdminCommand.SET_TICK_AND_LOT);
+        AdminCommand.SET_TICK_AND_LOT, AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS,
+        AdminCommand.REPORT_IDENTITY_CHECK, AdminCommand.REVOKE_API_KEY);
     // Their refusal holds the trader back until they are repeated.
     private static final Set<AdminCommand> HOLD_BACK =
         EnumSet.of(AdminCommand.REPORT_DEPOSIT, AdminCommand.REPORT_WITHDRAWAL, AdminCommand.RESTATE_WITHDRAWAL);

@@ -109,6 +109,7 @@ class ShardMessagesTest extends TwoShards
         }
         await(shards().totals());
         ask(0, ShardQueries.requestKey(1));
+        ask(0, ShardQueries.clOrdId("any", 1));
         if (0 == seed % 2)
         {
             restore(first, first.backup());

@@ -6,6 +6,7 @@ import io.gavel.client.ShardStatus;
 import io.gavel.schema.ApplyCopiesEncoder;
 import io.gavel.schema.AwaitCopiesEncoder;
 import io.gavel.schema.AwaitFundsEncoder;
+import io.gavel.schema.ClOrdIdQueryEncoder;
 import io.gavel.schema.CopyQueryEncoder;
 import io.gavel.schema.CopyReplyDecoder;
 import io.gavel.schema.DebtQueryEncoder;
@@ -247,6 +248,13 @@ public final class ShardQueries
     {
         return progress("the query for a request key",
             (id) -> message(new RequestKeyQueryEncoder()).correlationId(id).requestKey(requestKey));
+    }
+
+    /** The value is 1 where the shard would refuse the asker's order as a duplicate. */
+    public static Query<?, ?, Progress> clOrdId(final String clOrdId, final long reusedOrderId)
+    {
+        return progress("the query for a client order id",
+            (id) -> message(new ClOrdIdQueryEncoder()).correlationId(id).reusedOrderId(reusedOrderId).clOrdId(clOrdId));
     }
 
     public static Query<?, ?, FundsPage> send(

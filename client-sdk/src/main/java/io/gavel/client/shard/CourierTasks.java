@@ -28,6 +28,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 public final class CourierTasks implements Shards.Tasks
 {
     static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration EXCESS_PAUSE = Duration.ofSeconds(1);
     private static final Duration MOVE_PAUSE = Duration.ofMillis(20);
 
     private final ShardLinks links;
@@ -166,6 +167,7 @@ public final class CourierTasks implements Shards.Tasks
                 startControls("releases", id, shardId, ShardRouter.WAIT_MAX);
                 startVolumes(id, shardId);
                 startDebts(id, shardId);
+                startExcess(id, shardId);
             }
         }
     }
@@ -174,6 +176,12 @@ public final class CourierTasks implements Shards.Tasks
     {
         run(what + " from shard " + sourceId + " to shard " + targetId, Math.max(sourceId, targetId),
             () -> deliveries.controls(sourceId, targetId, delay).thenCompose((done) -> links.after(PAUSE.plus(delay))));
+    }
+
+    private void startExcess(final int sourceId, final int targetId)
+    {
+        run("excess orders from shard " + sourceId + " to shard " + targetId, Math.max(sourceId, targetId),
+            () -> deliveries.excess(sourceId, targetId).thenCompose((done) -> links.after(EXCESS_PAUSE)));
     }
 
     // A venue that never had a debt or a restore is spared these tasks.
@@ -298,11 +306,14 @@ public final class CourierTasks implements Shards.Tasks
         // Also where nothing is new, as shard 0 may have been restored to before it was told.
         private CompletableFuture<Void> goOn(final ShardStatus target, final long reached)
         {
-            // A new shard must know all debtors before it gets funds.
+            // A new shard must know all debtors before it gets funds, and who is above his new share of a limit.
             final IntStream sources = IntStream.range(0, targetId < filledCount ? 0 : targetId);
 
             return (reached < 0 ? completedFuture(null) :
-                Futures.all(sources.mapToObj((id) -> deliveries.debts(id, targetId)).toList()).thenCompose((done) ->
+                Futures.all(sources.mapToObj((id) -> deliveries.debts(id, targetId)
+                .thenCompose((told) -> deliveries.catchUp(id, reached))
+                .thenCompose((caughtUp) -> deliveries.excess(id, targetId)).thenApply((told) -> id)).toList())
+                .thenCompose((done) ->
                 links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_COPIES, targetId, reached)))).thenAccept((told) ->
                 {
                     cursor = reached;

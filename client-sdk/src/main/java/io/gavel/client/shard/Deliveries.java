@@ -137,6 +137,23 @@ public final class Deliveries
             .thenApply((progress) -> progress.value() > target.copyCursor())));
     }
 
+    /** Tells the target who has more open orders on the source than his share. Shards refuse before behaviour 16. */
+    CompletableFuture<?> excess(final int sourceId, final int targetId)
+    {
+        final long[] from = {0};
+
+        return ShardReads.unlessRefused(Futures.repeat(() ->
+            links.ask(sourceId, ShardQueries.step(ShardStepType.FIND_EXCESS, sourceId, from[0]))
+            .thenCompose((found) -> links.ask(targetId,
+            ShardQueries.step(ShardStepType.TELL_EXCESS, sourceId, from[0] << Integer.SIZE | found.value())))
+            .thenApply((told) ->
+            {
+                from[0] = told.value() + 1;
+
+                return told.value() < Integer.MAX_VALUE;
+            })));
+    }
+
     /** Tells the target of all debts that the source has by now. The target then sends funds for them. */
     public CompletableFuture<Void> debts(final int sourceId, final int targetId)
     {

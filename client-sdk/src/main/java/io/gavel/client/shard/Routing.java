@@ -5,6 +5,7 @@ import io.gavel.schema.AdjustBalanceDecoder;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.KillDecoder;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
@@ -16,6 +17,7 @@ import io.gavel.schema.ReportWithdrawalDecoder;
 import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
+import io.gavel.schema.SetLimitDecoder;
 import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.AdminCommand;
@@ -36,7 +38,7 @@ public final class Routing
         AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE, AdminCommand.SET_CALENDAR, AdminCommand.SET_DAY_ROLL,
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
-        AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT);
+        AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY);
 
     Reach reach;
     public int instrumentId;
@@ -49,6 +51,7 @@ public final class Routing
     String clOrdId = "";
     String newClOrdId = "";
     long orderId;
+    long reusedOrderId;
     /** What a cancel says that its order trades; else at most 0. */
     int expectedInstrumentId;
     /** Of an account that is to be closed; else 0. */
@@ -59,6 +62,7 @@ public final class Routing
     boolean mayPayOut;
     boolean settlesDebt;
     boolean restricts;
+    boolean limitsOpenOrders;
     boolean closesDay;
 
     private final DirectBuffer message;
@@ -100,6 +104,8 @@ public final class Routing
                 byInstrument(order.instrumentId(), Reach.LOCAL);
                 setsTerms = true;
                 newClOrdId = order.clOrdId();
+                reusedOrderId = header.blockLength() > NewOrderSingleDecoder.reusedOrderIdEncodingOffset() ?
+                    Math.max(0, order.reusedOrderId()) : 0;
             }
             case OrderCancelRequestDecoder.TEMPLATE_ID ->
             {
@@ -146,6 +152,8 @@ public final class Routing
         requestKey = command == AdminCommand.CHANGE_SYMBOL ?
             read(new ChangeSymbolDecoder()).requestKey() : command.requestKey(message, body);
         restricts = reach == Reach.COPIED && RESTRICTIONS.contains(command);
+        limitsOpenOrders = command == AdminCommand.SET_LIMIT &&
+            read(new SetLimitDecoder()).limitTypeRaw() == LimitType.MAX_OPEN_ORDERS.value();
         closesDay = command == AdminCommand.CLOSE_DAY;
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :

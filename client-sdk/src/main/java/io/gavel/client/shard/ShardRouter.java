@@ -2,6 +2,7 @@ package io.gavel.client.shard;
 
 import io.gavel.client.CommandFuture;
 import io.gavel.client.Identity;
+import io.gavel.client.OutOfReachException;
 import io.gavel.client.Report;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
@@ -12,6 +13,7 @@ import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.Shards;
 import io.gavel.client.query.SharedQuestion;
 import io.gavel.client.query.SpreadQueries;
+import io.gavel.client.transport.Message;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -38,13 +42,15 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     /** Null unless answers are to have their places in the one sequence. */
     final MergedSequence merged;
 
+    final SentIds sentIds = new SentIds();
     final Lanes lanes;
     // A dead man's timer would run out while its renewal waits behind an order without funds.
     final Lanes timerLanes;
-    final SharedQuestion<Void> copied = new SharedQuestion<>(this::awaitCopies);
+    final SharedQuestion<List<Integer>> copied = new SharedQuestion<>(this::awaitCopies);
     /** By shard: its newest event. */
     final List<SharedQuestion<Long>> newestSeqs;
     final SharedQuestion<Boolean> carried = new SharedQuestion<>(this::carryCopies);
+    private final SharedQuestion<List<Integer>> excessTold = new SharedQuestion<>(this::tellExcess);
 
     // The last cancel on disconnect that was set for all shards; else null.
     private volatile Protection protection;
@@ -205,14 +211,65 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
             .mapToObj((id) -> new Deliveries(cores).catchUp(id, first.value())).toList())).thenApply((done) -> true));
     }
 
-    // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.
-    private CompletableFuture<Void> awaitCopies()
+    /** Fails a shard's answer that does not come in time. */
+    <T> CompletableFuture<T> soon(final int shardId, final CompletableFuture<T> answer)
     {
-        return cores.ask(0, ShardQueries.awaitCopies(0)).thenCombine(cores.fresh(), (first, placement) ->
-            CompletableFuture.anyOf(cores.after(WAIT_MAX), CompletableFuture.allOf(placement.map().shards().stream()
-            .filter((each) -> each.shardId() > 0 && !each.isJoining() && cores.isConnected(each.shardId()))
-            .map((each) -> cores.ask(each.shardId(), ShardQueries.awaitCopies(first.value())))
-            .toArray(CompletableFuture[]::new))))
-            .thenCompose((waited) -> waited).thenApply((done) -> null);
+        cores.after(WAIT_MAX).thenRun(() -> answer.completeExceptionally(cores.presence(shardId).failure(false)));
+
+        return cores.presence(shardId).untilAway(answer, false);
+    }
+
+    /** Fails unless a restriction that shard 0 has taken comes to hold on each shard within reach. */
+    CompletableFuture<Void> confirm(final boolean limitsOpenOrders)
+    {
+        // Who has locked himself out can ask no more.
+        return copied.ask().exceptionally((failure) -> further().filter(cores::isConnected).boxed().toList())
+            .thenCompose((ids) -> ids.isEmpty() && limitsOpenOrders ? excessTold.ask() : completedFuture(ids))
+            .thenAccept((ids) ->
+            {
+                if (!ids.isEmpty())
+                {
+                    throw new OutOfReachException(ids);
+                }
+            });
+    }
+
+    private CompletableFuture<List<Integer>> tellExcess()
+    {
+        return lagging(cores.filled().filter(cores::isConnected), (targetId) -> CompletableFuture.allOf(
+            cores.filled().filter((id) -> id != targetId && cores.isConnected(id))
+            .mapToObj((id) -> new Deliveries(cores).excess(id, targetId)).toArray(CompletableFuture[]::new))
+            .thenApply((done) -> true));
+    }
+
+    // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.
+    private CompletableFuture<List<Integer>> awaitCopies()
+    {
+        return cores.ask(0, ShardQueries.awaitCopies(0)).thenCompose((first) -> cores.fresh().thenCompose((known) ->
+            lagging(further(), (id) -> hasCopies(id, first.value()))));
+    }
+
+    // A shard also answers without them, when the question is repeated after three seconds or to a new leader.
+    private CompletableFuture<Boolean> hasCopies(final int shardId, final long count)
+    {
+        final Supplier<CompletableFuture<Boolean>> question = () ->
+            reads.askUnlessAway(shardId, Message.ONESELF, ShardQueries.awaitCopies(count))
+            .thenApply((copies) -> copies.value() >= count);
+
+        return question.get().thenCompose((has) -> has ? completedFuture(true) : question.get());
+    }
+
+    private IntStream further()
+    {
+        return cores.filled().filter((id) -> id > 0);
+    }
+
+    // The shards within reach for which something does not hold in time.
+    private CompletableFuture<List<Integer>> lagging(
+        final IntStream shardIds, final IntFunction<CompletableFuture<Boolean>> holds)
+    {
+        return Futures.all(shardIds.mapToObj((id) -> holdsSoon(holds.apply(id))
+            .thenApply((isSo) -> isSo || !cores.isConnected(id) ? ANY : id)).toList())
+            .thenApply((ids) -> ids.stream().filter((id) -> id != ANY).toList());
     }
 }

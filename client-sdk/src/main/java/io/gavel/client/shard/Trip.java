@@ -55,6 +55,8 @@ final class Trip<T extends Report> implements Lanes.Step
     private final CommandFuture<T> answer;
     private final Lanes.Lane lane;
     private final int givenShardId;
+    // Of the client order id that it gives an order. It is 0 for none, and in a gateway, which checks ids by itself.
+    private final long idHash;
     private final Runnable waiter = this::onAway;
     // Null unless it was routed to a further shard.
     private volatile Presence presence;
@@ -78,6 +80,7 @@ final class Trip<T extends Report> implements Lanes.Step
         bytes = new byte[message.capacity()];
         message.getBytes(0, bytes);
         routing = new Routing(message);
+        idHash = router.merged == null ? SentIds.hash(onBehalfOf, routing.newClOrdId) : 0;
         lane = (routing.setsTimer() ? router.timerLanes : router.lanes).of(onBehalfOf);
     }
 
@@ -136,7 +139,7 @@ final class Trip<T extends Report> implements Lanes.Step
         try
         {
             final int shardId = shardOfOrderAtOnce();
-            if (shardId == ANY)
+            if (shardId == ANY || otherShardsOfId(shardId) != 0)
             {
                 return startSlowly();
             }
@@ -184,7 +187,8 @@ final class Trip<T extends Report> implements Lanes.Step
         final CompletableFuture<Void> sent = new CompletableFuture<>();
         // To stop trading must not wait for shard 0, which has the map.
         (isUrgent ? completedFuture(cores.placement()) : cores.fresh())
-            .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) : shardOf(placement))
+            .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) :
+            shardOf(placement).thenCompose(this::shardOfNewId))
             .thenCompose((shardId) -> shardId == ANY ? toAll(sent) :
             routing.closesDay && shardId == 0 ? closeDay(sent) : toOne(shardId, sent))
             .whenComplete((report, failure) ->
@@ -269,6 +273,24 @@ final class Trip<T extends Report> implements Lanes.Step
                 (failure) -> expected == null ? failedFuture(failure) : completedFuture(placement.shardOf(expected)));
     }
 
+    private long otherShardsOfId(final int shardId)
+    {
+        return idHash == 0 ? 0 : router.sentIds.shardsOf(idHash) & ~(1L << shardId);
+    }
+
+    // A shard that still keeps the id gets the command, and refuses it as one engine would.
+    private CompletableFuture<Integer> shardOfNewId(final int homeId)
+    {
+        final long others = otherShardsOfId(homeId);
+
+        return Futures.all(cores.filled().filter((id) ->
+            (others & 1L << id) != 0 && cores.core(id).behaviourVersion() >= Feature.SINGLE_REUSE.behaviour())
+            .mapToObj((id) -> router.soon(id, lane.executed(id).thenCompose((done) -> router.reads
+            .askUnlessAway(id, onBehalfOf, ShardQueries.clOrdId(routing.newClOrdId, routing.reusedOrderId))))
+            .thenApply((kept) -> kept.value() != 0 ? id : ANY)).toList())
+            .thenApply((ids) -> ids.stream().filter((id) -> id != ANY).findFirst().orElse(homeId));
+    }
+
     // The shard that knows a key answers for it. Only a former home can have done this very request, and must answer.
     private CompletableFuture<Integer> shardOfKey(final int homeId, final int formerShards)
     {
@@ -344,9 +366,11 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
     {
-        if (routing.restricts && !first.isRejected())
+        if (routing.restricts && (!first.isRejected() || first.rejectReason() == RejectReason.ALREADY_SO))
         {
             router.carried.ask();
+
+            return router.confirm(routing.limitsOpenOrders).thenCompose((done) -> placed(shardId, first));
         }
 
         return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
@@ -391,6 +415,10 @@ final class Trip<T extends Report> implements Lanes.Step
         if (routing.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
         {
             router.protect(core);
+        }
+        if (idHash != 0)
+        {
+            router.sentIds.add(idHash, shardId);
         }
         dropNote();
 

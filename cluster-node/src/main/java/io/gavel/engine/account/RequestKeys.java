@@ -18,6 +18,8 @@ public final class RequestKeys
     public static final int OF_OPERATORS = -1;
     /** In place of a trader's id: the keys of the halts and kill switches that a shard has taken from clients. */
     public static final int OF_STOPS = -2;
+    /** In place of a trader's id: the requests of other shards, each by its {@link #movedKey}. */
+    public static final int OF_MOVES = -3;
 
     private static final long OPERATORS_SALT = 0x14057B7EF767814FL;
     private static final int FIELDS = 3;
@@ -41,6 +43,12 @@ public final class RequestKeys
     {
         this.capacity = capacity;
         this.salt = salt;
+    }
+
+    /** Names one request of one sender on all shards. It is above 0. */
+    public static long movedKey(final int ownerId, final long key, final long digest)
+    {
+        return OF_MOVES == ownerId ? key : Math.max(1, SaltedHash.mix(key, SaltedHash.mix(ownerId, digest)) >>> 1);
     }
 
     /** Whether a key was used, as far as is remembered. */

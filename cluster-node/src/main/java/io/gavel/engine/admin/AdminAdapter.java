@@ -209,6 +209,7 @@ public final class AdminAdapter
             case TAKE_OVER_TRADING -> call(new Arrivals(context)::onTrading, new TakeOverTradingDecoder());
             case TAKE_OVER_TRADED -> call(new Arrivals(context)::onTraded, new TakeOverTradedDecoder());
             case TAKE_OVER_IDS -> call(new Arrivals(context)::onIds, new TakeOverIdsDecoder());
+            case TAKE_OVER_REQUEST -> call(new Arrivals(context)::onRequest, new TakeOverRequestDecoder());
             case SET_LAST_PRICE -> call(listings::onSetLastPrice, new SetLastPriceDecoder());
         };
     }

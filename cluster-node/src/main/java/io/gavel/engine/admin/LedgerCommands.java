@@ -186,14 +186,20 @@ final class LedgerCommands
         requestKey = Long.MIN_VALUE == key || context.isCopy() ? 0 : key;
         digest = SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(
             amount, SaltedHash.mix(account, templateId))));
-        requestKeys = venue.requestKeys(context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS);
-        if (requestKey <= 0 || !requestKeys.contains(requestKey))
+        final int ownerId = context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS;
+        requestKeys = venue.requestKeys(ownerId);
+        return requestKey > 0 && (repeatAnswer(requestKeys, requestKey) ||
+            repeatAnswer(venue.shards().movedKeys, RequestKeys.movedKey(ownerId, requestKey, digest)));
+    }
+
+    private boolean repeatAnswer(final RequestKeys keys, final long key)
+    {
+        if (!keys.contains(key))
         {
             return false;
         }
         context.markRepeat();
-        context.answer(requestKeys.resultId(requestKey),
-            digest == requestKeys.digest(requestKey) ? NONE : REQUEST_KEY_REUSED);
+        context.answer(keys.resultId(key), digest == keys.digest(key) ? NONE : REQUEST_KEY_REUSED);
         return true;
     }
 

@@ -9,6 +9,7 @@ import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.engine.shard.ShardMessages;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
 
 /** Hands a message of shards to {@link ShardMessages}, if its sender may send it. */
@@ -30,6 +31,7 @@ public final class ShardAdapter
     public static boolean takes(final int templateId)
     {
         return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID ||
+            ClOrdIdQueryDecoder.TEMPLATE_ID == templateId ||
             DebtQueryDecoder.TEMPLATE_ID == templateId || ReceiveDebtsDecoder.TEMPLATE_ID == templateId;
     }
 
@@ -71,18 +73,20 @@ public final class ShardAdapter
     private boolean mayUse(final Participant sender, final int templateId)
     {
         final Role role = sender.role();
-        final boolean isOperator =
-            Role.OPERATOR == role && !venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, sender.participantId());
+        final boolean isStaff = Permissions.seesAll(role) &&
+            !venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, sender.participantId());
+        final boolean isOperator = isStaff && Role.OPERATOR == role;
 
         return switch (templateId)
         {
             case ShardMapQueryDecoder.TEMPLATE_ID, AwaitCopiesDecoder.TEMPLATE_ID -> true;
-            case RequestKeyQueryDecoder.TEMPLATE_ID -> !Roles.isOutsideSystem(role);
+            case RequestKeyQueryDecoder.TEMPLATE_ID, ClOrdIdQueryDecoder.TEMPLATE_ID -> !Roles.isOutsideSystem(role);
             case SendFundsDecoder.TEMPLATE_ID, AwaitFundsDecoder.TEMPLATE_ID ->
                 Roles.mayTrade(role) || Role.CUSTODIAN == role;
             case ShardStatusQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role) || Role.GATEWAY == role;
             case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
             case MergePointDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
+            case ShardStepDecoder.TEMPLATE_ID -> isOperator || isStaff && venue.behaviour().has(Feature.SHARED_LIMITS);
             default -> isOperator;
         };
     }

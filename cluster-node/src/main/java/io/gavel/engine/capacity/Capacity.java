@@ -188,6 +188,7 @@ public final class Capacity
             (long)venue.instruments().count() * Table.INSTRUMENT_BYTES +
             (long)venue.participants().count() * Table.PARTICIPANT_BYTES +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
+            (long)venue.shards().movedKeys.count() * Table.REQUEST_KEY_BYTES +
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
             (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +

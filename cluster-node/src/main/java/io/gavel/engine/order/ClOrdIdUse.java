@@ -6,14 +6,17 @@ import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.session.InboundMessage;
+import io.gavel.schema.ClOrdIdQueryDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.Feature;
 
 /**
  * Whether a command may use its client order id, and then its use. On the day that activates behaviour 5, the ids of
  * the morning stay in the older table, and both tables are asked.
  */
-final class ClOrdIdUse
+public final class ClOrdIdUse
 {
     private final Venue venue;
     private final Admission admission;
@@ -26,6 +29,16 @@ final class ClOrdIdUse
     {
         this.venue = venue;
         this.admission = admission;
+    }
+
+    /** Answers a ClOrdIdQuery. */
+    public static boolean isDuplicate(final Venue venue, final Participant participant, final InboundMessage query)
+    {
+        final ClOrdId id = new ClOrdId();
+        query.readClOrdId(query.blockLength(), participant.hashSalt(), id);
+        final long reusedOrderId = query.field(ClOrdIdQueryDecoder.reusedOrderIdEncodingOffset());
+        return !id.isEmpty() && RejectReason.DUPLICATE_CL_ORD_ID ==
+            new ClOrdIdUse(venue, new Admission(venue)).check(participant, id, reusedOrderId);
     }
 
     /**
@@ -62,6 +75,17 @@ final class ClOrdIdUse
         else
         {
             participant.clOrdIds().add(hash);
+        }
+    }
+
+    /** After {@link #use}: uses the pair too where the id itself was free, as when another shard had that order. */
+    void usePair(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
+    {
+        key = SaltedHash.mix(reusedOrderId, clOrdId.key(participant.hashSalt()));
+        if (venue.behaviour().has(Feature.SINGLE_REUSE) && !participant.usedIds().contains(key))
+        {
+            // Without a window, so that the id and its pair are forgotten together.
+            participant.usedIds().add(key, 0);
         }
     }
 

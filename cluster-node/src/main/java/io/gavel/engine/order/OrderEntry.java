@@ -288,6 +288,10 @@ public final class OrderEntry
 
     private void acceptRareTerms(final int slot)
     {
+        if (0 != form.reusedOrderId)
+        {
+            idUse.usePair(order.owner, clOrdId, form.reusedOrderId);
+        }
         orders.instruct(slot, venue.timeNs(), form.stopTicks, form.trail(), form.stopLimitTicks, form.expireTimeNs,
             form.isIceberg() ? (int)form.displayLots : 0, (int)form.minLots);
         if (form.isOfBracket())

@@ -2,11 +2,14 @@ package io.gavel.engine.risk;
 
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
 import io.gavel.schema.LimitType;
+import io.gavel.venue.LimitShare;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /**
  * The limits of one scope, accounts or participants. Instrument 0 stands for each instrument that has no limit of its
@@ -43,6 +46,10 @@ public final class LimitTable
     private final Ids ownerIds;
     private Owner[] owners = new Owner[64];
     private int rowCount;
+    private LimitShare share = LimitShare.WHOLE;
+    // These spare searches: whether an owner may be above his share here, and the indexes of those who are elsewhere.
+    private boolean mayHaveExcess;
+    private final SortedKeys held = new SortedKeys();
     private final long[] merged = new long[TYPES.length];
 
     /** Limits of one account or participant. */
@@ -50,14 +57,18 @@ public final class LimitTable
     {
         // Instruments that may have limits, ascending, 0 always among them; and these, by type.
         private int[] instruments = { 0 };
-        private final long[] each = NO_LIMITS.clone();
+        // Those of instrument 0 as they bind on this shard.
+        private long[] each = NO_LIMITS.clone();
         private final List<long[]> limits = new ArrayList<>(List.of(each));
         // Whether it ever had a limit of a single instrument, as few have.
         private boolean hasOwn;
         private int burst;
         // Between two orders at its ORDER_RATE.
         private long intervalNs;
+        private long toleranceNs;
         private long arrivalNs;
+        // A bit for each other shard where it has more open orders than its share.
+        private int excessShards;
         private int count;
 
         private long[] get(final int instrumentId)
@@ -87,7 +98,10 @@ public final class LimitTable
     @FunctionalInterface
     public interface Visitor
     {
-        /** A limit; an ORDER_RATE has a burst, and the time when the orders let through so far would be done. */
+        /**
+         * A limit; an ORDER_RATE has a burst, and the time when the orders let through so far would be done. In place
+         * of that time, a MAX_OPEN_ORDERS has the bits of the shards with an {@link Excess}.
+         */
         void onLimit(int ownerId, int instrumentId, LimitType type, long value, int burst, long arrivalNs);
     }
 
@@ -137,10 +151,76 @@ public final class LimitTable
         if (isRate)
         {
             owner.burst = burst;
-            owner.intervalNs = value > 0 ? NS_PER_SECOND / value : 0;
             owner.arrivalNs = 0;
         }
+        bind(index, owner);
         owners[index] = 0 == owner.count ? null : owner;
+    }
+
+    /** Sets this shard's share of the limits that count over all instruments. */
+    public void share(final LimitShare next)
+    {
+        share = next;
+        for (int index = 0; index < owners.length; index++)
+        {
+            if (null != owners[index])
+            {
+                bind(index, owners[index]);
+            }
+        }
+    }
+
+    // Works the shares out beforehand, so that they cost an order nothing.
+    private void bind(final int index, final Owner owner)
+    {
+        final long[] whole = owner.get(0);
+        final boolean limitsOpen = NONE != whole[MAX_OPEN_ORDERS];
+        final long rate = whole[ORDER_RATE];
+        final long burst = share.of(owner.burst);
+        // A shard without a part of the burst has no use for a part of the rate.
+        owner.intervalNs = rate > 0 ? NS_PER_SECOND / rate * Math.min(share.shardCount(), owner.burst) : 0;
+        owner.toleranceNs = (burst - 1) * owner.intervalNs;
+        owner.excessShards = limitsOpen ? owner.excessShards : 0;
+        owner.each = whole;
+        if (share.shardCount() > 1 && (limitsOpen || rate > 0))
+        {
+            owner.each = whole.clone();
+            owner.each[MAX_OPEN_ORDERS] = 0 == owner.excessShards ? share.of(whole[MAX_OPEN_ORDERS]) : 0;
+            owner.each[ORDER_RATE] = rate > 0 && 0 == burst ? 0 : rate;
+        }
+        mayHaveExcess |= limitsOpen;
+        held.set(index, 0 != owner.excessShards);
+    }
+
+    /** The first index from one on whose owner has more open orders than his share; else -1. */
+    int nextExcess(final int from, final IntUnaryOperator openOrders)
+    {
+        for (int index = from; mayHaveExcess && index < owners.length; index++)
+        {
+            final long limit = null == owners[index] ? NONE : owners[index].get(0)[MAX_OPEN_ORDERS];
+            if (NONE != limit && openOrders.applyAsInt(ownerIds.id(index)) > share.of(limit))
+            {
+                return index;
+            }
+        }
+        mayHaveExcess &= from > 0;
+        return -1;
+    }
+
+    /** Another shard has no excess from one index on, until that of the owner whom it has found. */
+    void onExcess(final int shardId, final int from, final int found)
+    {
+        for (int at = held.countUpTo(found - 1L) - 1; at >= 0 && held.at(at) >= from; at--)
+        {
+            final int index = (int)held.at(at);
+            owners[index].excessShards &= ~(1 << shardId);
+            bind(index, owners[index]);
+        }
+        if (found >= 0 && found < owners.length && null != owners[found])
+        {
+            owners[found].excessShards |= 1 << shardId;
+            bind(found, owners[found]);
+        }
     }
 
     private long get(final int ownerId, final int instrumentId, final LimitType type)
@@ -206,7 +286,7 @@ public final class LimitTable
             return NONE == rate;
         }
         final long arrivalNs = Math.max(owner.arrivalNs, nowNs);
-        if (arrivalNs - nowNs > (owner.burst - 1) * owner.intervalNs)
+        if (arrivalNs - nowNs > owner.toleranceNs)
         {
             return false;
         }
@@ -251,7 +331,8 @@ public final class LimitTable
                 {
                     final boolean isRate = LimitType.ORDER_RATE == type;
                     visitor.onLimit(ownerId, owner.instruments[i], type, values[type.value()],
-                        isRate ? owner.burst : 0, isRate ? owner.arrivalNs : 0);
+                        isRate ? owner.burst : 0,
+                        isRate ? owner.arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? owner.excessShards : 0);
                 }
             }
         }
@@ -263,7 +344,7 @@ public final class LimitTable
         final long arrivalNs)
     {
         if (value < 0 || LimitType.NULL_VAL == type || NONE != get(ownerId, instrumentId, type) || arrivalNs < 0 ||
-            LimitType.ORDER_RATE != type && 0 != arrivalNs)
+            LimitType.ORDER_RATE != type && LimitType.MAX_OPEN_ORDERS != type && 0 != arrivalNs)
         {
             throw new InvariantViolation("snapshot: limit " + type + " of owner " + ownerId + " in instrument " +
                 instrumentId + ", value " + value + ", arrival " + arrivalNs + ", is there already or no limit");
@@ -272,6 +353,11 @@ public final class LimitTable
         if (LimitType.ORDER_RATE == type)
         {
             owner(ownerId).arrivalNs = arrivalNs;
+        }
+        else if (0 != arrivalNs)
+        {
+            owner(ownerId).excessShards = (int)arrivalNs;
+            bind(ownerIds.index(ownerId), owner(ownerId));
         }
     }
 }

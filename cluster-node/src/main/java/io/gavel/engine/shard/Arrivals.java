@@ -2,12 +2,14 @@ package io.gavel.engine.shard;
 
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 
 import static io.gavel.schema.RejectReason.*;
 
@@ -88,14 +90,26 @@ public record Arrivals(CommandContext context, Venue venue)
         }
     }
 
+    public void onRequest(final TakeOverRequestDecoder request)
+    {
+        final RequestKeys keys = venue.shards().movedKeys;
+        final RejectReason reason = request.movedKey() <= 0 ? MALFORMED_COMMAND :
+            keys.contains(request.movedKey()) ? RejectReason.ALREADY_SO :
+            context.hasRoomFor(Table.REFERENCE_DATA, Table.REQUEST_KEY_BYTES) ? NONE : TOO_MANY;
+        if (context.answer(0, reason))
+        {
+            keys.add(request.movedKey(), request.digest(), request.resultId());
+        }
+    }
+
     private boolean isArriving(final Instrument instrument)
     {
         return null != instrument && venue.shards().isArriving(instrument.baseAssetId());
     }
 
-    // A page may be late, and its source may not have heard yet that the day has ended.
+    // Only the source knows whether a new day concerns its instrument. Older rules took that for granted.
     private boolean isSameDay()
     {
-        return venue.day() == venue.shards().arrivalDay;
+        return venue.behaviour().has(Feature.MOVED_REQUESTS) || venue.day() == venue.shards().arrivalDay;
     }
 }

@@ -6,6 +6,7 @@ import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
@@ -49,10 +50,12 @@ import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetSwitchEncoder;
 import io.gavel.schema.SkipIdsEncoder;
 import io.gavel.schema.TakeOverIdsEncoder;
+import io.gavel.schema.TakeOverRequestEncoder;
 import io.gavel.schema.TakeOverTradedEncoder;
 import io.gavel.schema.TakeOverTradingEncoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.Feature;
 import io.gavel.venue.ShardMap;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -194,6 +197,13 @@ final class CopyPages
                 (i) -> limits(Scope.PARTICIPANT, venue.participants().ids().id(i), oldId, next.instrumentId())));
             sections.add(new Section(1, (i) -> trading(venue.instruments().get(oldId).trading(), next.instrumentId())));
         }
+        // A delisted instrument may be listed again on the target.
+        if (venue.behaviour().has(Feature.MOVED_REQUESTS) &&
+            null != venue.instruments().firstOfBase(shards.movingAssetId))
+        {
+            addClOrdIds(sections);
+        }
+        addRequests(sections);
 
         return write(cursor, CopiedCommands.TERMS_DONE, sections);
     }
@@ -217,10 +227,33 @@ final class CopyPages
             sections.add(new Section(venue.participants().count(),
                 (i) -> limitsAndUse(Scope.PARTICIPANT, venue.participants().ids().id(i), old)));
         }
-        venue.participants().movedIds().forEachTable(venue.participants(), shards.ownId, (buckets, entries) ->
-            sections.add(new Section(buckets, (i) -> clOrdIds(entries.apply(i)))));
+        addClOrdIds(sections);
+        addRequests(sections);
 
         return write(cursor, CopiedCommands.TERMS_DONE, sections);
+    }
+
+    private void addClOrdIds(final List<Section> sections)
+    {
+        venue.participants().movedIds().forEachTable(venue.participants(), shards.ownId, (buckets, entries) ->
+            sections.add(new Section(buckets, (i) -> clOrdIds(entries.apply(i)))));
+    }
+
+    // The newest come first, so that a key which is added between two pages makes none be left out.
+    private void addRequests(final List<Section> sections)
+    {
+        for (int index = RequestKeys.OF_MOVES; index < venue.participants().count(); index++)
+        {
+            final int ownerId = venue.participants().ids().id(index);
+            final RequestKeys keys = venue.requestKeys(ownerId);
+            final boolean moves = RequestKeys.OF_STOPS != ownerId && venue.behaviour().has(Feature.MOVED_REQUESTS);
+            sections.add(new Section(moves ? keys.count() : 0, (i) ->
+            {
+                final long key = keys.keyAt(keys.count() - 1 - i);
+                begin(new TakeOverRequestEncoder()).movedKey(RequestKeys.movedKey(ownerId, key, keys.digest(key)))
+                    .digest(keys.digest(key)).resultId(keys.resultId(key));
+            }));
+        }
     }
 
     private byte[] write(final long from, final long endCursor, final List<Section> sections)

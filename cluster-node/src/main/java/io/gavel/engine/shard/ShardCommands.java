@@ -201,6 +201,12 @@ public final class ShardCommands
     /** The same for the terms of instruments that move here. */
     public RejectReason takeTerms(final byte[] page, final long sessionId)
     {
+        if (0 != shards.arrivalDay && venue.day() != shards.arrivalDay && venue.behaviour().has(Feature.MOVED_REQUESTS))
+        {
+            // The page may be from the day before. The cursor stays, so the courier reads it again.
+            shards.arrivalDay = venue.day();
+            return NONE;
+        }
         final RejectReason reason = take(page, sessionId, (cursorAfter, command) -> shards.termsCursor = cursorAfter);
         if (0 != shards.arrivalDay && CopiedCommands.TERMS_DONE == shards.termsCursor)
         {

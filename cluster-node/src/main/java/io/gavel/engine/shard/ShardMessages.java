@@ -10,12 +10,15 @@ import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.fee.TradedVolumes;
+import io.gavel.engine.order.ClOrdIdUse;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.Excess;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.shard.ShardReplies.Asker;
 import io.gavel.schema.ApplyCopiesDecoder;
 import io.gavel.schema.AwaitCopiesDecoder;
 import io.gavel.schema.AwaitFundsDecoder;
+import io.gavel.schema.ClOrdIdQueryDecoder;
 import io.gavel.schema.CopyQueryDecoder;
 import io.gavel.schema.DebtQueryDecoder;
 import io.gavel.schema.FundsQueryDecoder;
@@ -149,6 +152,8 @@ public final class ShardMessages
                 final int ownerId = Role.TRADER == sender.role() ? sender.participantId() : RequestKeys.OF_OPERATORS;
                 replies.result(asker, key > 0 && venue.requestKeys(ownerId).contains(key) ? 1 : 0, NONE);
             }
+            case ClOrdIdQueryDecoder.TEMPLATE_ID ->
+                replies.result(asker, ClOrdIdUse.isDuplicate(venue, sender, frame) ? 1 : 0, NONE);
             case VolumeQueryDecoder.TEMPLATE_ID ->
                 replies.volumes(asker, frame.decode(new VolumeQueryDecoder()).fromParticipantId());
             default ->
@@ -166,7 +171,7 @@ public final class ShardMessages
         {
             case CopyQueryDecoder.TEMPLATE_ID -> onCopyQuery(frame.decode(new CopyQueryDecoder()));
             case ApplyCopiesDecoder.TEMPLATE_ID -> onApplyCopies(frame.decode(new ApplyCopiesDecoder()));
-            case ShardStepDecoder.TEMPLATE_ID -> onStep(frame.decode(new ShardStepDecoder()));
+            case ShardStepDecoder.TEMPLATE_ID -> onStaffsStep(frame.decode(new ShardStepDecoder()));
             case SendFundsDecoder.TEMPLATE_ID -> onSendFunds(frame.decode(new SendFundsDecoder()));
             case AwaitFundsDecoder.TEMPLATE_ID -> onAwaitFunds(frame.decode(new AwaitFundsDecoder()));
             case FundsQueryDecoder.TEMPLATE_ID -> onFundsQuery(frame.decode(new FundsQueryDecoder()));
@@ -302,6 +307,26 @@ public final class ShardMessages
         }
 
         return epoch == source.fencedEpoch;
+    }
+
+    // Who may set a limit may also carry the news of an excess.
+    private RejectReason onStaffsStep(final ShardStepDecoder step)
+    {
+        final boolean hasShares = venue.behaviour().has(Feature.SHARED_LIMITS);
+        final int place = Math.max(0, (int)step.value());
+        if (hasShares && ShardStepType.FIND_EXCESS.value() == step.stepRaw())
+        {
+            replies.result(asker, new Excess(venue).find(place), NONE);
+            return NONE;
+        }
+        if (hasShares && ShardStepType.TELL_EXCESS.value() == step.stepRaw() && shards.isOther(step.shardId()))
+        {
+            new Excess(venue).onFound(step.shardId(), Math.max(0, (int)(step.value() >> Integer.SIZE)), place);
+            replies.result(asker, place, NONE);
+            return NONE;
+        }
+
+        return Role.OPERATOR == sender.role() ? onStep(step) : NOT_PERMITTED;
     }
 
     private RejectReason onStep(final ShardStepDecoder step)

@@ -158,7 +158,7 @@ public final class SnapshotWriter extends RecordWriter
         sections.accept(() -> tables.writeTraded());
         venue.accounts().debtors().holds.all().forEachLong((id) -> send(begin(new SnapshotHoldEncoder())
             .paymentId(id).balanceKey(venue.accounts().debtors().heldBalances.get(id))));
-        for (int index = RequestKeys.OF_STOPS; index < venue.participants().count(); index++)
+        for (int index = RequestKeys.OF_MOVES; index < venue.participants().count(); index++)
         {
             writeRequestKeys(venue.participants().ids().id(index));
         }

@@ -123,13 +123,15 @@ public final class LimitCommand extends CommandGroup
                 final ObjectNode document = party.document(ownerId);
                 final ArrayNode rows = document.putArray("limits");
                 final Table table = new Table("LIMIT", "SYMBOL", ">VALUE", ">BURST");
+                final StringBuilder shares = new StringBuilder();
                 for (final RiskLimit limit : VenueOptions.await(client.limits(party.scope(), ownerId)))
                 {
                     RiskChanges.document(rows.addObject(), limit, client);
                     table.row(limit.type(), limit.symbol(), RiskChanges.shown(limit, client),
                         limit.burst() == 0 ? null : limit.burst());
+                    shares.append(RiskChanges.shares(limit, client));
                 }
-                output.print(document, rows.isEmpty() ? party + " has no limits" : table.toString());
+                output.print(document, rows.isEmpty() ? party + " has no limits" : table.toString() + shares);
                 return 0;
             }
         }

@@ -8,9 +8,12 @@ import io.gavel.ops.action.Change.Outcome;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.EnumNames;
+import io.gavel.venue.Feature;
+import io.gavel.venue.LimitShare;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** What bounds or stops somebody's trading. */
 public final class RiskChanges
@@ -78,8 +81,23 @@ public final class RiskChanges
                 new RiskLimit(owner.scope(), id, type, symbol, counted(client, type, symbol, value), burst);
             actor.send(operator -> operator.risk().setLimit(limit));
             return new Outcome(document(owner.document(id), limit, client),
-                owner + ": " + type + " is " + (value == null ? bound : valueOf(limit, client)) + terms);
+                owner + ": " + type + " is " + (value == null ? bound : valueOf(limit, client)) + terms +
+                shares(limit, client));
         });
+    }
+
+    /** What each shard has of a limit, as a further line; else empty. */
+    public static String shares(final RiskLimit limit, final GavelClient client)
+    {
+        final boolean isRate = limit.type() == LimitType.ORDER_RATE;
+        if (!isRate && limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || !client.isSharded() ||
+            client.behaviourVersion() < Feature.SHARED_LIMITS.behaviour())
+        {
+            return "";
+        }
+        final int count = client.shards().placement().map().count();
+        return "\nthe shards' shares of " + (isRate ? "the burst" : limit.type()) + ": " + IntStream.range(0, count)
+            .mapToObj(id -> new LimitShare(id, count).of(isRate ? limit.burst() : limit.value())).toList();
     }
 
     /** The value of a {@link #limit} as the venue counts it. */
