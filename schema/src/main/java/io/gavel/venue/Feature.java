@@ -64,6 +64,8 @@ public enum Feature
     SHARED_LIMITS(16),
     /** An order that reuses a client order id is accepted once, also where the id is not known as used. */
     SINGLE_REUSE(16),
+    /** A new shard announces no debt before it knows its own id, under which a snapshot keeps that. */
+    NAMED_LENDERS(16),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */

@@ -215,6 +215,10 @@ public final class FundsMoves
         {
             return known;
         }
+        if (shards.ownId >= shards.count() && venue.behaviour().has(Feature.NAMED_LENDERS))
+        {
+            return RejectReason.SHARD_NOT_READY;
+        }
         final long lentMinor = Math.max(0, amountMinor - ledger.available(ledger.find(accountId, assetId)));
         final long key = Ledger.key(venue.accounts().participantId(accountId), assetId);
         if (lentMinor > 0 && !shards.isRestored() && venue.behaviour().has(Feature.GATHERED_ACTIONS) &&
