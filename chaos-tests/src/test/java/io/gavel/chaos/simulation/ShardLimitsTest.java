@@ -186,7 +186,7 @@ class ShardLimitsTest extends TwoShards
     @Test
     void shouldKeepWhatMovesOverARollThatDoesNotConcernIt()
     {
-        final ZoneId zone = ZoneId.of("Europe/Berlin");
+        final ZoneId zone = ZoneId.of("Etc/GMT-2");
         final Instant soon = Instant.ofEpochSecond(first.venue().timeNs() / VirtualTime.SECOND + 20);
         load.done(load.admin().day().setCalendar(1, TradingHours.standard(zone)));
         load.done(load.admin().instruments().setInstrument("AAA", 1, 0));
