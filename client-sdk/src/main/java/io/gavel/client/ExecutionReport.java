@@ -2,6 +2,7 @@ package io.gavel.client;
 
 import io.gavel.client.session.ReportView;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Listing;
 import io.gavel.schema.*;
 import java.math.BigDecimal;
@@ -146,7 +147,7 @@ public record ExecutionReport(
     /** Price at which a stop order comes alive; 0 where it is no stop order, or the report names lacking funds. */
     public BigDecimal stopPrice()
     {
-        return priceOf(rejectReason == RejectReason.NEEDS_FUNDS && lastPxTicks > 0 ? 0 : stopPriceTicks);
+        return priceOf(FundsCodes.namesAmounts(rejectReason.value(), lastPxTicks) ? 0 : stopPriceTicks);
     }
 
     /** What this execution cost, in the quote asset: on top of the price for a buyer, out of it for a seller. */

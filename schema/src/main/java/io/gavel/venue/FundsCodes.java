@@ -1,5 +1,7 @@
 package io.gavel.venue;
 
+import io.gavel.schema.RejectReason;
+
 /** What clients and shards tell each other about funds from behaviour 15 on. The order entry schema explains it. */
 public final class FundsCodes
 {
@@ -22,5 +24,11 @@ public final class FundsCodes
 
     private FundsCodes()
     {
+    }
+
+    /** Whether a report with this raw reject reason has amounts in {@code lastPxTicks} and {@code stopPriceTicks}. */
+    public static boolean namesAmounts(final long rejectReason, final long lastPxTicks)
+    {
+        return RejectReason.NEEDS_FUNDS.value() == rejectReason && lastPxTicks > 0;
     }
 }

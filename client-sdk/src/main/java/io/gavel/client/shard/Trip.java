@@ -481,7 +481,7 @@ final class Trip<T extends Report> implements Lanes.Step
         }
         final ExecutionReport order = (ExecutionReport)report;
         final Listing listed = order.instrument();
-        final boolean isNamed = order.lastPxTicks() > 0;
+        final boolean isNamed = FundsCodes.namesAmounts(order.rejectReason().value(), order.lastPxTicks());
         if (isNamed && order.stopPriceTicks() == FundsCodes.POSITION)
         {
             return search.tellPositions(

@@ -3,9 +3,9 @@ package io.gavel.reporter.kafka;
 import io.gavel.reporter.kafka.EventField.Kind;
 import io.gavel.reporter.kafka.ListingLog.Instrument;
 import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Asset;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -156,12 +156,10 @@ final class EventFormat
         }
     }
 
-    // A report that asks for funds may have amounts in two of its prices.
     private boolean isLackingAmount(final EventField price, final DirectBuffer buffer, final int offset)
     {
-        return null != rejectReason && null != lastPx &&
-            RejectReason.NEEDS_FUNDS.value() == rejectReason.number(buffer, offset) &&
-            lastPx.number(buffer, offset) > 0 && (price == lastPx || "stopPriceTicks".equals(price.name()));
+        return null != rejectReason && null != lastPx && (price == lastPx || "stopPriceTicks".equals(price.name())) &&
+            FundsCodes.namesAmounts(rejectReason.number(buffer, offset), lastPx.number(buffer, offset));
     }
 
     private void writeEnum(final byte[] value)
