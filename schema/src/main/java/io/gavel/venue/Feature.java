@@ -22,7 +22,7 @@ public enum Feature
     LATE_COMMANDS(16),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),
-    /** An exit pays at most the fee rate that its entry reserved for it. */
+    /** An exit keeps its entry's bound on the fee rate, even if rates are lower when it is placed. */
     RESERVED_EXIT_FEES(16),
     /** Exits, stops and auctions wait while a shard is restored, and nobody trades who may have no orders. */
     CONTROLLED_MATCHING(14),

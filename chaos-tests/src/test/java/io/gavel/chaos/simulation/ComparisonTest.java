@@ -55,6 +55,12 @@ class ComparisonTest
     }
 
     @Test
+    void shouldChargeTheSameForAnExitThatIsPlacedAsTheTiersRoll()
+    {
+        assertEquals("", difference(newComparison(653), ComparedStep.story(653)));
+    }
+
+    @Test
     void shouldNoticeTheFaultsOfBehaviour14()
     {
         assertTrue(LongStream.rangeClosed(1, 10).anyMatch((seed) ->

@@ -245,7 +245,7 @@ public final class OrderEntry
     {
         if (exit.isReserved)
         {
-            feeRate =
+            feeRate = venue.behaviour().has(Feature.RESERVED_EXIT_FEES) ? exit.feeRate :
                 Math.min(exit.feeRate, venue.fees().highestRate(owner.participantId(), instrument.trading().feeClass));
             // The entry has left a slot free, unless that slot has used up its order ids.
             return pool.isFull() ? RejectReason.ORDERS_FULL : risk.checkMayHaveOrders(exit.accountId, owner, senderId);
