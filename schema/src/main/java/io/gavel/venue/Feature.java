@@ -34,6 +34,8 @@ public enum Feature
     FUNDING(10),
     /** A shard asks for the amount that it needs, and keeps within reach what its open orders may need. */
     NEEDED_FUNDS(15),
+    /** The capacity counts the lists by which a shard finds the stops of a balance. */
+    COUNTED_STOPS(16),
     /** A payment belongs to its custodian and its asset, and withdrawals wait for staff too after a restore. */
     OWNED_PAYMENTS(12),
     /** A payment is carried across corporate actions, and withdrawals wait for each list that may lack a part. */

@@ -7,6 +7,7 @@ import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.client.RiskLimit;
+import io.gavel.engine.capacity.Table;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
@@ -257,6 +258,25 @@ class NeededFundsTest extends TwoShards
         faults.killCourier(0);
 
         expect(NONE, NewOrder.limit("AAA", BUY, 10, "100"));
+    }
+
+    @Test
+    void shouldCountTheListsOfStopsInTheCapacity()
+    {
+        expect(NONE, NewOrder.stop("AAA", BUY, 1, valueOf(100)));
+        final long before = balanceBytes();
+        expect(NONE, NewOrder.stop("AAA", BUY, 1, valueOf(100)));
+        assertEquals(before + 16, balanceBytes());
+
+        first.restart();
+        assertEquals(before + 16, balanceBytes());
+    }
+
+    private long balanceBytes()
+    {
+        first.venue().capacity().measure(first.venue());
+
+        return first.venue().capacity().liveBytes(Table.BALANCES);
     }
 
     // EUR trades on shard 0, and pays for BBB on shard 1.

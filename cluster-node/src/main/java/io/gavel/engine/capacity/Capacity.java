@@ -23,7 +23,8 @@ public final class Capacity
     private static final int TRADE_BYTES_MAX = 160;
     // Whatever a command on orders adds to the tables comes with an event. No event stands for more than this.
     private static final int EVENT_BYTES_MAX = Table.ORDER_BYTES + OrderPool.LEVEL_BYTES_MAX +
-        2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES);
+        2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES) +
+        4 * Table.STOP_LINK_BYTES;
 
     private final long[] shareBytes = new long[TABLES.length];
     private final long[] liveBytes = new long[TABLES.length];
@@ -172,8 +173,11 @@ public final class Capacity
         note(Table.CL_ORD_IDS, olderIdBytes + venue.participants().idBlocks().bytes(),
             olderIdBytes + venue.participants().idBlocks().peakBytes());
         final long debts = venue.behaviour().has(Feature.SHARED_DEBTS) ? venue.accounts().debtors().count() : 0;
+        final long stopLinks = venue.shards().isSharded() && venue.behaviour().has(Feature.COUNTED_STOPS) ?
+            venue.accounts().balances().rowCount() + 2L * venue.pool().slotCount() : 0;
         note(Table.BALANCES, (long)venue.accounts().balances().rowCount() * Table.BALANCE_BYTES +
-            (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES + debts * Table.DEBT_BYTES, 0);
+            (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES + debts * Table.DEBT_BYTES +
+            stopLinks * Table.STOP_LINK_BYTES, 0);
         note(Table.CONNECTIONS, connections * Table.CONNECTION_BYTES, 0);
         note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
         isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));

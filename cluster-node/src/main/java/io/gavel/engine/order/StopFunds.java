@@ -4,8 +4,8 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.Side;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.collections.IntHashSet;
+
+import java.util.Arrays;
 
 /**
  * The cash that open orders will need and do not hold: buy stops without a limit, and sells whose exit is one. It
@@ -15,10 +15,14 @@ public final class StopFunds
 {
     /** A balance with more such orders is taken to need all that there is. */
     private static final int COUNTED_MAX = 256;
-    private static final int ROOM_PER_SLOT_MAX = 16;
+    private static final int END = -1;
+    private static final int ABSENT = -2;
     private static final long ALL_MINOR = Ledger.TOTAL_MAX / 2;
 
-    private final Int2ObjectHashMap<IntHashSet> slotsByBalance = new Int2ObjectHashMap<>();
+    // The slots of each balance are a linked list, so the memory follows from the numbers of balances and slots.
+    private int[] firstOfBalance = {};
+    private int[] next = {};
+    private int[] previous = {};
     private boolean isKept;
 
     /** An order that is not plain has become open, or has ended. */
@@ -28,18 +32,44 @@ public final class StopFunds
         {
             return;
         }
+        final int balance = orders.quoteRow(slot);
+        if (slot < previous.length && ABSENT != previous[slot])
+        {
+            link(balance, previous[slot], next[slot]);
+            previous[slot] = ABSENT;
+        }
         if (isListed && 0 != stopTicks(orders, slot))
         {
-            slotsByBalance.computeIfAbsent(orders.quoteRow(slot), (row) -> new IntHashSet()).add(slot);
+            firstOfBalance = including(firstOfBalance, balance, END);
+            next = including(next, slot, END);
+            previous = including(previous, slot, ABSENT);
+            link(balance, slot, firstOfBalance[balance]);
+            link(balance, END, slot);
         }
-        else if (slotsByBalance.containsKey(orders.quoteRow(slot)))
+    }
+
+    private void link(final int balance, final int before, final int after)
+    {
+        if (END == before)
         {
-            final IntHashSet slots = slotsByBalance.get(orders.quoteRow(slot));
-            if (slots.remove(slot) && slots.capacity() > ROOM_PER_SLOT_MAX * (1 + slots.size()))
-            {
-                slots.compact();
-            }
+            firstOfBalance[balance] = after;
         }
+        else
+        {
+            next[before] = after;
+        }
+        if (END != after)
+        {
+            previous[after] = before;
+        }
+    }
+
+    private static int[] including(final int[] cells, final int index, final int blank)
+    {
+        final int[] grown = index < cells.length ? cells : Arrays.copyOf(cells, 2 * index + 1);
+        Arrays.fill(grown, cells.length, grown.length, blank);
+
+        return grown;
     }
 
     private void beginKeeping(final Venue venue)
@@ -70,16 +100,18 @@ public final class StopFunds
         {
             beginKeeping(venue);
         }
-        final IntHashSet slots = slotsByBalance.get(balance);
-        if (null == slots || slots.size() > COUNTED_MAX)
+        final int first = Ledger.NIL != balance && balance < firstOfBalance.length ? firstOfBalance[balance] : END;
+        for (int slot = first, count = 0; END != slot; slot = next[slot])
         {
-            return null == slots ? 0 : ALL_MINOR;
+            if (++count > COUNTED_MAX)
+            {
+                return ALL_MINOR;
+            }
         }
         final Orders orders = venue.orders();
         long sum = 0;
-        for (final IntHashSet.IntIterator each = slots.iterator(); each.hasNext(); )
+        for (int slot = first; END != slot; slot = next[slot])
         {
-            final int slot = each.nextValue();
             final Instrument instrument = venue.instruments().get(orders.instrumentId(slot));
             instrument.trading().watched().refresh(slot);
             final int lots = Side.BUY == orders.side(slot) ? orders.leavesQty(slot) : orders.orderQty(slot);
