@@ -391,6 +391,7 @@ public final class Exchange
     {
         trading.orderEntry.placeExits();
         admin.collectDebts();
+        shards.tellPositions();
     }
 
     private void execute(final DirectBuffer buffer, final Participant sender, final Connection connection)

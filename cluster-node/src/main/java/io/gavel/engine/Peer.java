@@ -19,6 +19,8 @@ public final class Peer
     public long sentSeq;
     /** All of its sendings up to this one are credited. It counts in the fenced epoch. */
     public long receivedSeq;
+    /** When a page of its sendings was last credited in full, even an empty one; 0 before the first. */
+    public long heardNs;
 
     /** No funds go to it meanwhile, as it may be taken back. */
     public boolean isJoining;

@@ -27,12 +27,16 @@ public final class Shards
 {
     private static final int STOP_KEYS_MAX = 1_024;
     private static final int MOVED_KEYS_MAX = 1 << 18;
+    // A courier brings a page of sendings at least every three seconds.
+    private static final long SILENT_AFTER_NS = 5_000_000_000L;
     private static final long BLIND_FOR_NS = 7 * 86_400_000_000_000L;
     private static final int REPORT_TIME_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
 
     public final CopyLog copies = new CopyLog();
     public final StopFunds stopFunds = new StopFunds();
+    /** The assets whose homes are to get all positions at the end of this input. */
+    public final IntHashSet untoldAssetIds = new IntHashSet();
     /** Of the newest halts and kill switches that this shard has taken from clients, beside their copies. */
     public final RequestKeys stopKeys = new RequestKeys(STOP_KEYS_MAX, 0);
     /** The key of the newest such halt of the market, until its copy has come or a client resumes; else 0. */
@@ -250,6 +254,28 @@ public final class Shards
         }
 
         return false;
+    }
+
+    /** Whether another shard's positions are too old for a limit to rely on. */
+    public boolean isAnySilent(final long nowNs)
+    {
+        boolean isSilent = false;
+        for (int id = 0; id < count(); id++)
+        {
+            isSilent |= id != ownId && 0 != get(id).heardNs && nowNs - get(id).heardNs > SILENT_AFTER_NS;
+        }
+
+        return isSilent;
+    }
+
+    /** From now on positions are told, beginning with all that there are. */
+    public void beginPositions(final int[] assetIds, final long nowNs)
+    {
+        peers.forEach((each) -> each.heardNs = each.isJoining ? 0 : nowNs);
+        for (final int assetId : assetIds)
+        {
+            untoldAssetIds.add(assetId);
+        }
     }
 
     public void askForDebtsAgain()

@@ -485,6 +485,7 @@
         <field name="afterDebtKey" id="21" type="int64" sinceVersion="14"/>
         <field name="dueDebtsVersion" id="40" type="int64" sinceVersion="15" description="on shard 0: of its debts, which that shard has yet to confirm; else 0"/>
         <field name="announcedNs" id="41" type="int64" sinceVersion="15" description="for shard 0 itself: when it last announced a debt"/>
+        <field name="heardNs" id="50" type="int64" sinceVersion="17" description="when a page of its sendings was last credited in full; 0 before the first"/>
     </sbe:message>
 
     <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">

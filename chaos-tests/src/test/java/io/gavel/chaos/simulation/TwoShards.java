@@ -22,7 +22,7 @@ abstract class TwoShards
     {
         messages.add(message);
 
-        return message;
+        return onTheWay(message);
     });
     final SimulatedShard first = newCluster();
     final ShardLoad load = new ShardLoad(scene, first, 1);
@@ -39,6 +39,12 @@ abstract class TwoShards
         load.done(shards().move("BBB", 1));
         List.of("USD", "AAA", "BBB").forEach(load::list);
         load.connectTraders();
+    }
+
+    /** What a shard gets in place of a message. */
+    byte[] onTheWay(final byte[] message)
+    {
+        return message;
     }
 
     int behaviour()

@@ -9,6 +9,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 
 /**
  * What each balance has ever sent to each other shard, and received from it. A delivery names the total, so one that is
@@ -24,6 +25,7 @@ public final class Funds extends RowTable
     private static final int ROW_SHIFT = 3;
 
     private final Int2ObjectHashMap<Sendings> sendingsByShard = new Int2ObjectHashMap<>();
+    private final IntFunction<Sendings> newSendings = (shardId) -> new Sendings(this);
     // By asset. Sums of the lower 64 bits are exact, as the differences are small.
     private final Long2LongCounterMap netSent = new Long2LongCounterMap(0);
     private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
@@ -102,6 +104,15 @@ public final class Funds extends RowTable
         set(row, PART, value);
     }
 
+    /** A restore may have lost that shard's parts. It tells again those that it has. */
+    public void forgetParts(final int shardId)
+    {
+        for (int row = 0; row < rowCount(); row++)
+        {
+            partMinor(row, shardId == shardId(row) ? 0 : partMinor(row));
+        }
+    }
+
     /** What a balance owes on this shard. */
     public long debtMinor(final int accountId, final int assetId)
     {
@@ -118,6 +129,11 @@ public final class Funds extends RowTable
     {
         netSent.addAndGet(assetId(row), total.low() - get(row, SENT + 1));
         put(row, SENT, total);
+        sendSeq(row, sendSeq);
+    }
+
+    public void sendSeq(final int row, final long sendSeq)
+    {
         final long seqBefore = sendSeq(row);
         set(row, SEND_SEQ, sendSeq);
         if (sendSeq != seqBefore)
@@ -156,7 +172,7 @@ public final class Funds extends RowTable
 
     private Sendings sendings(final int shardId)
     {
-        return sendingsByShard.computeIfAbsent(shardId, (id) -> new Sendings(this));
+        return sendingsByShard.computeIfAbsent(shardId, newSendings);
     }
 
     /** What a balance has sent to so many shards, less what it has received from them. */

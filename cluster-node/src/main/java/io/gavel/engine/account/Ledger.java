@@ -11,6 +11,7 @@ import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /**
  * Balances by account and asset, in minor units of the asset. The rows of an account are linked by ascending asset.
@@ -43,6 +44,7 @@ public final class Ledger extends RowTable
     // What participants have of assets, by the number that each such pair is given.
     private long[] positions = new long[64];
     private final Long2LongHashMap positionNumbers = new Long2LongHashMap(UNCOUNTED);
+    private IntConsumer balanceListener = (row) -> {};
 
     Ledger(final Accounts accounts, final Ids assetIds)
     {
@@ -50,6 +52,12 @@ public final class Ledger extends RowTable
         this.accounts = accounts;
         debtors = accounts.debtors();
         this.assetIds = assetIds;
+    }
+
+    /** The listener gets each row whose balance has changed. */
+    public void onBalanceChange(final IntConsumer listener)
+    {
+        balanceListener = listener;
     }
 
     void copyTo(final Ledger copy, final ArrayCopier copier)
@@ -144,6 +152,7 @@ public final class Ledger extends RowTable
             positions[position] += delta;
         }
         onAvailable(row, delta - heldDelta);
+        balanceListener.accept(row);
     }
 
     /** Begins to count what a participant has in all of its accounts, as only limits ask for it. */

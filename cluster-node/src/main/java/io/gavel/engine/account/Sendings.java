@@ -1,9 +1,7 @@
 package io.gavel.engine.account;
 
 import org.agrona.collections.IntArrayList;
-
-import java.util.ArrayList;
-import java.util.List;
+import org.agrona.collections.LongArrayList;
 
 /** The rows of {@link Funds} that have sent to one shard, by the number of their last sending. */
 final class Sendings
@@ -12,19 +10,11 @@ final class Sendings
 
     private final Funds funds;
     // A row that sends again gets a further entry, and its outdated ones are dropped from time to time.
-    private final List<Sending> entries = new ArrayList<>();
+    private final IntArrayList entries = new IntArrayList();
+    private final LongArrayList seqs = new LongArrayList();
     private int outdatedCount;
     // A snapshot gives the rows in another order.
     private boolean isSorted = true;
-
-    private record Sending(long sendSeq, int row) implements Comparable<Sending>
-    {
-        @Override
-        public int compareTo(final Sending other)
-        {
-            return Long.compare(sendSeq, other.sendSeq);
-        }
-    }
 
     Sendings(final Funds funds)
     {
@@ -37,14 +27,33 @@ final class Sendings
         final long sendSeq = funds.sendSeq(row);
         if (sendSeq > 0)
         {
-            isSorted &= entries.isEmpty() || entries.get(entries.size() - 1).sendSeq < sendSeq;
-            entries.add(new Sending(sendSeq, row));
+            isSorted &= entries.isEmpty() || seqs.getLong(seqs.size() - 1) < sendSeq;
+            entries.addInt(row);
+            seqs.addLong(sendSeq);
         }
         if (seqBefore > 0 && ++outdatedCount > OUTDATED_MIN + entries.size() / 2)
         {
-            entries.removeIf(this::isOutdated);
-            outdatedCount = 0;
+            dropOutdated();
         }
+    }
+
+    private void dropOutdated()
+    {
+        int kept = 0;
+        for (int at = 0; at < entries.size(); at++)
+        {
+            if (!isOutdated(at))
+            {
+                entries.setInt(kept, entries.getInt(at));
+                seqs.setLong(kept++, seqs.getLong(at));
+            }
+        }
+        while (entries.size() > kept)
+        {
+            entries.popInt();
+            seqs.popLong();
+        }
+        outdatedCount = 0;
     }
 
     /** The first rows that have sent after a sending, oldest first. */
@@ -52,15 +61,20 @@ final class Sendings
     {
         if (!isSorted)
         {
-            entries.sort(null);
+            dropOutdated();
+            seqs.sort(null);
+            for (final int row : entries.toIntArray())
+            {
+                entries.setInt(indexAfter(funds.sendSeq(row)) - 1, row);
+            }
             isSorted = true;
         }
         final IntArrayList rows = new IntArrayList();
         for (int at = indexAfter(sendSeq); at < entries.size() && rows.size() < countMax; at++)
         {
-            if (!isOutdated(entries.get(at)))
+            if (!isOutdated(at))
             {
-                rows.addInt(entries.get(at).row);
+                rows.addInt(entries.getInt(at));
             }
         }
 
@@ -74,7 +88,7 @@ final class Sendings
         while (low < high)
         {
             final int middle = (low + high) >>> 1;
-            if (entries.get(middle).sendSeq <= sendSeq)
+            if (seqs.getLong(middle) <= sendSeq)
             {
                 low = middle + 1;
             }
@@ -87,8 +101,8 @@ final class Sendings
         return low;
     }
 
-    private boolean isOutdated(final Sending entry)
+    private boolean isOutdated(final int at)
     {
-        return funds.sendSeq(entry.row) != entry.sendSeq;
+        return funds.sendSeq(entries.getInt(at)) != seqs.getLong(at);
     }
 }

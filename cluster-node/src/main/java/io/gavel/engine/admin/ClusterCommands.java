@@ -55,6 +55,10 @@ final class ClusterCommands
             {
                 venue.capacity().begin(venue);
             }
+            if (Feature.TOLD_POSITIONS.behaviour() == next)
+            {
+                venue.shards().beginPositions(venue.assets().ids().all(), venue.timeNs());
+            }
         }
         if (context.answer(next, reason))
         {

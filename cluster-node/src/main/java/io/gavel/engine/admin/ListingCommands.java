@@ -127,6 +127,14 @@ final class ListingCommands implements ShardCommands.Listings
         if (context.answer(newIds.next(instruments.ids()), reason))
         {
             prepareIds();
+            if (null == instruments.firstOfBase(base))
+            {
+                venue.shards().untoldAssetIds.add(base);
+            }
+            if (!instruments.isQuote(quote))
+            {
+                venue.shards().untoldAssetIds.add(quote);
+            }
             final Instrument instrument = instruments.add(command.buffer(), symbolAt, base, quote, tick, lot);
             if (hasFees)
             {

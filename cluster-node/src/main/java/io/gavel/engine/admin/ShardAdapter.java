@@ -7,6 +7,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
+import io.gavel.engine.shard.Positions;
 import io.gavel.engine.shard.ShardMessages;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
@@ -18,6 +19,7 @@ public final class ShardAdapter
     private final Venue venue;
     private final SessionReplies rejections;
     private final ShardMessages messages;
+    private final Positions positions;
 
     public ShardAdapter(
         final Venue venue, final EngineOutput output, final EventEncoder events, final SessionReplies rejections,
@@ -26,6 +28,7 @@ public final class ShardAdapter
         this.venue = venue;
         this.rejections = rejections;
         messages = new ShardMessages(venue, output, events, admin.shardCommands());
+        positions = new Positions(venue);
     }
 
     public static boolean takes(final int templateId)
@@ -57,6 +60,15 @@ public final class ShardAdapter
     public void onNews()
     {
         messages.onNews();
+    }
+
+    /** To be called at the end of each input that may change a balance. */
+    public void tellPositions()
+    {
+        if (positions.tell())
+        {
+            onNews();
+        }
     }
 
     public void onSessionClosed(final long sessionId)

@@ -24,7 +24,7 @@ public final class Capacity
     // Whatever a command on orders adds to the tables comes with an event. No event stands for more than this.
     private static final int EVENT_BYTES_MAX = Table.ORDER_BYTES + OrderPool.LEVEL_BYTES_MAX +
         2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES) +
-        4 * Table.STOP_LINK_BYTES;
+        4 * Table.STOP_LINK_BYTES + 2 * Table.FUNDS_BYTES;
 
     private final long[] shareBytes = new long[TABLES.length];
     private final long[] liveBytes = new long[TABLES.length];

@@ -68,6 +68,10 @@ public final class FundingCommands
             {
                 before.payers.retire(venue.lineage().epoch());
             }
+            if (null == before)
+            {
+                venue.shards().untoldAssetIds.add(terms.assetId());
+            }
             // First terms may be ones that a restore has lost with their withdrawals. A copy on shard 0 always is.
             custody.set(terms, context.isCopy() || checks.arePaymentsPlaced() ? 0 : venue.lineage().epoch());
             if (changesPayer)

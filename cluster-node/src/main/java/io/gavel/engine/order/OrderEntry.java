@@ -153,7 +153,8 @@ public final class OrderEntry
             venue.accountLimits().release(rows.accountId);
         }
 
-        return reason;
+        return RejectReason.POSITION_LIMIT == reason && venue.shards().isAnySilent(venue.timeNs()) &&
+            risk.limitsSharedPosition(rows) ? RejectReason.SHARD_NOT_READY : reason;
     }
 
     // Adds to what checkMeans has noted.

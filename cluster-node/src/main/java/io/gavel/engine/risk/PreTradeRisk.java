@@ -168,6 +168,7 @@ public final class PreTradeRisk
         }
         if (travels(instrument.baseAssetId()))
         {
+            mostMinor = venue.shards().isAnySilent(venue.timeNs()) ? Long.MAX_VALUE : mostMinor;
             final IntArrayList accountIds = venue.participants().get(rows.participantId).accountIds();
             for (int i = 0; i < (isOfAccount ? 1 : accountIds.size()); i++)
             {

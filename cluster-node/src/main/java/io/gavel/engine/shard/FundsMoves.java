@@ -107,7 +107,8 @@ public final class FundsMoves
     /** Has a courier tell a shard of all accounts of one owner. Gives the last sending, 0 for none, -1 without room. */
     long sendPositions(final int ofAccountId, final int assetId, final int targetId)
     {
-        long sendSeq = 0;
+        // The target must hear from this shard even if the owner has nothing here.
+        long sendSeq = venue.behaviour().has(Feature.TOLD_POSITIONS) ? ++shards.get(targetId).sentSeq : 0;
         for (final int accountId : owner(ofAccountId).accountIds())
         {
             if (Ledger.NIL != ledger.find(accountId, assetId))
@@ -118,7 +119,7 @@ public final class FundsMoves
                 }
                 final int row = funds.obtain(accountId, assetId, targetId);
                 sendSeq = ++shards.get(targetId).sentSeq;
-                funds.sent(row, funds.sent(row), sendSeq);
+                funds.sendSeq(row, sendSeq);
             }
         }
 

@@ -405,6 +405,7 @@ public final class ShardCommands
         {
             shards.moveId = changeCount();
             shards.movingAssetId = assetId;
+            shards.untoldAssetIds.add(assetId);
             shards.moveSourceId = sourceId;
             shards.termsCursor = CopiedCommands.FIRST_CURSOR;
             shards.arrivalDay = isWhole && targetId == shards.ownId && !listed.isEmpty() ? venue.day() : 0;

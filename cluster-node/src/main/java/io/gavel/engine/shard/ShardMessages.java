@@ -300,6 +300,10 @@ public final class ShardMessages
         {
             source.fencedEpoch = epoch;
             source.receivedSeq = 0;
+            if (venue.behaviour().has(Feature.TOLD_POSITIONS))
+            {
+                venue.accounts().funds().forgetParts(source.shardId);
+            }
             if (venue.behaviour().has(Feature.SHARED_DEBTS))
             {
                 source.debts.await(PeerDebts.firstVersionOf(epoch));
@@ -531,6 +535,10 @@ public final class ShardMessages
         if (!isRepeat && message.afterSeq() <= source.receivedSeq)
         {
             source.receivedSeq = Math.max(source.receivedSeq, creditedSeq);
+        }
+        if (!isRepeat && source.receivedSeq >= message.upToSeq() && venue.behaviour().has(Feature.TOLD_POSITIONS))
+        {
+            source.heardNs = venue.timeNs();
         }
         replies.result(asker, source.receivedSeq, first);
 

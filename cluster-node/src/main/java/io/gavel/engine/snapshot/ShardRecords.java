@@ -97,7 +97,7 @@ final class ShardRecords
             .debtChanges(peer.debtChanges).wholeDebtsVersion(peer.debts.wholeVersion)
             .awaitedDebtsVersion(peer.debts.awaitedVersion).firstDebtPageVersion(peer.debts.firstPageVersion)
             .lastDebtPageVersion(peer.debts.lastPageVersion).afterDebtKey(peer.debts.afterKey)
-            .dueDebtsVersion(peer.dueDebtsVersion).announcedNs(peer.announcedNs));
+            .dueDebtsVersion(peer.dueDebtsVersion).announcedNs(peer.announcedNs).heardNs(peer.heardNs));
         final SortedKeys keys = peer.shardId == shards.ownId ? debtors.announced : peer.debts.keys;
         writer.writeRows(new SnapshotPeerDebtsEncoder(),
             (record, count) -> record.shardId(peer.shardId).debtsCount(count), keys.count(),
@@ -142,6 +142,7 @@ final class ShardRecords
         peer.runs.exactFromSeq = from.exactFromSeq();
         peer.dueDebtsVersion = Math.max(0, from.dueDebtsVersion());
         peer.announcedNs = Math.max(0, from.announcedNs());
+        peer.heardNs = Math.max(0, from.heardNs());
         if (from.actingVersion() >= SnapshotShardDecoder.debtChangesSinceVersion())
         {
             peer.debtChanges = from.debtChanges();

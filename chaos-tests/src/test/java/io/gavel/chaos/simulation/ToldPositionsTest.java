@@ -1,0 +1,171 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.NewOrder;
+import io.gavel.client.RiskLimit;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import io.gavel.venue.FundsCodes;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.POSITION_LIMIT;
+import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
+import static io.gavel.schema.Side.BUY;
+import static io.gavel.schema.Side.SELL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Trader 1 may have 10 EUR, which trades on shard 0 and pays for BBB on shard 1. His orders ask for no positions. */
+class ToldPositionsTest extends TwoShards
+{
+    private boolean claimsToHaveAsked;
+
+    @Override
+    int behaviour()
+    {
+        return 15;
+    }
+
+    @Override
+    byte[] onTheWay(final byte[] message)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0);
+        if (NewOrderSingleDecoder.SCHEMA_ID != header.schemaId() ||
+            NewOrderSingleDecoder.TEMPLATE_ID != header.templateId() ||
+            FundsCodes.FIRST_TRY != message[message.length - 1])
+        {
+            return message;
+        }
+        message[message.length - 1] = FundsCodes.NEXT_TRY;
+
+        return claimsToHaveAsked ? message : Arrays.copyOf(message, message.length - 1 - Long.BYTES);
+    }
+
+    @AfterEach
+    void compareNodes()
+    {
+        scene.shards.forEach(SimulatedShard::compare);
+    }
+
+    private void activate()
+    {
+        scene.shards.forEach(SimulatedShard::upgrade);
+        scene.pass(VirtualTime.SECOND);
+        load.done(load.operator.api().shard(1).operator().activateBehaviour(16, 16));
+        load.done(load.operator.api().shard(0).operator().activateBehaviour(16, 16));
+    }
+
+    private void limitEuros()
+    {
+        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().deposit(1, "USD", BigDecimal.valueOf(100)));
+        await(load.operator.api().listings());
+        load.done(load.admin().risk()
+            .setLimit(RiskLimit.of(Scope.PARTICIPANT, 1, LimitType.MAX_POSITION_LOTS, 10).on("EUR")));
+    }
+
+    private void trade(final Side side, final String euros)
+    {
+        load.done(load.admin().deposit(3, "EUR", BigDecimal.valueOf(100)));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB/EUR", BUY == side ? SELL : BUY, 1, euros).account(3)));
+        assertEquals(
+            NONE, await(trader().placeOrder(NewOrder.limit("BBB/EUR", side, 1, euros).account(2))).rejectReason());
+    }
+
+    private RejectReason buy(final int euros)
+    {
+        scene.pass(100 * VirtualTime.MILLISECOND);
+        await(trader().listings());
+
+        return await(trader().placeOrder(NewOrder.limit("EUR", BUY, euros, "1").account(1))).rejectReason();
+    }
+
+    @Test
+    void shouldCountWhatIsEarnedAndSpentOnAnotherShard()
+    {
+        activate();
+        limitEuros();
+        trade(SELL, "10");
+        assertEquals(POSITION_LIMIT, buy(1));
+        first.restart();
+        trade(BUY, "5");
+        scene.pass(20 * VirtualTime.SECOND);
+
+        assertEquals(POSITION_LIMIT, buy(6));
+        assertEquals(NONE, buy(5));
+    }
+
+    @Test
+    void shouldCountWhatWasEarnedBeforeTheActivation()
+    {
+        limitEuros();
+        trade(SELL, "10");
+        assertEquals(NONE, buy(1));
+        activate();
+
+        assertEquals(POSITION_LIMIT, buy(1));
+    }
+
+    @Test
+    void shouldCountWhatWasEarnedBeforeTheListing()
+    {
+        activate();
+        trade(SELL, "10");
+        limitEuros();
+
+        assertEquals(POSITION_LIMIT, buy(1));
+    }
+
+    @Test
+    void shouldCountWhatAMoveLeavesBehind()
+    {
+        activate();
+        limitEuros();
+        load.done(load.admin().deposit(1, "EUR", BigDecimal.TEN));
+        load.done(shards().move("EUR", 1));
+        settle();
+
+        assertEquals(POSITION_LIMIT, buy(1));
+    }
+
+    @Test
+    void shouldForgetWhatARestoreHasLost()
+    {
+        activate();
+        limitEuros();
+        final var backup = second.backup();
+        trade(SELL, "10");
+        assertEquals(POSITION_LIMIT, buy(1));
+        restore(second, backup);
+        await(shards().reconcile());
+
+        assertEquals(NONE, buy(10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldRefuseWhileNothingIsHeardOfAShard(final boolean claims)
+    {
+        claimsToHaveAsked = claims;
+        activate();
+        limitEuros();
+        faults.killCourier(0);
+        scene.pass(6 * VirtualTime.SECOND);
+        first.restart();
+        assertEquals(SHARD_NOT_READY, buy(1));
+        faults.startCourier(0);
+        scene.pass(VirtualTime.SECOND);
+
+        assertEquals(NONE, buy(1));
+    }
+}

@@ -1,0 +1,89 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.Shards;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Funds;
+import io.gavel.engine.account.Ledger;
+import io.gavel.venue.Feature;
+import org.agrona.collections.IntArrayList;
+import org.agrona.collections.IntHashSet;
+
+/**
+ * Tells the home of a traded asset what each account has of it here, for the position limits. A changed balance makes
+ * a sending of nothing, whose delivery has the position. Nothing is left to tell between two inputs.
+ */
+public final class Positions
+{
+    private final Venue venue;
+    private final Shards shards;
+    private final Ledger ledger;
+    private final IntArrayList changedRows = new IntArrayList();
+
+    public Positions(final Venue venue)
+    {
+        this.venue = venue;
+        shards = venue.shards();
+        ledger = venue.accounts().balances();
+        ledger.onBalanceChange(this::onChange);
+    }
+
+    private void onChange(final int row)
+    {
+        if (shards.isSharded() && isTold(ledger.asset(row)))
+        {
+            changedRows.addInt(row);
+        }
+    }
+
+    // A share that moves goes there as a whole.
+    private boolean isTold(final int assetId)
+    {
+        return null != venue.instruments().firstOfBase(assetId) && !shards.isHome(assetId) &&
+            venue.behaviour().has(Feature.TOLD_POSITIONS) &&
+            !(shards.isMoving(assetId) && shards.staysAtHome(assetId, venue.instruments()));
+    }
+
+    /** Makes the sendings for what an input has changed. Gives whether there are any. */
+    public boolean tell()
+    {
+        if (!shards.untoldAssetIds.isEmpty())
+        {
+            addUntoldBalances();
+        }
+        final boolean hasNews = !changedRows.isEmpty();
+        while (!changedRows.isEmpty())
+        {
+            final int row = changedRows.popInt();
+            send(ledger.accountId(row), ledger.asset(row), shards.homeOf(ledger.asset(row)));
+        }
+
+        return hasNews;
+    }
+
+    private void send(final int accountId, final int assetId, final int homeId)
+    {
+        final Funds funds = venue.accounts().funds();
+        if (shards.isOther(homeId) && (funds.roomFor(1) || Funds.NIL != funds.find(accountId, assetId, homeId)))
+        {
+            funds.sendSeq(funds.obtain(accountId, assetId, homeId), ++shards.get(homeId).sentSeq);
+        }
+    }
+
+    // By account, as a snapshot gives the rows other numbers.
+    private void addUntoldBalances()
+    {
+        final IntHashSet assetIds = shards.untoldAssetIds;
+        assetIds.removeIfInt((id) -> !isTold(id) || 0 == ledger.rowCountIn(id));
+        for (int index = 1; !assetIds.isEmpty() && index <= venue.accounts().count(); index++)
+        {
+            for (int row = ledger.first(venue.accounts().ids().id(index)); Ledger.NIL != row; row = ledger.next(row))
+            {
+                if (assetIds.contains(ledger.asset(row)))
+                {
+                    onChange(row);
+                }
+            }
+        }
+        assetIds.clear();
+    }
+}
