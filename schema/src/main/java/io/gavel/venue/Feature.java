@@ -36,6 +36,8 @@ public enum Feature
     NEEDED_FUNDS(15),
     /** The capacity counts the lists by which a shard finds the stops of a balance. */
     COUNTED_STOPS(16),
+    /** A market sell may take other shards' cash for stops to reserve its exit, and a closed account says so. */
+    GATHERED_CASH(16),
     /** Shards tell an asset's home of each change of a position, and a position limit needs recent word from all. */
     TOLD_POSITIONS(16),
     /** A payment belongs to its custodian and its asset, and withdrawals wait for staff too after a restore. */

@@ -59,6 +59,9 @@ final class Comparison
     // Their refusal holds the trader back until they are repeated.
     private static final Set<AdminCommand> HOLD_BACK =
         EnumSet.of(AdminCommand.REPORT_DEPOSIT, AdminCommand.REPORT_WITHDRAWAL, AdminCommand.RESTATE_WITHDRAWAL);
+    // Any halted instrument gives the second to an order for the opening.
+    private static final Set<RejectReason> REASONS_OF_A_HALT =
+        EnumSet.of(RejectReason.INSTRUMENT_HALTED, RejectReason.INVALID_FOR_PHASE);
     private static final Pattern SHORT_STOP =
         Pattern.compile("BUY (STOP|MARKET_IF_TOUCHED|ONE_CANCELS_OTHER) .*BALANCE_EXHAUSTED");
 
@@ -263,7 +266,7 @@ final class Comparison
     private static boolean isRefusedForMove(final Object answer, final Set<Integer> assetIds)
     {
         return answer instanceof Report report && RejectReason.ACTION_UNDER_WAY == report.rejectReason() ||
-            isRefusedOrderIn(assetIds, answer) && RejectReason.INSTRUMENT_HALTED == ((Report)answer).rejectReason();
+            isRefusedOrderIn(assetIds, answer) && REASONS_OF_A_HALT.contains(((Report)answer).rejectReason());
     }
 
     private static boolean isRefusedOrderIn(final Set<Integer> assetIds, final Object answer)

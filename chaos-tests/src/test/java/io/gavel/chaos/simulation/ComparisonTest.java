@@ -3,6 +3,8 @@ package io.gavel.chaos.simulation;
 import io.gavel.cluster.NodeBuild;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +56,11 @@ class ComparisonTest
         assertEquals(Set.of(), missing(ComparedSchema.terms(), accepted));
     }
 
-    @Test
-    void shouldChargeTheSameForAnExitThatIsPlacedAsTheTiersRoll()
+    @ParameterizedTest
+    @ValueSource(longs = {653, 1139, 1197, 1210, 1290})
+    void shouldAgreeWhereTheyOnceDiffered(final long seed)
     {
-        assertEquals("", difference(newComparison(653), ComparedStep.story(653)));
+        assertEquals("", difference(newComparison(seed), ComparedStep.story(seed)));
     }
 
     @Test

@@ -149,8 +149,13 @@ final class LedgerCommands
     private RejectReason checkAdjusted(final long accountId, final int assetId, final long delta)
     {
         final RejectReason reason = checkCredited(accountId, assetId, delta);
+        if (ACCOUNT_CLOSED != reason || delta >= 0 || !venue.shards().isSharded())
+        {
+            return reason;
+        }
+        final boolean mayPay = context.mayAskForFunds() || 0 != ledger.balance(ledger.find((int)accountId, assetId));
 
-        return ACCOUNT_CLOSED == reason && delta < 0 && venue.shards().isSharded() ? NONE : reason;
+        return mayPay || !venue.behaviour().has(Feature.GATHERED_CASH) ? NONE : reason;
     }
 
     // A payment that is booked late may leave a closed account with a debt, or with money to pay out.

@@ -46,7 +46,7 @@ final class NeededFunds
             RejectReason.NONE == reason && (cashMinor > 0 || laterMinor > 0) && shortMinor > -laterMinor;
         final int assetId = lacksBase ? rows.instrument.baseAssetId() : rows.instrument.quoteAssetId();
         wantedMinor = Math.max(1, shortMinor);
-        leastMinor = !isRefused ? 0 : takesPart ? 1 : Math.max(1, lackingMinor);
+        leastMinor = takesPart && isShort && !lacksBase ? 1 : !isRefused ? 0 : Math.max(1, lackingMinor);
         if (attempt >= FundsCodes.TRY_WITHOUT_SHARD)
         {
             return needsPositions || isShort && !venue.shards().staysAtHome(assetId, venue.instruments()) ?

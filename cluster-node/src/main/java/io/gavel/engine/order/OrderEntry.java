@@ -169,7 +169,9 @@ public final class OrderEntry
         needs.laterMinor = 0 == stopTicks ? 0 : Math.max(0,
             StopFunds.costMinor(instrument, stopTicks, lots, rate) - instrument.notionalMinor(priceTicks, lots));
         needs.needsPositions = isBuy && (isNew || form.lots > order.orderQty) && risk.limitsSharedPosition(rows);
-        needs.takesPart = false;
+        // A sell without a limit trades only as much as it can buy back at its exit's limit.
+        needs.takesPart = isNew && !isBuy && OrdType.MARKET == form.ordType && 0 == priceTicks &&
+            0 != (form.takeProfitTicks | form.stopLossLimitTicks) && venue.behaviour().has(Feature.GATHERED_CASH);
         if (isNew && isBuy && OrdType.MARKET == form.ordType && 0 == priceTicks)
         {
             final int paid = fillCheck.lotsPaidFor(form, instrument, rows.accountId, rate, Ledger.TOTAL_MAX);
