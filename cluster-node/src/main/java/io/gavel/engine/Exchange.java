@@ -95,7 +95,7 @@ public final class Exchange
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
         shards = new ShardAdapter(venue, output, events, replies, admin);
-        absence = new Absence(venue, output, calendars::onCaughtUp);
+        absence = new Absence(venue, output, shards::onNews, calendars::onCaughtUp);
         replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
@@ -116,6 +116,7 @@ public final class Exchange
     /** A client session is gone. */
     public void onSessionClosed(final long sessionId, final long nowNs)
     {
+        absence.beforeEntry(nowNs);
         venue.advanceTime(nowNs);
         connections.onSessionClosed(sessionId);
         shards.onSessionClosed(sessionId);
@@ -128,6 +129,7 @@ public final class Exchange
     public void onMessage(
         final long sessionId, final DirectBuffer buffer, final int offset, final int length, final long nowNs)
     {
+        absence.beforeEntry(nowNs);
         frame.wrap(buffer, offset, length, venue.behaviour().schema());
         if (InboundMessage.Kind.UNKNOWN == frame.kind() && CommandBatch.isBatch(buffer, offset, length) &&
             venue.behaviour().version() >= Behaviour.SEVENTH)
@@ -228,6 +230,7 @@ public final class Exchange
     /** A timer that {@link EngineOutput#onTimerWanted(long, long)} asked for is due. */
     public void onTimer(final long timerId, final long nowNs)
     {
+        absence.beforeEntry(nowNs);
         venue.advanceTime(nowNs);
         switch (venue.timers().fired(timerId))
         {
@@ -240,7 +243,7 @@ public final class Exchange
             case Timers.INDICATIVES -> phases.onIndicativeTimer();
             case Timers.CORPORATE_ACTION -> admin.onActionTimer();
             // The pulse, or one that an earlier timer has overtaken.
-            default -> absence.poll();
+            default -> absence.onTimer(timerId);
         }
         finishInput();
         events.flush();

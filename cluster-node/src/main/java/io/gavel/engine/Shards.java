@@ -62,6 +62,10 @@ public final class Shards
     /** While it is behind: the log time from which it counts as caught up; 0 until a courier asks. */
     public long opensAtNs;
     public long pulseNs;
+    /** Whether a pulse has ever come. A sandbox, whose clock jumps, gives none. */
+    public boolean hasPulse;
+    /** When an order last reused the client order id of another. */
+    public long idReusedNs;
     /** The newest event when a client last counted the day's orders, in order to close the day. */
     public long dayCountedSeq;
 

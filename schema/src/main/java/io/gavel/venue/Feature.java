@@ -18,7 +18,7 @@ public enum Feature
     VERSIONED_CONTROLS(15),
     /** A shard that was away trades only once it has the stops and changes that it has missed. */
     CAUGHT_UP_SHARDS(16),
-    /** A late release ends no newer stop, and a late close of the day frees no newer client order id. */
+    /** A late release ends no newer stop, and a late close of the day keeps newer ids, orders and used limits. */
     LATE_COMMANDS(16),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */
     RESERVED_EXITS(13),

@@ -448,6 +448,8 @@
         <field name="opensAtNs" id="41" type="int64" sinceVersion="17" description="when it counts as caught up; 0 until a courier asks"/>
         <field name="pulseNs" id="42" type="int64" sinceVersion="17" description="from when the next pulse is asked for"/>
         <field name="dayCountedSeq" id="43" type="int64" sinceVersion="17" description="the newest event at the last COUNT_DAY_ORDERS"/>
+        <field name="idReusedNs" id="44" type="int64" sinceVersion="17" description="when an order last had a reusedOrderId"/>
+        <field name="hasPulse" id="45" type="uint8" sinceVersion="17" description="1 once a pulse has come"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>

@@ -39,6 +39,7 @@ final class SimulatedShard
     private Exchange replica;
     private long lastSessionId;
     private long upAtNs;
+    private long thawsAtNs;
     private int restores;
 
     private static class Hashing implements EngineOutput
@@ -202,13 +203,24 @@ final class SimulatedShard
 
     void onIngress(final long sessionId, final byte[] sent)
     {
-        if (isUp() && sessions.containsKey(sessionId))
+        if (scene.time.nowNs() < thawsAtNs)
+        {
+            scene.time.after(thawsAtNs - scene.time.nowNs(), () -> onIngress(sessionId, sent));
+        }
+        else if (isUp() && sessions.containsKey(sessionId))
         {
             final UnsafeBuffer message = new UnsafeBuffer(scene.sabotage.apply(sent.clone()));
             scene.coverage.count(CoverageEvent.SHARD_MESSAGE);
             scene.trace.line(() -> name + " executes, of session " + sessionId + ": " + MessageLine.of(sent));
             append((exchange, nowNs) -> exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs));
         }
+    }
+
+    /** It stands still for a time, and keeps its leader. What is sent to it waits. */
+    void freeze(final long durationNs)
+    {
+        thawsAtNs = scene.time.nowNs() + durationNs;
+        upAtNs = thawsAtNs;
     }
 
     /** It has no leader for a time. Its sessions go on with the next one. */

@@ -3,8 +3,11 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.client.OpenOrder;
+import io.gavel.client.RiskLimit;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.AccountStatus;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
@@ -46,6 +49,35 @@ class ShardReturnTest extends TwoShards
     {
         return await(trader().placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "9").account(1).clOrdId(id)
             .timeInForce(TimeInForce.IOC))).rejectReason();
+    }
+
+    private void closeOnShardZero()
+    {
+        faults.killCourier(0);
+        scene.pass(2 * SECOND);
+        // Its sender ends before he can carry the copy, which an older client never does.
+        final int day = first.venue().day();
+        load.admin().closeDay();
+        scene.until(() -> day != first.venue().day(), () -> "the close");
+        load.operator.die();
+    }
+
+    private void bringCopyLate()
+    {
+        scene.pass(2 * SECOND);
+        second.restart();
+        faults.startCourier(0);
+        scene.pass(SECOND);
+        assertEquals(first.venue().shards().copies.cursor(), second.venue().shards().copies.cursor());
+    }
+
+    private long tradeOneAndOfferOne()
+    {
+        final long orderId = await(trader().placeOrder(
+            NewOrder.limit("BBB", Side.SELL, 1, "9").account(1).timeInForce(TimeInForce.DAY))).orderId();
+        assertEquals(NONE, await(sell(1)).rejectReason());
+
+        return orderId;
     }
 
     private void endCarriers()
@@ -174,17 +206,65 @@ class ShardReturnTest extends TwoShards
             .contains("shard 1 is out of reach"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldCatchUpAfterAFreeze(final int shardId)
+    {
+        scene.pass(SECOND);
+        scene.shards.get(shardId).restart();
+        scene.shards.get(shardId).freeze(4 * SECOND);
+        final CompletableFuture<ExecutionReport> queued = sell(shardId);
+        scene.pass(SECOND);
+        load.done(at(1 - shardId).risk().kill(ACCOUNT, 1));
+
+        assertEquals(RejectReason.SHARD_NOT_READY, await(queued).rejectReason());
+        scene.pass(SECOND / 2);
+        assertFalse(scene.shards.get(shardId).venue().shards().isBehind());
+        assertEquals(ACCOUNT_KILLED, await(sell(shardId)).rejectReason());
+        scene.pass(2 * SECOND);
+        load.done(at(shardId).risk().release(ACCOUNT, 1));
+    }
+
+    @Test
+    void shouldRefuseTheRetryOfAReusedIdAfterALateClose()
+    {
+        final NewOrder order =
+            NewOrder.limit("BBB", Side.SELL, 1, "9").account(1).clOrdId("twice").timeInForce(TimeInForce.IOC);
+        closeOnShardZero();
+        order.reuseClOrdIdOf(await(trader().placeOrder(order)).orderId());
+        assertEquals(NONE, await(trader().placeOrder(order)).rejectReason());
+        bringCopyLate();
+
+        assertEquals(RejectReason.DUPLICATE_CL_ORD_ID, await(trader().placeOrder(order)).rejectReason());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_030})
+    void shouldKeepTheNewDaysOrdersAndUsedLimitsAfterALateClose(final int laterReports)
+    {
+        load.done(load.admin().risk().setLimit(RiskLimit.of(ACCOUNT, 1, LimitType.MAX_DAY_LOTS, 4)));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 2, "0.05").account(3)));
+        tradeOneAndOfferOne();
+        closeOnShardZero();
+        final long newId = tradeOneAndOfferOne();
+        for (int i = 0; i < laterReports; i++)
+        {
+            sellAs("refused");
+        }
+        bringCopyLate();
+
+        assertEquals(List.of(newId), await(trader().openOrders(1)).stream().map(OpenOrder::orderId).toList());
+        for (final RejectReason expected : List.of(NONE, NONE, RejectReason.DAY_LOTS_LIMIT))
+        {
+            assertEquals(expected, await(sell(1)).rejectReason());
+        }
+    }
+
     @Test
     void shouldFreeOnlyTheOldDaysIdsByALateClose()
     {
         assertEquals(NONE, sellAs("old"));
-        faults.killCourier(0);
-        scene.pass(2 * SECOND);
-        // Its sender ends before he can carry the copy, which an older client never does.
-        final int day = first.venue().day();
-        load.admin().closeDay();
-        scene.until(() -> day != first.venue().day(), () -> "the close");
-        load.operator.die();
+        closeOnShardZero();
         assertEquals(NONE, sellAs("new"));
         faults.startCourier(0);
         scene.pass(SECOND);

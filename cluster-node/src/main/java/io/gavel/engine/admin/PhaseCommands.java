@@ -11,7 +11,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Calendars;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.market.Phases;
-import io.gavel.engine.shard.NewDayIds;
+import io.gavel.engine.shard.NewDay;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 
@@ -105,14 +105,18 @@ final class PhaseCommands
         {
             events.begin(new DayClosedEncoder());
         }
-        final NewDayIds newIds = new NewDayIds(venue, context.decidedNs());
-        if (context.isCopy() && venue.behaviour().has(Feature.LATE_COMMANDS) ? !newIds.find() : hasServedNewDay())
+        if (context.isCopy() && venue.behaviour().has(Feature.LATE_COMMANDS))
+        {
+            new NewDay(venue, context.decidedNs()).begin(calendars);
+        }
+        else if (hasServedNewDay())
         {
             calendars.closeDayKeepingIds();
-            return;
         }
-        calendars.closeDay();
-        newIds.useAgain();
+        else
+        {
+            calendars.closeDay();
+        }
     }
 
     // Behaviour 15 can't tell the ids of the new day from the old, and keeps them all after a late copy.

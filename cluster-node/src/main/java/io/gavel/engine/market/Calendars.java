@@ -134,9 +134,24 @@ public final class Calendars
     /** The same, but all client order ids stay taken. */
     public void closeDayKeepingIds()
     {
+        beginLimits();
+        addStep(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, false);
+    }
+
+    /** The same for all instruments at once, but orders that were accepted from this event on stay. */
+    public void closeDayBefore(final long eventSeq)
+    {
+        beginLimits();
+        for (int index = 1; index <= venue.instruments().count(); index++)
+        {
+            phases.closeDay(venue.instruments().at(index), eventSeq - 1);
+        }
+    }
+
+    private void beginLimits()
+    {
         venue.restoreDay(venue.day() + 1, venue.tradingDate());
         venue.fees().tiers().onRoll(venue.timeNs(), venue.matchId());
-        addStep(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, false);
     }
 
     private void addStep(final int groupId, final TradingPhase phase, final boolean isBySchedule)
@@ -251,7 +266,7 @@ public final class Calendars
         {
             if (!step.isBySchedule || !venue.markets().hasCalendar(instrument))
             {
-                phases.closeDay(instrument);
+                phases.closeDay(instrument, venue.eventSeq());
             }
         }
         else if (Markets.EVERY_GROUP == step.groupId || instrument.trading().groupId == step.groupId)

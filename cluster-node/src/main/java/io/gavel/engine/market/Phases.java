@@ -151,7 +151,7 @@ public final class Phases implements Trading.Pauses
         state.isDayOver = Group.isClosed(target);
         if (state.isDayOver)
         {
-            endOrders(instrument);
+            endOrders(instrument, venue.eventSeq());
             return true;
         }
         final int date = venue.markets().group(state.groupId).tradingDate();
@@ -164,9 +164,9 @@ public final class Phases implements Trading.Pauses
         return wasOver && 0 != state.day().openTicks();
     }
 
-    private void endOrders(final Instrument instrument)
+    private void endOrders(final Instrument instrument, final long lastEventSeq)
     {
-        instrument.trading().dayEndSeq = venue.eventSeq();
+        instrument.trading().dayEndSeq = Math.max(instrument.trading().dayEndSeq, lastEventSeq);
         trading.massCancels().wantDayEnd();
     }
 
@@ -261,9 +261,9 @@ public final class Phases implements Trading.Pauses
      * An operator or a roll ends the day of an instrument, whatever its phase: orders for the day end, and without a
      * calendar its figures begin anew. Emits DayStatistics then, where it has traded.
      */
-    void closeDay(final Instrument instrument)
+    void closeDay(final Instrument instrument, final long lastEventSeq)
     {
-        endOrders(instrument);
+        endOrders(instrument, lastEventSeq);
         final TradingState state = instrument.trading();
         if (!state.isDelisted && !venue.markets().hasCalendar(instrument) && 0 != state.day().openTicks())
         {

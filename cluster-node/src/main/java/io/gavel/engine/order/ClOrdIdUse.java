@@ -87,6 +87,10 @@ public final class ClOrdIdUse
             // Without a window, so that the id and its pair are forgotten together.
             participant.usedIds().add(key, 0);
         }
+        if (venue.shards().isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS))
+        {
+            venue.shards().idReusedNs = venue.timeNs();
+        }
     }
 
     private boolean isUsed(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)

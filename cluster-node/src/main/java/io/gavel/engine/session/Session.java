@@ -14,8 +14,10 @@ public final class Session
     /** Resumes that a session may ask for at once. */
     public static final int RESUMES_AT_ONCE = 64;
 
+    /** How long commands that have waited may take to arrive. */
+    public static final long BACKLOG_NS = 2_000_000_000L;
+
     private static final long SECOND_NS = 1_000_000_000L;
-    private static final long BACKLOG_NS = 2 * SECOND_NS;
 
     private final long sessionId;
     private final int participantId;

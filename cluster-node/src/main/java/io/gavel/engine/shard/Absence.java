@@ -4,6 +4,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.session.Session;
 import io.gavel.venue.Feature;
 
 /**
@@ -19,28 +20,62 @@ public final class Absence
     private final Venue venue;
     private final Shards shards;
     private final EngineOutput output;
+    private final Runnable onThaw;
     private final Runnable onCaughtUp;
 
-    public Absence(final Venue venue, final EngineOutput output, final Runnable onCaughtUp)
+    public Absence(final Venue venue, final EngineOutput output, final Runnable onThaw, final Runnable onCaughtUp)
     {
         this.venue = venue;
         this.output = output;
+        this.onThaw = onThaw;
         this.onCaughtUp = onCaughtUp;
         shards = venue.shards();
+    }
+
+    /** Finds that the shard was frozen and has kept its leader. Call it before the time advances. */
+    public void beforeEntry(final long nowNs)
+    {
+        if (nowNs - venue.timeNs() > GAP_NS_MAX && shards.hasPulse && shards.isReady())
+        {
+            fallBehind(nowNs);
+            expectBacklogs(nowNs + Session.BACKLOG_NS);
+            onThaw.run();
+        }
     }
 
     public void onNewTerm()
     {
         if (applies() && shards.isReady() && venue.timeNs() - venue.previousTimeNs() > GAP_NS_MAX)
         {
-            shards.behindSince(venue.timeNs());
-            shards.opensAtNs = 0;
-            for (int i = 0; i < venue.sessions().count(); i++)
-            {
-                venue.sessions().at(i).backlogUntilNs = Long.MAX_VALUE;
-            }
+            fallBehind(venue.timeNs());
+        }
+        if (shards.isBehind())
+        {
+            // Until each client has resumed.
+            expectBacklogs(Long.MAX_VALUE);
         }
         pulse();
+    }
+
+    public void onTimer(final long timerId)
+    {
+        shards.hasPulse |= applies() && Timers.PULSE == timerId % Timers.COUNT;
+        poll();
+    }
+
+    private void fallBehind(final long nowNs)
+    {
+        shards.behindSince(nowNs);
+        shards.opensAtNs = 0;
+    }
+
+    private void expectBacklogs(final long untilNs)
+    {
+        for (int i = 0; i < venue.sessions().count(); i++)
+        {
+            final Session session = venue.sessions().at(i);
+            session.backlogUntilNs = Math.max(session.backlogUntilNs, untilNs);
+        }
     }
 
     /** Opens the shard if that is due, and keeps the pulse going. A restored shard waits to be reconciled instead. */

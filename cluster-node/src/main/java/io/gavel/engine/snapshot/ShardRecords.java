@@ -64,7 +64,8 @@ final class ShardRecords
             .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId).arrivalDay(shards.arrivalDay)
             .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId).directHaltKey(shards.directHaltKey)
             .behindSinceNs(shards.behindSinceNs()).opensAtNs(shards.opensAtNs).pulseNs(shards.pulseNs)
-            .dayCountedSeq(shards.dayCountedSeq)
+            .dayCountedSeq(shards.dayCountedSeq).idReusedNs(shards.idReusedNs)
+            .hasPulse((short)(shards.hasPulse ? 1 : 0))
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
         shards.merged.restores().forEach((each) -> restores.next().afterSeq(each.afterSeq()).epoch(each.epoch()));
@@ -122,6 +123,8 @@ final class ShardRecords
         shards.opensAtNs = Math.max(0, from.opensAtNs());
         shards.pulseNs = Math.max(0, from.pulseNs());
         shards.dayCountedSeq = Math.max(0, from.dayCountedSeq());
+        shards.idReusedNs = Math.max(0, from.idReusedNs());
+        shards.hasPulse = 1 == from.hasPulse();
         shards.merged = new Epochs(0 == shards.ownId ? venue.lineage().venueId() : 0, List.of());
         from.restores().forEach((row) -> shards.merged = shards.merged.then(row.epoch(), row.afterSeq()));
     }

@@ -450,11 +450,16 @@ final class FolderVenue implements AutoCloseable
         {
             new Patience(SERVICE_TIMEOUT, POLL_MS).await(() -> !process(service).isAlive() || serves(service));
         }
-        new Patience(CATCH_UP_TIMEOUT, POLL_MS)
-            .await(() -> own(ask()).noneMatch(node -> node.document().path("shard").path("behind").asBoolean()));
+        // Whatever is not ready by then is among the problems.
+        new Patience(CATCH_UP_TIMEOUT, POLL_MS).await(() -> !isBehind());
     }
 
-    /** A line for each process that has ended or does not answer. */
+    private boolean isBehind() throws InterruptedException
+    {
+        return own(ask()).anyMatch(node -> node.document().path("shard").path("behind").asBoolean());
+    }
+
+    /** A line for each process that has ended or does not answer, and for a shard that has not caught up. */
     List<String> problems() throws InterruptedException
     {
         final Map<String, String> problems = new LinkedHashMap<>();
@@ -466,6 +471,10 @@ final class FolderVenue implements AutoCloseable
             {
                 problems.put(service.name(), service.name() + " does not answer");
             }
+        }
+        if (isBehind())
+        {
+            problems.put("catch-up", "the shard refuses orders until it has caught up: check that a courier runs");
         }
         return List.copyOf(problems.values());
     }
