@@ -191,6 +191,16 @@ final class VenueSession implements AutoCloseable
             {
                 shardDesk.merge(shardId);
             }
+
+            @Override
+            public void onRead(final int shardId, final long eventSeq)
+            {
+                // An embedded venue's clock may stand still, and would never end a wait for this reader.
+                if (embedded == null)
+                {
+                    shardDesk.onRead(shardId, eventSeq);
+                }
+            }
         };
     }
 

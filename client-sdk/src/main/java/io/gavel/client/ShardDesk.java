@@ -301,4 +301,16 @@ public final class ShardDesk
     {
         return router.merge(shardId);
     }
+
+    /** For gateways: a shard's later events get no places until this is called again, or they have waited a second. */
+    public void onRead(final int shardId, final long eventSeq)
+    {
+        router.onRead(shardId, eventSeq);
+    }
+
+    /** For gateways: how often {@link GavelClient#self()} has left out a shard's events, as that did not answer. */
+    public long omissions(final int shardId)
+    {
+        return router.omissions(shardId);
+    }
 }

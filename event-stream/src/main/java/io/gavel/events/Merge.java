@@ -142,7 +142,7 @@ final class Merge implements AutoCloseable
     {
         try
         {
-            final int work = reader.poll();
+            final int work = reader.poll(sources);
             if (hasBegun && null != reader.snapshot)
             {
                 throw new Lost((place) -> false);
@@ -184,6 +184,10 @@ final class Merge implements AutoCloseable
         {
             epoch = newest.merged().current();
             reached = hasBegun ? null : reached;
+            // What was read ahead of a restored shard may be lost.
+            readers.stream().limit(hasBegun ? newest.count() : 0).skip(1)
+                .filter((each) -> each.epoch < newest.shards().get(each.shardId).epoch())
+                .forEach((each) -> each.open(sources, false));
         }
 
         return newest.merged().current() == epoch;

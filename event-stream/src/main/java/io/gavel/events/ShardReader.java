@@ -13,12 +13,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.ByteOrder;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
-/** Reads one shard's events a little ahead, and keeps them until it is their turn. */
+/** Reads one shard's events ahead, and keeps them until it is their turn. */
 final class ShardReader implements EventListener, AutoCloseable
 {
     private static final int SEQ_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + EpochBeganDecoder.eventSeqEncodingOffset();
+    private static final int AHEAD_BYTES_MAX = 4 << 20;
 
     final int shardId;
     /** The events that wait, each behind its length. */
@@ -37,10 +40,13 @@ final class ShardReader implements EventListener, AutoCloseable
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final boolean takesSnapshot;
+    // The places that the stream has reached among the events that wait.
+    private final Queue<Checkpoint> laterPlaces = new ArrayDeque<>();
     private Projection.Stream stream;
     // A place at or before the batch of the first event that waits. While none waits, it is that of the last one taken.
     private Checkpoint place;
     private long timeNs;
+    private long toldSeq;
     private int head;
     private int end;
 
@@ -55,6 +61,7 @@ final class ShardReader implements EventListener, AutoCloseable
 
     private void begin(final Checkpoint from)
     {
+        dropWaiting();
         place = from;
         seq = from.eventSeq();
         epoch = from.epoch();
@@ -79,20 +86,62 @@ final class ShardReader implements EventListener, AutoCloseable
         timeNs = eventTimeNs;
     }
 
-    /** Reads on once all that it had read is taken. */
-    int poll()
+    /** Reads on while there is room. Shard 0's events need no merge, so they are read only as they are taken. */
+    int poll(final ShardSources sources)
     {
-        if (hasEvent())
+        makeRoom();
+        if (0 == shardId)
         {
-            return 0;
+            return hasEvent() ? 0 : stream.poll();
         }
+        final int endBefore = end;
+        final boolean isFull = end - head >= AHEAD_BYTES_MAX;
+        final int work = isFull ? 0 : stream.poll();
         final Checkpoint reached = stream.reached();
-        place = reached.eventSeq() == seq ? reached : place;
-        head = 0;
-        end = 0;
-        isMergeAsked = false;
+        if (end > endBefore)
+        {
+            laterPlaces.add(reached);
+        }
+        final long readSeq = isFull ? Long.MAX_VALUE : reached.eventSeq();
+        if (readSeq != toldSeq)
+        {
+            toldSeq = readSeq;
+            sources.onRead(shardId, readSeq);
+        }
 
-        return stream.poll();
+        return work;
+    }
+
+    private void makeRoom()
+    {
+        while (!laterPlaces.isEmpty() && laterPlaces.element().eventSeq() <= seq)
+        {
+            place = laterPlaces.remove();
+        }
+        if (!hasEvent())
+        {
+            final Checkpoint reached = stream.reached();
+            place = reached.eventSeq() == seq ? reached : place;
+        }
+        if (head >= end - head)
+        {
+            System.arraycopy(buffer.byteArray(), head, buffer.byteArray(), 0, end - head);
+            end -= head;
+            head = 0;
+        }
+    }
+
+    private void dropWaiting()
+    {
+        laterPlaces.clear();
+        head = end;
+        isMergeAsked = false;
+    }
+
+    @Override
+    public void onLost(final LostEvents lost)
+    {
+        dropWaiting();
     }
 
     @Override
@@ -162,6 +211,7 @@ final class ShardReader implements EventListener, AutoCloseable
         timeNs = EventSearch.timeNs(buffer, offset());
         buffer.putLong(offset() + SEQ_OFFSET, newSeq, ByteOrder.LITTLE_ENDIAN);
         head = offset() + length();
+        isMergeAsked = false;
     }
 
     MergedPlace.Part part()
@@ -176,7 +226,5 @@ final class ShardReader implements EventListener, AutoCloseable
     {
         CloseHelper.close(stream);
         stream = null;
-        head = 0;
-        end = 0;
     }
 }

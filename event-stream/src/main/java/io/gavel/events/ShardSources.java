@@ -22,4 +22,9 @@ public interface ShardSources
     default void onUnmerged(final int shardId)
     {
     }
+
+    /** A further shard's events up to this one are in memory. With Long.MAX_VALUE, there is no room for more. */
+    default void onRead(final int shardId, final long eventSeq)
+    {
+    }
 }

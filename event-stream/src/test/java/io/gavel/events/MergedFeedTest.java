@@ -50,6 +50,7 @@ class MergedFeedTest
     private Epochs merged = new Epochs(1, List.of());
     private ShardMap map = ShardMap.NONE;
     private long lastId;
+    private int silentShardId = -1;
 
     private final class Follower implements ShardSources, EventListener
     {
@@ -57,6 +58,7 @@ class MergedFeedTest
         private final TreeMap<Long, Long> ids = new TreeMap<>();
         private final boolean takesSnapshot;
         private Projection.Stream stream;
+        private final long[] readSeqs = new long[SHARDS];
         private int losses;
 
         Follower(final boolean takesSnapshot)
@@ -119,6 +121,12 @@ class MergedFeedTest
             unmerged.add(shardId);
         }
 
+        @Override
+        public void onRead(final int shardId, final long eventSeq)
+        {
+            readSeqs[shardId] = eventSeq;
+        }
+
         // It delivers up to three events at a time, and notices a restore as a feed does.
         @Override
         public Projection.Stream open(
@@ -131,6 +139,10 @@ class MergedFeedTest
                 @Override
                 public int poll()
                 {
+                    if (shardId == silentShardId)
+                    {
+                        return 0;
+                    }
                     if (0 == at.eventSeq() && null != snapshots[shardId] && (wantsSnapshot || listener.takesSnapshot()))
                     {
                         at = snapshots[shardId].place();
@@ -271,6 +283,60 @@ class MergedFeedTest
         assertHasAllAfter(0, early);
         assertHasAllAfter(0, new Follower(false));
         assertEquals(0, early.losses);
+    }
+
+    private Follower withUnmergedEvents(final int count)
+    {
+        addShards();
+        trade(2);
+        IntStream.range(0, count).forEach((i) -> trade(1));
+        final Follower follower = new Follower(false);
+        follower.poll(count);
+
+        return follower;
+    }
+
+    @Test
+    void shouldGoOnWithoutAShardWhoseEventsItHasReadAhead()
+    {
+        final Follower follower = withUnmergedEvents(100);
+        silentShardId = 1;
+        merge(1);
+        merge(2);
+        trade(0);
+
+        assertHasAllAfter(0, follower);
+        assertEquals(100, follower.readSeqs[1]);
+    }
+
+    @Test
+    void shouldHoldUpNoMergeOnceItHasNoRoom()
+    {
+        final Follower follower = withUnmergedEvents(100_000);
+        assertEquals(Long.MAX_VALUE, follower.readSeqs[1]);
+        merge(1);
+
+        assertHasAllAfter(0, follower);
+        assertEquals(100_000, follower.readSeqs[1]);
+    }
+
+    @Test
+    void shouldNotDeliverWhatItHasReadAheadAndARestoreHasLost()
+    {
+        final Follower follower = withUnmergedEvents(10);
+        silentShardId = 1;
+        keptSeq = 5;
+        events.get(1).subList(5, 10).clear();
+        epochs[1] = 5;
+        emit(1, begin(new EpochBeganEncoder()).epoch(5));
+        merged = merged.then(9, expected.size());
+        merge(1);
+        publishMap();
+        follower.poll(10);
+        silentShardId = -1;
+
+        assertHasAllAfter(0, follower);
+        assertEquals(0, follower.losses);
     }
 
     @Test

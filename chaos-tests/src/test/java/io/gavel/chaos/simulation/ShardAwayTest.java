@@ -87,6 +87,72 @@ class ShardAwayTest extends TwoShards
         assertEquals(List.of(), soon(trader().openOrders(1)));
     }
 
+    @Test
+    void shouldNumberOnlyWhatEveryGatewayHasReadBeforeTheShardDied()
+    {
+        final ShardClient slow = new ShardClient(scene, first, ShardLoad.GATEWAY_ID, 1, true);
+        scene.pass(SECOND);
+        readAll(load.gateway());
+        final long readSeq = readAll(slow);
+        await(sell("BBB", "unread"));
+        readAll(load.gateway());
+        load.gateway().api().shards().merge(1);
+        goDown(10 * SECOND);
+        scene.pass(9 * SECOND);
+        assertEquals(readSeq, mergedSeq());
+
+        scene.pass(6 * SECOND);
+        assertEquals(second.venue().eventSeq(), mergedSeq());
+    }
+
+    @Test
+    void shouldMergeAsSoonAsTheLastGatewayHasRead()
+    {
+        readAll(load.gateway());
+        await(sell("BBB", "unread"));
+        final CompletableFuture<?> merge = shards().merge(1);
+        scene.pass(SECOND / 4);
+        assertFalse(merge.isDone());
+
+        assertEquals(readAll(load.gateway()), mergedSeq());
+    }
+
+    @Test
+    void shouldWaitOnlyOnceForAGatewayThatStandsStill()
+    {
+        readAll(load.gateway());
+        await(sell("BBB", "first"));
+        await(load.gateway().api().self());
+        assertEquals(second.venue().eventSeq(), mergedSeq());
+
+        await(sell("BBB", "second"));
+        soon(shards().merge(1));
+    }
+
+    @Test
+    void shouldSayThatAReadWentWithoutASilentShard()
+    {
+        final long before = load.gateway().api().shards().omissions(1);
+        await(load.gateway().api().self());
+        second.goDown(2 * SECOND);
+        await(load.gateway().api().self());
+
+        assertEquals(before + 1, load.gateway().api().shards().omissions(1));
+    }
+
+    private long readAll(final ShardClient gateway)
+    {
+        gateway.api().shards().onRead(1, second.venue().eventSeq());
+        scene.pass(SECOND / 4);
+
+        return second.venue().eventSeq();
+    }
+
+    private long mergedSeq()
+    {
+        return first.venue().shards().get(1).mergedSeq;
+    }
+
     private void goDown(final long durationNs)
     {
         LongStream.range(1, 100).forEach(second::close);

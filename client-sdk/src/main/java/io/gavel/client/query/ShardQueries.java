@@ -11,6 +11,7 @@ import io.gavel.schema.CopyQueryEncoder;
 import io.gavel.schema.CopyReplyDecoder;
 import io.gavel.schema.DebtQueryEncoder;
 import io.gavel.schema.DebtReplyDecoder;
+import io.gavel.schema.EventsReadEncoder;
 import io.gavel.schema.FundsQueryEncoder;
 import io.gavel.schema.FundsReplyDecoder;
 import io.gavel.schema.MergePointEncoder;
@@ -235,6 +236,13 @@ public final class ShardQueries
     {
         return progress(
             "the wait for changes", (id) -> message(new AwaitCopiesEncoder()).correlationId(id).count(count));
+    }
+
+    /** Says how far the asker has read a shard's events, or waits until all who do so have one. The other is 0. */
+    public static Query<?, ?, Progress> eventsRead(final long readSeq, final long awaitedSeq)
+    {
+        return progress("the wait for event readers",
+            (id) -> message(new EventsReadEncoder()).correlationId(id).readSeq(readSeq).awaitedSeq(awaitedSeq));
     }
 
     public static Query<?, ?, Progress> step(final ShardStepType step, final int shardId, final long value)

@@ -47,6 +47,12 @@ public interface Shards<C>
     /** Gives all events that a shard has by now their places in the one sequence. */
     CompletableFuture<Places> merge(int shardId);
 
+    /** Tells a shard how far this process has read its events. Only if {@link #isMerged()}. */
+    void onRead(int shardId, long eventSeq);
+
+    /** How often {@link #newestPlaces()} has gone without a shard. */
+    long omissions(int shardId);
+
     /** Gives the amount that was sent, once it is credited, or after ten seconds in transit. */
     CompletableFuture<Long> moveFunds(int onBehalfOf, long accountId, int assetId,
         long amountMinor, int sourceId, int targetId);

@@ -2,6 +2,8 @@ package io.gavel.client.shard;
 
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
+import io.gavel.client.VersionMismatchException;
+import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardLinks;
@@ -11,6 +13,7 @@ import io.gavel.venue.Epochs;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +26,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 public final class MergedSequence
 {
     private static final Duration COVER_WAIT = Duration.ofMillis(250);
+    private static final int COVER_WAITS_MAX = 16;
+    private static final Duration TELL_PAUSE = Duration.ofMillis(1);
     private static final int ATTEMPTS = 64;
 
     private final ShardLinks links;
@@ -38,6 +43,10 @@ public final class MergedSequence
         private final int shardId;
         private final AtomicLong firstWantedSeq = new AtomicLong(Long.MAX_VALUE);
         private final SharedQuestion<Places> question = new SharedQuestion<>(this::merge);
+        private final SharedQuestion<Void> telling = new SharedQuestion<>(this::tell);
+        private final AtomicLong omissions = new AtomicLong();
+        private volatile long readSeq;
+        private volatile long awaitedSeq;
 
         Merging(final int shardId)
         {
@@ -50,7 +59,7 @@ public final class MergedSequence
             final long fromSeq = firstWantedSeq.getAndSet(Long.MAX_VALUE);
 
             return shardId == 0 ? links.ask(0, ShardQueries.merge(0, 0, 0, 0, Epochs.NONE, fromSeq)) :
-                links.ask(shardId, Queries.self())
+                links.ask(shardId, Queries.self()).thenCompose(this::awaitReaders)
                 .thenCompose((self) -> merge(self, -1, Epochs.NONE, fromSeq).thenCompose(
                 (places) -> places.epoch() >= self.epoch() ? completedFuture(places) :
                 links.ask(shardId, Queries.epochs()).thenCompose(
@@ -64,21 +73,74 @@ public final class MergedSequence
             return links.ask(
                 0, ShardQueries.merge(shardId, self.epoch(), self.eventSeq(), knownEpoch, epochs, fromSeq));
         }
+
+        private CompletableFuture<Identity> awaitReaders(final Identity self)
+        {
+            return self.eventSeq() == awaitedSeq ? completedFuture(self) :
+                eventsRead(0, self.eventSeq()).thenRun(() -> awaitedSeq = self.eventSeq()).thenApply((read) -> self);
+        }
+
+        private CompletableFuture<Void> tell()
+        {
+            return eventsRead(readSeq, 0).thenCompose((told) -> links.after(TELL_PAUSE));
+        }
+
+        // Before behaviour 16, a shard knows no readers.
+        private CompletableFuture<?> eventsRead(final long ownSeq, final long wantedSeq)
+        {
+            return links.ask(shardId, ShardQueries.eventsRead(ownSeq, wantedSeq)).exceptionallyCompose((failure) ->
+                Futures.cause(failure) instanceof VersionMismatchException ? completedFuture(null) :
+                failedFuture(failure));
+        }
+
+        CompletableFuture<?> coverOrOmit()
+        {
+            return (links.isConnected(shardId) ? isCovered(question.ask(), COVER_WAITS_MAX) : completedFuture(false))
+                .handle((isCovered, failure) -> omissions.addAndGet(failure == null && isCovered ? 0 : 1));
+        }
+
+        // A shard that answers other questions only waits for its readers.
+        private CompletableFuture<Boolean> isCovered(final CompletableFuture<Places> cover, final int waits)
+        {
+            return comesSoon(cover).thenCompose((hasCome) -> hasCome || waits == 1 ? completedFuture(hasCome) :
+                comesSoon(links.ask(shardId, Queries.self()))
+                .thenCompose((answers) -> answers ? isCovered(cover, waits - 1) : completedFuture(false)));
+        }
+
+        private CompletableFuture<Boolean> comesSoon(final CompletableFuture<?> answer)
+        {
+            return CompletableFuture.anyOf(answer, links.after(COVER_WAIT)).thenApply(Objects::nonNull);
+        }
+    }
+
+    private Merging shard(final int shardId)
+    {
+        return shards.computeIfAbsent(shardId, Merging::new);
+    }
+
+    /** If this does not reach the shard, the next call does, or the shard stops waiting for this reader. */
+    void onRead(final int shardId, final long eventSeq)
+    {
+        shard(shardId).readSeq = eventSeq;
+        shard(shardId).telling.ask();
+    }
+
+    long omissions(final int shardId)
+    {
+        return shard(shardId).omissions.get();
     }
 
     /** Gives all events that a shard has by now a place. */
     public CompletableFuture<Places> cover(final int shardId)
     {
-        return shards.computeIfAbsent(shardId, Merging::new).question.ask();
+        return shard(shardId).question.ask();
     }
 
     /** The end of the sequence, once it has what the shards have by now that answer at once. */
     public CompletableFuture<Places> newest()
     {
-        return CompletableFuture.anyOf(
-            links.after(COVER_WAIT), CompletableFuture.allOf(IntStream.range(1, links.count())
-            .filter(links::isConnected).mapToObj(this::cover).toArray(CompletableFuture[]::new)))
-            .handle((covered, failure) -> null).thenCompose((covered) -> cover(0));
+        return CompletableFuture.allOf(IntStream.range(1, links.count()).mapToObj((id) -> shard(id).coverOrOmit())
+            .toArray(CompletableFuture[]::new)).thenCompose((covered) -> cover(0));
     }
 
     /** Places that include that of an event. It fails where a restore has lost the event, or it is long past. */
@@ -89,7 +151,7 @@ public final class MergedSequence
 
     private CompletableFuture<Places> place(final int shardId, final long eventSeq, final int attempts)
     {
-        shards.computeIfAbsent(shardId, Merging::new).firstWantedSeq.accumulateAndGet(eventSeq, Math::min);
+        shard(shardId).firstWantedSeq.accumulateAndGet(eventSeq, Math::min);
 
         return cover(shardId).thenCompose((places) -> places.of(eventSeq) > 0 ? completedFuture(places) :
             attempts > 1 ? place(shardId, eventSeq, attempts - 1) : failedFuture(new GavelException("shard " + shardId +

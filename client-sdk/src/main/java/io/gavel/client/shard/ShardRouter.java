@@ -21,6 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -140,6 +141,18 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     public CompletableFuture<Places> merge(final int shardId)
     {
         return (merged != null ? merged : new MergedSequence(cores)).cover(shardId);
+    }
+
+    @Override
+    public void onRead(final int shardId, final long eventSeq)
+    {
+        Objects.requireNonNull(merged, "the client's context needs mergedShards()").onRead(shardId, eventSeq);
+    }
+
+    @Override
+    public long omissions(final int shardId)
+    {
+        return merged == null ? 0 : merged.omissions(shardId);
     }
 
     @Override

@@ -35,7 +35,8 @@ public final class ShardAdapter
     {
         return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID ||
             ClOrdIdQueryDecoder.TEMPLATE_ID == templateId ||
-            DebtQueryDecoder.TEMPLATE_ID == templateId || ReceiveDebtsDecoder.TEMPLATE_ID == templateId;
+            DebtQueryDecoder.TEMPLATE_ID == templateId || ReceiveDebtsDecoder.TEMPLATE_ID == templateId ||
+            EventsReadDecoder.TEMPLATE_ID == templateId;
     }
 
     /** A message that was found whole, of a session that is open. */
@@ -97,8 +98,8 @@ public final class ShardAdapter
                 Roles.mayTrade(role) || Role.CUSTODIAN == role;
             case ShardStatusQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role) || Role.GATEWAY == role;
             case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
-            case MergePointDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
             case ShardStepDecoder.TEMPLATE_ID -> isOperator || isStaff && venue.behaviour().has(Feature.SHARED_LIMITS);
+            case MergePointDecoder.TEMPLATE_ID, EventsReadDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
             default -> isOperator;
         };
     }

@@ -16,7 +16,7 @@ final class MessageForm
     }
 
     // By template id.
-    private static final Shape[] ORDER_ENTRY = new Shape[64];
+    private static final Shape[] ORDER_ENTRY = new Shape[128];
     private static final Shape[] ADMIN = new Shape[128];
     private static final Shape[] NOTHING = {};
 
@@ -39,7 +39,7 @@ final class MessageForm
             new ShardMapQueryDecoder(), new ShardStatusQueryDecoder(), new CopyQueryDecoder(), new ApplyCopiesDecoder(),
             new AwaitCopiesDecoder(), new ShardStepDecoder(), new SendFundsDecoder(), new AwaitFundsDecoder(),
             new FundsQueryDecoder(), new ReceiveFundsDecoder(), new MergePointDecoder(), new TotalsQueryDecoder(),
-            new RequestKeyQueryDecoder(), new DebtQueryDecoder(), new ReceiveDebtsDecoder());
+            new RequestKeyQueryDecoder(), new DebtQueryDecoder(), new ReceiveDebtsDecoder(), new EventsReadDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new VolumeQueryDecoder(), new ReceiveVolumesDecoder(), new PaymentQueryDecoder(),
             new FundingTermsQueryDecoder(), new DestinationQueryDecoder(), new FeeTierQueryDecoder());

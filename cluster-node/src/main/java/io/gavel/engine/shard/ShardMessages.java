@@ -21,6 +21,7 @@ import io.gavel.schema.AwaitFundsDecoder;
 import io.gavel.schema.ClOrdIdQueryDecoder;
 import io.gavel.schema.CopyQueryDecoder;
 import io.gavel.schema.DebtQueryDecoder;
+import io.gavel.schema.EventsReadDecoder;
 import io.gavel.schema.FundsQueryDecoder;
 import io.gavel.schema.MergePointDecoder;
 import io.gavel.schema.ReceiveDebtsDecoder;
@@ -70,6 +71,7 @@ public final class ShardMessages
     private final Merges merges;
     private final CopyPages pages;
     private final Waiters waiters = new Waiters();
+    private final Readers readers = new Readers();
 
     // Of the message that is being executed.
     private Asker asker;
@@ -110,6 +112,7 @@ public final class ShardMessages
     public void onSessionClosed(final long sessionId)
     {
         waiters.onSessionClosed(sessionId);
+        readers.remove(sessionId);
     }
 
     /** This shard begins an epoch with its next event. */
@@ -154,6 +157,7 @@ public final class ShardMessages
             }
             case ClOrdIdQueryDecoder.TEMPLATE_ID ->
                 replies.result(asker, ClOrdIdUse.isDuplicate(venue, sender, frame) ? 1 : 0, NONE);
+            case EventsReadDecoder.TEMPLATE_ID -> onEventsRead(frame.decode(new EventsReadDecoder()));
             case VolumeQueryDecoder.TEMPLATE_ID ->
                 replies.volumes(asker, frame.decode(new VolumeQueryDecoder()).fromParticipantId());
             default ->
@@ -588,6 +592,21 @@ public final class ShardMessages
         }
 
         return reason;
+    }
+
+    private void onEventsRead(final EventsReadDecoder read)
+    {
+        final long awaitedSeq = Math.min(read.awaitedSeq(), venue.eventSeq());
+        final long untilNs = venue.timeNs() + Readers.WAIT_NS_MAX;
+        if (read.readSeq() > 0)
+        {
+            readers.onRead(asker.sessionId(), read.readSeq(), venue.eventSeq());
+        }
+        await(() -> readers.haveRead(awaitedSeq) || venue.timeNs() >= untilNs, (to) ->
+        {
+            readers.removeBefore(awaitedSeq);
+            replies.result(to, 0, NONE);
+        });
     }
 
     private RejectReason onMergePoint(final MergePointDecoder point)

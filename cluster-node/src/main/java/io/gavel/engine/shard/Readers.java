@@ -1,0 +1,55 @@
+package io.gavel.engine.shard;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How far each client gateway has read this shard's events. A merge waits for them, so that none lacks a numbered event
+ * if the shard dies. This only decides when a question is answered, so it is no part of the state.
+ */
+final class Readers
+{
+    static final long WAIT_NS_MAX = 1_000_000_000L;
+    // A reader that lacks more events is catching up.
+    private static final long LAG_MAX = 32_768;
+    private static final int READERS_MAX = 1_024;
+
+    private record Reader(long sessionId, long readSeq)
+    {
+    }
+
+    private final List<Reader> readers = new ArrayList<>();
+
+    void onRead(final long sessionId, final long readSeq, final long newestSeq)
+    {
+        remove(sessionId);
+        if (newestSeq - readSeq <= LAG_MAX && readers.size() < READERS_MAX)
+        {
+            readers.add(new Reader(sessionId, readSeq));
+        }
+    }
+
+    boolean haveRead(final long eventSeq)
+    {
+        for (int i = 0; i < readers.size(); i++)
+        {
+            if (readers.get(i).readSeq < eventSeq)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /** Nobody waits for those that lack an event, until they read on. */
+    void removeBefore(final long eventSeq)
+    {
+        readers.removeIf((each) -> each.readSeq < eventSeq);
+    }
+
+    void remove(final long sessionId)
+    {
+        readers.removeIf((each) -> each.sessionId == sessionId);
+    }
+}
