@@ -61,6 +61,7 @@ final class AlpacaJson
     static ApiException ofCommand(final ApiException error)
     {
         return !Errors.leavesOpen(error) ? error : new ApiException(500, error.code(),
+            Errors.isUnsent(error) ? error.getMessage() :
             "the outcome is unknown: look the order up by its client_order_id before you send it again");
     }
 

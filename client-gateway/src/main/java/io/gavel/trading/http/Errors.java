@@ -150,7 +150,13 @@ public final class Errors
     public static boolean leavesOpen(final ApiException error)
     {
         return error.httpStatus() >= 500 && !RejectReason.DEADLINE_PASSED.name().equals(error.code()) &&
-            !RejectReason.SHARD_NOT_READY.name().equals(error.code());
+            (!RejectReason.SHARD_NOT_READY.name().equals(error.code()) || isUnsent(error));
+    }
+
+    /** Whether the venue could not be asked, so that it may have an earlier try from another gateway. */
+    public static boolean isUnsent(final ApiException error)
+    {
+        return String.valueOf(error.getMessage()).endsWith(OutOfReachException.NOT_SENT);
     }
 
     static void log(final Throwable failure)

@@ -11,6 +11,7 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Report;
 import io.gavel.client.ShardDesk;
 import io.gavel.client.ShardStatus;
+import io.gavel.client.query.Futures;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
@@ -20,9 +21,11 @@ import io.gavel.venue.SchemaVersion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +34,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
 public final class VenueLink
@@ -41,6 +46,8 @@ public final class VenueLink
 
     // With the participant of each.
     private final Map<CompletableFuture<?>, Integer> unanswered = new ConcurrentHashMap<>();
+    // Retries fail with the outage of the first try, whose deadline counts for them too.
+    private final Map<Throwable, Instant> deadlines = Collections.synchronizedMap(new WeakHashMap<>());
     private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
     private final AtomicBoolean willAskTime = new AtomicBoolean();
     private final VenueClock clock;
@@ -96,25 +103,47 @@ public final class VenueLink
 
     /**
      * Take this before a read, and ask it if the records lack an order. It throws if the symbol's shard was out of
-     * reach at either time, and so may have the order. With a null or unknown symbol, that is any shard.
+     * reach or silent meanwhile, and so may have the order. With a null or unknown symbol, that is any shard.
      */
     public <T> Supplier<Optional<T>> absence(final String symbol)
     {
         final Listing instrument = symbol == null ? null : client.knownInstrument(symbol);
-        final Optional<Integer> before = missingShard(instrument);
+        final Map<Integer, Long> omissions =
+            furtherShards(instrument).collect(Collectors.toMap(id -> id, id -> shards.omissions(id)));
 
-        return () -> before.or(() -> missingShard(instrument)).map(id ->
-        {
-            throw new OutOfReachException(id, false, () -> shards.isConnected(id));
-        });
+        return () -> omissions.keySet().stream().filter(id -> shards.omissions(id) > omissions.get(id)).findFirst()
+            .or(() -> missingShard(instrument)).map(id ->
+            {
+                throw new OutOfReachException(id, false, () -> shards.isConnected(id));
+            });
     }
 
     private Optional<Integer> missingShard(final Listing instrument)
     {
-        return !hasShards() ? Optional.empty() : shards.placement().map().shards().stream()
+        return furtherShards(instrument).filter(id -> !shards.isConnected(id)).findFirst();
+    }
+
+    private Stream<Integer> furtherShards(final Listing instrument)
+    {
+        return !hasShards() ? Stream.empty() : shards.placement().map().shards().stream()
             .filter(each -> each.shardId() > 0 && !each.isJoining()).map(each -> each.shardId())
-            .filter(id -> !shards.isConnected(id) &&
-            (instrument == null || id == shards.placement().shardOf(instrument))).findFirst();
+            .filter(id -> instrument == null || id == shards.placement().shardOf(instrument));
+    }
+
+    /**
+     * Passes a command's failure on, but an unknown outcome only at its deadline. By then the command is in its shard's
+     * log or will never be executed, so its sender may believe what any gateway tells him next.
+     */
+    public <T> CompletableFuture<T> failed(final Throwable failure, final Instant deadline)
+    {
+        if (!(Futures.cause(failure) instanceof OutOfReachException outage && outage.mayBeDone()))
+        {
+            return CompletableFuture.failedFuture(failure);
+        }
+        final Duration left = Duration.between(timeOfDay.instant(), deadlines.computeIfAbsent(outage, key -> deadline));
+
+        return new CompletableFuture<T>().completeOnTimeout(null, left.toMillis() + 1, TimeUnit.MILLISECONDS)
+            .thenCompose(passed -> CompletableFuture.failedFuture(failure));
     }
 
     /** Sends a participant's command to the shard that took an order. It fails at once where that is out of reach. */
@@ -339,7 +368,7 @@ public final class VenueLink
     public static Optional<GavelException> outageOf(final Report answer)
     {
         return answer instanceof ExecutionReport order && order.missingShardId() >= 0 ?
-            Optional.of(new OutOfReachException(order.missingShardId(), false, () -> true)) : Optional.empty();
+            Optional.of(new OutOfReachException(order.missingShardId())) : Optional.empty();
     }
 
     public static CommandRejectedException rejected(final RejectReason reason)

@@ -124,6 +124,7 @@ public final class Trading
         final CompletableFuture<Optional<ExecutionReport>> sent = placing.thenCompose(Placing::send);
         return (placing.isDone() ? sent : link.underWay(participantId, sent))
             .thenCompose(answer -> placing.join().onAnswer(answer))
+            .exceptionallyCompose(failure -> link.failed(failure, deadline))
             .thenCompose(placed ->
                 updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));
     }
@@ -192,6 +193,7 @@ public final class Trading
             (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
             .thenCompose(order -> replace(participantId, trader, order.instrument(), change.clOrdId(),
             mustStopWait ? change.of(id, order).requireStopToWait() : change.of(id, order))))
+            .exceptionallyCompose(failure -> link.failed(failure, deadline))
             .thenCompose(answer -> recorded(participantId, id, answer));
     }
 
@@ -260,7 +262,8 @@ public final class Trading
     public CompletableFuture<BigDecimal> transfer(final int participantId, final long fromAccountId,
         final long toAccountId, final String symbol, final BigDecimal amount, final long requestKey)
     {
-        return link.send(participantId, deadline(), trader -> listings.assets().thenCompose(assets ->
+        final Instant deadline = deadline();
+        return link.send(participantId, deadline, trader -> listings.assets().thenCompose(assets ->
         {
             final Asset asset = assets.stream().filter(each -> each.symbol().equals(symbol)).findFirst()
                 .orElseThrow(() -> rejected(RejectReason.UNKNOWN_ASSET));
@@ -272,7 +275,7 @@ public final class Trading
                 .thenApply(account -> account.balance(symbol).balance().setScale(own.scale()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                 new GavelException("the transfer is done, but the balance is not known", failure))));
-        }));
+        })).exceptionallyCompose(failure -> link.failed(failure, deadline));
     }
 
     /** Engages or releases the participant's own kill switch of an account, or with 0 of all that he has. */

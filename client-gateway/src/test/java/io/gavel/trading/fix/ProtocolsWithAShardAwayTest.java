@@ -1,5 +1,7 @@
 package io.gavel.trading.fix;
 
+import io.gavel.trading.ClientGateway;
+import io.gavel.trading.DialectClient;
 import io.gavel.trading.OnTwoShards;
 import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TextSocket;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 
 import static io.gavel.trading.DialectClient.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,13 +30,16 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
     {
         final String key = "553=" + trader.keyId() + "|554=" + trader.secret();
         try (FixAcceptor acceptor = launchAcceptor();
+            ClientGateway other = venue.launch(settings -> {});
             Broker broker = new Broker(FixVersion.FIX44, "AWAY").logOn(acceptor.port(), key))
         {
             final String orderId = broker.send("35=D|11=rests|54=2|44=500").expect("11=rests|150=0").getString(37);
+            final DialectClient elsewhere = new DialectClient(other.url(), trader);
+            ok(elsewhere.v1("GET", "/v1/order?clOrdId=rests", ""));
             venue.cluster(1).stopAll();
             broker.send("35=F|11=cancel|41=rests|54=2|37=" + orderId,
                 "35=D|11=sent|54=2|44=500", "35=D|11=first|55=BTC/USD|44=1");
-            assertNamesShard(504, sell("unknown", "AAPL"));
+            sellWithUnknownOutcome();
             broker.expect("35=B", "35=B", "11=first|150=0");
             try (TextSocket stream =
                 TextSocket.privateStream(venue.url(), trader.keyId(), trader.secret(), ",`balances`:true"))
@@ -43,6 +49,7 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
                 assertTrue(stream.next().toString().contains("second"));
                 tradeByRest();
                 refuseByRest();
+                retryAt(elsewhere);
                 broker.drop();
                 broker.logOn(acceptor.port(), key).expect("35=B", "35=B");
                 broker.send("35=D|11=third|55=BTC/USD|44=1").expect("11=third|150=0");
@@ -57,7 +64,28 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
             }
             broker.expectNoMore();
             assertEquals(404, client.v1("GET", "/v1/order?clOrdId=refused", "").status());
+            assertEquals("REJECTED", client.v1("GET", "/v1/order?clOrdId=unknown", "").text("ordStatus"));
         }
+    }
+
+    private void sellWithUnknownOutcome()
+    {
+        final Instant deadline = Instant.now().plusSeconds(8);
+        assertNamesShard(504, client.v1("POST", "/v1/order", "{'clOrdId':'unknown','symbol':'AAPL','side':'SELL'," +
+            "'ordType':'LIMIT','orderQty':'1','price':'500','deadline':'" + deadline + "'}"));
+        assertTrue(Instant.now().isAfter(deadline), "the order can still be placed behind its answer");
+    }
+
+    private void retryAt(final DialectClient elsewhere)
+    {
+        assertEquals(ok(client.v1("GET", "/v1/orders?status=all", "")),
+            ok(elsewhere.v1("GET", "/v1/orders?status=all", "")));
+        assertNamesShard(503, elsewhere.v1("GET", "/v1/order?clOrdId=unknown", ""));
+        assertEquals("-1007", elsewhere.binance("POST", "order",
+            "symbol=AAPLUSD&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=500&newClientOrderId=unknown")
+            .text("code"));
+        assertNamesShard(500, elsewhere.alpaca("POST", "orders", "{'symbol':'AAPL','side':'sell','type':'limit'," +
+            "'time_in_force':'gtc','qty':'1','limit_price':'500','client_order_id':'unknown'}"));
     }
 
     private static void tradeByFix(final Broker broker) throws InterruptedException
