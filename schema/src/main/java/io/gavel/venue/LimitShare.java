@@ -10,4 +10,10 @@ public record LimitShare(int shardId, int shardCount)
     {
         return limit < 0 ? limit : limit / shardCount + (shardId < limit % shardCount ? 1 : 0);
     }
+
+    /** At least one order, or the shard could not use its part of the rate. So these parts may add up to more. */
+    public long ofBurst(final int burst)
+    {
+        return Math.max(1, of(burst));
+    }
 }

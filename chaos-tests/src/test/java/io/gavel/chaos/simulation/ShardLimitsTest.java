@@ -80,9 +80,12 @@ class ShardLimitsTest extends TwoShards
         load.done(load.admin().risk().setLimit(RiskLimit.orderRate(Scope.PARTICIPANT, 1, 1, burst)));
         restart();
 
-        assertEquals(burst, accepted("AAA", 6) + accepted("BBB", 6));
-        scene.pass(2 * VirtualTime.SECOND);
-        assertEquals(Math.min(burst, 2), accepted("AAA", 6) + accepted("BBB", 6));
+        assertEquals(burst - burst / 2, accepted("AAA", 6));
+        assertEquals(Math.max(1, burst / 2), accepted("BBB", 6));
+        scene.pass(VirtualTime.SECOND);
+        assertEquals(0, accepted("AAA", 6) + accepted("BBB", 6));
+        scene.pass(VirtualTime.SECOND);
+        assertEquals(List.of(1, 1), List.of(accepted("AAA", 6), accepted("BBB", 6)));
     }
 
     @ParameterizedTest
@@ -149,6 +152,20 @@ class ShardLimitsTest extends TwoShards
         final NewOrder again = sell("AAA").clOrdId("one").timeInForce(TimeInForce.IOC).reuseClOrdIdOf(orderId);
 
         assertEquals(List.of(NONE, DUPLICATE_CL_ORD_ID), List.of(place(again), place(again)));
+    }
+
+    @Test
+    void shouldLetNoNewClientReuseTheIdOfAnOpenOrder()
+    {
+        final long orderId = await(trader().placeOrder(sell("BBB").clOrdId("one"))).orderId();
+        final NewOrder again = sell("AAA").clOrdId("one").reuseClOrdIdOf(orderId);
+        final GavelClient restarted = load.connect(1, false).api();
+        await(restarted.listings());
+
+        assertEquals(DUPLICATE_CL_ORD_ID, place(restarted, again));
+        await(restarted.massCancel(MassCancel.all()));
+        assertEquals(NONE, place(restarted, again));
+        assertEquals(NONE, place(restarted, sell("AAA").clOrdId("two").reuseClOrdIdOf(Long.MAX_VALUE)));
     }
 
     @Test

@@ -6,11 +6,15 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,6 +72,36 @@ class ShardUpgradeTest extends TwoShards
         assertTrue(second.venue().markets().isHalted());
     }
 
+    @ParameterizedTest
+    @CsvSource({"AAA, 1", "BBB, 0"})
+    void shouldActivateDuringAMoveAndEndIt(final String symbol, final int targetId)
+    {
+        final int version = Feature.MOVED_REQUESTS.behaviour();
+        scene.shards.forEach(SimulatedShard::upgrade);
+        scene.pass(VirtualTime.SECOND);
+        List.of(1, 0).forEach((id) -> IntStream.range(RELEASED + 1, version).forEach((each) -> activate(id, each)));
+        load.done(load.admin().ledger().deposit(SELLER, symbol, BigDecimal.TEN, 7));
+        final BigDecimal once = balance(SELLER, symbol);
+        faults.killCourier(0);
+        load.done(shards().move(symbol, targetId));
+
+        activate(1, version);
+        faults.startCourier(0);
+        scene.pass(10 * VirtualTime.SECOND);
+        activate(0, version);
+        settle();
+
+        await(load.trader(SELLER).listings());
+        assertEquals(RejectReason.NONE, place(SELLER, symbol, Side.SELL));
+        load.done(load.admin().ledger().deposit(SELLER, symbol, BigDecimal.TEN, 7));
+        assertEquals(once, balance(SELLER, symbol));
+    }
+
+    private void activate(final int shardId, final int version)
+    {
+        load.done(load.operator.api().shard(shardId).operator().activateBehaviour(version, version));
+    }
+
     private void upgrade(final boolean isCarriedBetween)
     {
         List.of(BUYER, KILLED_WITH_COPY, KILLED_WITHOUT_COPY, SENDER).forEach(this::fundOnBothShards);
@@ -86,7 +120,7 @@ class ShardUpgradeTest extends TwoShards
             {
                 faults.killCourier(0);
                 await(shards().moveFunds(SENDER, "USD", BigDecimal.TEN, 1 - shardId, shardId));
-                load.done(load.operator.api().shard(shardId).operator().activateBehaviour(version, version));
+                activate(shardId, version);
                 scene.shards.get(shardId).restart();
                 assertTrue(inTransit() > 0);
                 assertTradesButForTheKilled();

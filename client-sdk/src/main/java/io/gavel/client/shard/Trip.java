@@ -275,16 +275,21 @@ final class Trip<T extends Report> implements Lanes.Step
 
     private long otherShardsOfId(final int shardId)
     {
-        return idHash == 0 ? 0 : router.sentIds.shardsOf(idHash) & ~(1L << shardId);
+        // Another client may have sent that order, or this program before a restart.
+        final long ofReused =
+            routing.reusedOrderId == 0 ? 0 : 1L << cores.placement().map().shardOfOrder(routing.reusedOrderId);
+
+        return idHash == 0 ? 0 : (router.sentIds.shardsOf(idHash) | ofReused) & ~(1L << shardId);
     }
 
     // A shard that still keeps the id gets the command, and refuses it as one engine would.
     private CompletableFuture<Integer> shardOfNewId(final int homeId)
     {
-        final long others = otherShardsOfId(homeId);
+        // Shard 0 is activated last, and the session with another shard may not be open yet.
+        final boolean mayAsk = cores.core(0).behaviourVersion() >= Feature.SINGLE_REUSE.behaviour();
+        final long others = mayAsk ? otherShardsOfId(homeId) : 0;
 
-        return Futures.all(cores.filled().filter((id) ->
-            (others & 1L << id) != 0 && cores.core(id).behaviourVersion() >= Feature.SINGLE_REUSE.behaviour())
+        return Futures.all(cores.filled().filter((id) -> (others & 1L << id) != 0)
             .mapToObj((id) -> router.soon(id, lane.executed(id).thenCompose((done) -> router.reads
             .askUnlessAway(id, onBehalfOf, ShardQueries.clOrdId(routing.newClOrdId, routing.reusedOrderId))))
             .thenApply((kept) -> kept.value() != 0 ? id : ANY)).toList())

@@ -176,17 +176,14 @@ public final class LimitTable
         final long[] whole = owner.get(0);
         final boolean limitsOpen = NONE != whole[MAX_OPEN_ORDERS];
         final long rate = whole[ORDER_RATE];
-        final long burst = share.of(owner.burst);
-        // A shard without a part of the burst has no use for a part of the rate.
-        owner.intervalNs = rate > 0 ? NS_PER_SECOND / rate * Math.min(share.shardCount(), owner.burst) : 0;
-        owner.toleranceNs = (burst - 1) * owner.intervalNs;
+        owner.intervalNs = rate > 0 ? NS_PER_SECOND / rate * share.shardCount() : 0;
+        owner.toleranceNs = (share.ofBurst(owner.burst) - 1) * owner.intervalNs;
         owner.excessShards = limitsOpen ? owner.excessShards : 0;
         owner.each = whole;
-        if (share.shardCount() > 1 && (limitsOpen || rate > 0))
+        if (share.shardCount() > 1 && limitsOpen)
         {
             owner.each = whole.clone();
             owner.each[MAX_OPEN_ORDERS] = 0 == owner.excessShards ? share.of(whole[MAX_OPEN_ORDERS]) : 0;
-            owner.each[ORDER_RATE] = rate > 0 && 0 == burst ? 0 : rate;
         }
         mayHaveExcess |= limitsOpen;
         held.set(index, 0 != owner.excessShards);

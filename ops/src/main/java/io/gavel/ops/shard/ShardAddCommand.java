@@ -5,6 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.engine.Behaviour;
+import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -16,6 +17,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.watch.ForgottenShards;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
@@ -133,6 +135,10 @@ final class ShardAddCommand extends SetupCommand
             throw new CommandFailure("shard " + joining.get().shardId() + " is not filled yet: repeat ./gavel shard " +
                 "add " +
                 joining.get().members() + ", or take it back by --cancel");
+        }
+        if (known.isEmpty() && client.behaviourVersion() >= Feature.SHARED_LIMITS.behaviour())
+        {
+            new SmallLimits(client.shards().placement().map().count() + 1).tell(client, output);
         }
         add(client, operator, known);
     }

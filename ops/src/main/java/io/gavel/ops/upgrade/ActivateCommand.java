@@ -5,6 +5,7 @@ import io.gavel.client.GavelOperator;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.capacity.Capacity;
+import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
@@ -14,6 +15,7 @@ import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,6 +48,7 @@ public final class ActivateCommand extends OperatorCommand
     // By their ids, where there are several.
     private final List<Members> clusters = new ArrayList<>();
     private int knownUpTo = Integer.MAX_VALUE;
+    private int shardCount;
 
     @Override
     protected void check() throws IOException, InterruptedException
@@ -53,6 +56,7 @@ public final class ActivateCommand extends OperatorCommand
         output.checkValue("VERSION", version, version >= 2, "2 or more, as every venue begins with 1");
         clusters.add(venue.members(output));
         final List<String> all = venue.shardMembers(output);
+        shardCount = all.size();
         for (int id = 1; id < all.size(); id++)
         {
             final Members other = Members.parse(all.get(id));
@@ -82,6 +86,11 @@ public final class ActivateCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
+        final int sharing = Feature.SHARED_LIMITS.behaviour();
+        if (shardCount > 1 && client.behaviourVersion() < sharing && version >= sharing)
+        {
+            new SmallLimits(shardCount).tell(client, output);
+        }
         // The other shards copy the commands of shard 0, so they must know the new ones before it takes any.
         for (int id = clusters.size() - 1; id > 0; id--)
         {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,13 @@ class ActivateOnShardsTest
 
             assertEquals(10, first.statusLong(0, "behaviourVersion"));
             assertEquals(10, second.statusLong(0, "behaviourVersion"));
+
+            final String warning = "participant 1 can place no order on shard 1";
+            final Path password = Files.writeString(folder.resolve("bob.password"), "a long secret of bob");
+            assertSays("bob", file, "participant add bob --new-password-file " + password);
+            assertSays("MAX_OPEN_ORDERS is 1", file, "limit set participant 1 MAX_OPEN_ORDERS 1 --why test");
+            assertSays(warning, file, "activate 16 --why test");
+            assertSays(warning, file, "limit list participant 1");
         }
     }
 

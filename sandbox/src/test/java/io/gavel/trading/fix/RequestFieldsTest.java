@@ -118,10 +118,8 @@ class RequestFieldsTest extends BrokerAtVenue
     @Test
     void shouldNotCallALiveOrderRejectedWhereItsDuplicateExceedsTheRate() throws Exception
     {
-        // One order at once on each shard.
-        final int burst = venue.operatorClient().isSharded() ? 2 : 1;
         done(venue.operator().risk()
-            .setLimit(new RiskLimit(Scope.PARTICIPANT, trader.participantId(), LimitType.ORDER_RATE, null, 1, burst)));
+            .setLimit(new RiskLimit(Scope.PARTICIPANT, trader.participantId(), LimitType.ORDER_RATE, null, 1, 1)));
         logOn(FixVersion.FIX44).send("35=D|11=a|44=99", "35=D|11=a|44=99", "35=D|11=a|44=99")
             .expect("150=0", "150=8|39=0|151=10", "150=8|39=0|151=10|20002=RATE_EXCEEDED");
     }

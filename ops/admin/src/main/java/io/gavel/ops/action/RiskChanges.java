@@ -97,7 +97,9 @@ public final class RiskChanges
         }
         final int count = client.shards().placement().map().count();
         return "\nthe shards' shares of " + (isRate ? "the burst" : limit.type()) + ": " + IntStream.range(0, count)
-            .mapToObj(id -> new LimitShare(id, count).of(isRate ? limit.burst() : limit.value())).toList();
+            .mapToObj(id -> new LimitShare(id, count))
+            .map(share -> isRate ? share.ofBurst(limit.burst()) : share.of(limit.value())).toList() +
+            new SmallLimits(count).warning(limit).map(line -> "\n" + line).orElse("");
     }
 
     /** The value of a {@link #limit} as the venue counts it. */

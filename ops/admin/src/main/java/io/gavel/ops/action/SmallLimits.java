@@ -1,0 +1,58 @@
+package io.gavel.ops.action;
+
+import io.gavel.client.AccountSummary;
+import io.gavel.client.GavelClient;
+import io.gavel.client.RiskLimit;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardCalls;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.Scope;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Warns of limits on open orders that are too small to give each shard a share. */
+public record SmallLimits(int shardCount)
+{
+    private static final int QUESTIONS_MAX = 64;
+
+    /** Names each such limit of the venue on standard error. */
+    public void tell(final GavelClient client, final Output output) throws InterruptedException
+    {
+        final GavelClient first = client.isSharded() ? client.shard(0) : client;
+        tell(first, output, Scope.PARTICIPANT, VenueOptions.await(first.operator().participants()).stream()
+            .map(each -> (long)each.participantId()).toList());
+        tell(first, output, Scope.ACCOUNT,
+            VenueOptions.await(first.accounts()).stream().map(AccountSummary::accountId).toList());
+    }
+
+    private void tell(final GavelClient client, final Output output, final Scope scope, final List<Long> ownerIds)
+        throws InterruptedException
+    {
+        for (int from = 0; from < ownerIds.size(); from += QUESTIONS_MAX)
+        {
+            final List<Long> ids = ownerIds.subList(from, Math.min(ownerIds.size(), from + QUESTIONS_MAX));
+            for (final CompletableFuture<List<RiskLimit>> limits :
+                ids.stream().map(id -> client.limits(scope, id)).toList())
+            {
+                VenueOptions.await(limits).forEach(limit -> warning(limit).ifPresent(output::progress));
+            }
+        }
+    }
+
+    Optional<String> warning(final RiskLimit limit)
+    {
+        if (limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || limit.value() >= shardCount)
+        {
+            return Optional.empty();
+        }
+        return Optional.of("warning: " + limit.scope().name().toLowerCase(Locale.ROOT) + " " + limit.ownerId() +
+            " can place no order on " +
+            ShardCalls.named(IntStream.range((int)limit.value(), shardCount).boxed().toList()) +
+            ": raise its MAX_OPEN_ORDERS from " + limit.value() + " to at least " + shardCount);
+    }
+}
