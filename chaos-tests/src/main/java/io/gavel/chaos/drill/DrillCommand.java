@@ -6,6 +6,7 @@ import io.gavel.chaos.drill.catalog.DrillCatalog;
 import io.gavel.chaos.drill.catalog.FundingFaults;
 import io.gavel.chaos.drill.catalog.RollingUpgrade;
 import io.gavel.chaos.drill.catalog.ShardSplit;
+import io.gavel.chaos.drill.catalog.ShardUpgrade;
 import io.gavel.chaos.drill.catalog.SmallPackets;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.BuildDirectory;
@@ -45,7 +46,8 @@ public final class DrillCommand extends GavelCommand
 {
     private static final Map<String, Function<Build, Drill>> FROM_BUILD = new TreeMap<>(Map.of(
         RollingUpgrade.NAME, RollingUpgrade::from, ShardSplit.NAME, ShardSplit::from,
-        SmallPackets.NAME, SmallPackets::from, FundingFaults.NAME, FundingFaults::from));
+        SmallPackets.NAME, SmallPackets::from, FundingFaults.NAME, FundingFaults::from,
+        ShardUpgrade.NAME, ShardUpgrade::from));
 
     private static final int ROUNDS_MAX = 100_000;
 
@@ -76,8 +78,8 @@ public final class DrillCommand extends GavelCommand
     private String durability;
 
     @Option(names = "--from", paramLabel = "DIR",
-        description = "For rolling-upgrade, shard-split and small-packets: the build to begin with, as a built " +
-        "checkout or an unpacked distribution. For funding: the build of the custodian.")
+        description = "For rolling-upgrade, shard-split, shard-upgrade and small-packets: the build to begin with, " +
+        "as a built checkout or an unpacked distribution. For funding: the build of the custodian.")
     private Path from;
 
     @Override

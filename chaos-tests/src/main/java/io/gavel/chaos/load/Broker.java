@@ -8,7 +8,6 @@ import io.gavel.client.Disconnection;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LeaderChange;
-import io.gavel.client.OutOfReachException;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /** A broker: a connection of the SDK, a thread that sends commands at a rate while it is to trade, and a journal. */
 final class Broker implements AutoCloseable
@@ -62,17 +62,17 @@ final class Broker implements AutoCloseable
     {
         return GavelClient.connect(context
             .backPressureTimeout(Duration.ofSeconds(60))
-            .executionListener(report -> onExecution(journal, report))
+            .executionListener(report -> onExecution(journal::received, report))
             .connectionListener(new Watch())
             .errorHandler(error -> journal.problem(settings.name() + ": the SDK says: " + error)));
     }
 
-    /** At rest: connects anew, to all shards. Each further shard's reports go to a journal of its own. */
-    void useAllShards(final Journal first)
+    /** At rest: connects anew, to all shards. Each further shard's reports are handed on with its id. */
+    void useAllShards(final ObjIntConsumer<ExecutionReport> further)
     {
         client.close();
         client = connect(settings.context().allShards((context, shardId) ->
-            context.executionListener(report -> onExecution(first.ofShard(shardId), report))));
+            context.executionListener(report -> onExecution(each -> further.accept(each, shardId), report))));
     }
 
     GavelClient client()
@@ -158,7 +158,7 @@ final class Broker implements AutoCloseable
             journal.answered(command, new Answer(
                 System.nanoTime(), report.clientSeq(), report.eventSeq(), report.orderId(), report.execType()));
         }
-        else if (error instanceof CommandRejectedException || error instanceof OutOfReachException)
+        else if (error instanceof CommandRejectedException || isOutOfReach(error))
         {
             journal.refused(command, error.getMessage());
         }
@@ -169,12 +169,18 @@ final class Broker implements AutoCloseable
         inFlight.release();
     }
 
-    private void onExecution(final JournalWriter ofShard, final ExecutionReport report)
+    // By name, as an older SDK lacks the class.
+    private static boolean isOutOfReach(final Throwable error)
+    {
+        return "OutOfReachException".equals(error.getClass().getSimpleName());
+    }
+
+    private void onExecution(final Consumer<ExecutionReport> ofShard, final ExecutionReport report)
     {
         // One that was made up from an outcome was delivered before, and is told to nobody but its future.
         if (!report.isReconstructed())
         {
-            ofShard.received(report);
+            ofShard.accept(report);
         }
         flow.onReport(report);
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A broker in a process of its own, that may be killed at any time: it keeps its own journal and the SDK's, and comes
- * back with both. It is told what to do by lines on standard input ({@code trade}, {@code rest TOKEN}), and ends with
- * it.
+ * back with both. It is told what to do by lines on standard input ({@code trade}, {@code shards},
+ * {@code rest TOKEN}), and ends with it.
  */
 public final class BrokerMain
 {
@@ -87,6 +87,10 @@ public final class BrokerMain
             {
                 broker.trade(true);
             }
+            else if (order.equals("shards"))
+            {
+                broker.useAllShards(journal::receivedFrom);
+            }
             else if (order.startsWith("rest "))
             {
                 broker.trade(false);
@@ -97,7 +101,7 @@ public final class BrokerMain
             }
             else
             {
-                throw new IllegalArgumentException("'" + order + "': expected trade, or rest and a token");
+                throw new IllegalArgumentException("'" + order + "': expected trade, shards, or rest and a token");
             }
         }
     }

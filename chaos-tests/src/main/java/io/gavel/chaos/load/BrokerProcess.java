@@ -38,6 +38,7 @@ public final class BrokerProcess implements AutoCloseable
     private Path certificate;
     private Subprocess process = new Subprocess();
     private int tokens;
+    private boolean usesAllShards;
 
     /** Describes a broker, and follows its journal. */
     BrokerProcess(final BrokerSettings settings, final Path directory, final Journal journal) throws IOException
@@ -159,6 +160,18 @@ public final class BrokerProcess implements AutoCloseable
     public void trade()
     {
         tell("trade");
+    }
+
+    /** At rest: tells it to connect anew, to all shards. It must not be restarted after that. */
+    public void useAllShards()
+    {
+        usesAllShards = true;
+        tell("shards");
+    }
+
+    boolean usesAllShards()
+    {
+        return usesAllShards;
     }
 
     /** Tells it to send no more, and to say so when everything is answered. */

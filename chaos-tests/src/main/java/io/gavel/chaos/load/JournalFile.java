@@ -211,7 +211,7 @@ final class JournalFile implements JournalWriter, AutoCloseable
     public synchronized void received(final ExecutionReport report)
     {
         final long nowNs = System.nanoTime();
-        write(JournalLine.received(report, nowNs));
+        write(JournalLine.received(JournalLine.RECEIVED, report, nowNs));
         if (report.clientSeq() > 0 && !open.isEmpty())
         {
             onAnsweringReport(report.clientSeq(), report.eventSeq(), report.clOrdId(), report.orderId(),
@@ -223,6 +223,11 @@ final class JournalFile implements JournalWriter, AutoCloseable
     public synchronized void problem(final String sentence)
     {
         write(JournalLine.text(JournalLine.PROBLEM, "-", sentence));
+    }
+
+    synchronized void receivedFrom(final ExecutionReport report, final int shardId)
+    {
+        write(JournalLine.received(JournalLine.RECEIVED_FROM, report, System.nanoTime()) + " " + shardId);
     }
 
     /** The broker rests. */

@@ -24,6 +24,9 @@ final class JournalLine
     /** A report was handled: reportSeq eventSeq fingerprint clientSeq clOrdId orderId execType atNs. */
     static final char RECEIVED = 'R';
 
+    /** A further shard's report was handled: the same words, and then shardId. */
+    static final char RECEIVED_FROM = 'H';
+
     /** Something went wrong: sentence. */
     static final char PROBLEM = 'P';
 
@@ -49,9 +52,9 @@ final class JournalLine
             answer.eventSeq() + " " + answer.orderId() + " " + answer.execType();
     }
 
-    static String received(final ExecutionReport report, final long nowNs)
+    static String received(final char kind, final ExecutionReport report, final long nowNs)
     {
-        return RECEIVED + " " + report.reportSeq() + " " + report.eventSeq() + " " +
+        return kind + " " + report.reportSeq() + " " + report.eventSeq() + " " +
             ReceivedReport.of(report).fingerprint() + " " + report.clientSeq() + " " + report.clOrdId() + " " +
             report.orderId() + " " + report.execType() + " " + nowNs;
     }

@@ -72,6 +72,8 @@ final class JournalTail
             case JournalLine.REFUSED -> journal.refused(taken(words), line);
             case JournalLine.FAILED -> journal.failed(open.get(Long.parseLong(words[1])), line);
             case JournalLine.RECEIVED -> journal.received(JournalLine.report(words));
+            case JournalLine.RECEIVED_FROM ->
+                journal.ofShard(Integer.parseInt(words[words.length - 1])).received(JournalLine.report(words));
             case JournalLine.PROBLEM -> journal.problem(line);
             case JournalLine.UP -> upPid = Long.parseLong(words[1]);
             case JournalLine.RESTS -> lastToken = words[1];

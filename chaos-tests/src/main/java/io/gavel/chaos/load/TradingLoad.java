@@ -151,7 +151,7 @@ public final class TradingLoad implements AutoCloseable
     /**
      * At rest: has the operator and the brokers of this process connect anew, to all shards. From then on the cash of
      * these brokers and of the gateway's traders is moved from shard to shard while they trade. The broker in its own
-     * process keeps its connection, and sees shard 0 alone.
+     * process keeps its connection, and sees shard 0 alone unless it was told otherwise before.
      */
     public void useAllShards()
     {
@@ -159,10 +159,12 @@ public final class TradingLoad implements AutoCloseable
         operator = GavelClient.connect(operatorContext().allShards());
         for (int i = 0; i < brokers.size(); i++)
         {
-            brokers.get(i).useAllShards(journals.get(i));
+            final Journal journal = journals.get(i);
+            brokers.get(i).useAllShards((report, shardId) -> journal.ofShard(shardId).received(report));
         }
         gatewayTraders.forEach(GatewayTrader::useShards);
-        sweeper = new CashSweeper(this, accountIds.subList(0, accountIds.size() - 1), seed);
+        sweeper = new CashSweeper(
+            this, process.usesAllShards() ? accountIds : accountIds.subList(0, accountIds.size() - 1), seed);
     }
 
     /** Whether {@link #useAllShards()} was called. */

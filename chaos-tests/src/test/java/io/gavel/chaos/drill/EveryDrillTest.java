@@ -31,7 +31,7 @@ class EveryDrillTest
     // Their many processes keep a small machine so busy that nodes with the usual timeouts would elect by themselves.
     private static final Set<String> WITH_PATIENT_NODES = Set.of("small-packets", "small-packets-wireguard",
         "replace-host", "resize", "region-loss", "shard-split", "shard-kill", "shard-restore", "restore-with-gateways",
-        "funding");
+        "funding", "shard-upgrade");
 
     static Stream<String> chosenDrills()
     {

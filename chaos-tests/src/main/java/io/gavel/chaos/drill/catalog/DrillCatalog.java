@@ -146,6 +146,7 @@ public final class DrillCatalog
         ShardKill.drill(),
         ShardRestore.drill(),
         ShardSplit.from(Build.own()),
+        ShardUpgrade.from(Build.own()),
         SmallPackets.drill(),
         SmallPackets.inTunnels(),
         HostDrills.replaceHost(),

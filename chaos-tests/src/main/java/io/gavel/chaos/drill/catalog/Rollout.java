@@ -7,10 +7,12 @@ import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
 import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.LocalClientGateway;
+import io.gavel.ops.venue.LocalCourier;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.watch.VenueStatus;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ final class Rollout
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long POLL_MS = 20;
     private static final int ANSWERS = 5;
+    private static final String COURIER = "the courier";
     private static final String GATEWAY = "the market data gateway";
     private static final String CLIENT_GATEWAY = "the client gateway";
 
@@ -47,7 +50,14 @@ final class Rollout
         final VenueContext context = new VenueContext().withClientGateway("--requests=0").withFix()
             .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.startup.canvass.timeout", "10s")
             .nodeProperty("gavel.warm.up", "0ms");
-        Stream.of(context.node(0), context.node(1), context.node(2), context.gateway(), context.clientGateway())
+        return place(context, build);
+    }
+
+    /** Has all processes of one cluster start from a build. */
+    static VenueContext place(final VenueContext context, final Build build)
+    {
+        Stream.of(context.node(0), context.node(1), context.node(2), context.gateway(), context.clientGateway(),
+            context.courier())
             .forEach(placement -> placement.build(build.classPath()).jvmFlag(LoadedClasses.JVM_FLAG));
         return context;
     }
@@ -90,18 +100,58 @@ final class Rollout
         awaitEveryClient();
     }
 
-    /** Restarts the market data gateway, then the client gateway. */
+    /** Restarts the nodes of one of two shards, the leader last. Funds have to move after each. */
+    void moveShard(final int shardId, final Build build) throws IOException, InterruptedException
+    {
+        final ShardSteps steps = new ShardSteps(stage);
+        final LocalVenue shard = venue.shard(shardId);
+        final int leader = shard.awaitLeader(TIMEOUT);
+        for (int i = 1; i <= stage.nodes(); i++)
+        {
+            final int node = (leader + i) % stage.nodes();
+            stage.fault("SIGTERM of node " + node + " of shard " + shardId + ", to get " + build.name());
+            shard.placement(node).build(build.classPath());
+            shard.restart(shard.members().nodes().get(node));
+            steps.awaitNodes(shard);
+            steps.awaitFundsBothWays();
+            stage.awaitNewAnswer();
+            prove(shard, "node " + node, shard.nodePid(node), build);
+        }
+    }
+
+    void endCourier() throws InterruptedException
+    {
+        final LocalCourier courier = venue.couriers().get(0);
+        stage.fault("SIGTERM of " + COURIER);
+        end(COURIER, courier.pid(), courier::isAlive);
+    }
+
+    void startCourier(final Build build) throws IOException, InterruptedException
+    {
+        final LocalCourier courier = venue.couriers().get(0);
+        venue.shard(1).courierPlacement().build(build.classPath());
+        courier.restart();
+        new ShardSteps(stage).awaitFundsBothWays();
+        prove(venue.shard(1), COURIER, courier.pid(), build);
+    }
+
+    /** Restarts the market data gateways, then the client gateway. */
     void moveGateways(final Build build) throws IOException, InterruptedException
     {
-        stage.fault("SIGTERM of " + GATEWAY + ", to get " + build.name());
-        end(GATEWAY, venue.gatewayPid(), venue::isGatewayAlive);
-        venue.gatewayPlacement().build(build.classPath());
-        venue.restartGateway();
-        stage.awaitNewAnswer();
-        venue.awaitGateway(TIMEOUT);
-        GatewayStatus.awaitEvent(venue.gatewayUri(), stage.status(stage.awaitLeader()).eventSeq(), TIMEOUT);
-        stage.mended(GATEWAY + " is live");
-        prove(GATEWAY, venue.gatewayPid(), build);
+        for (final LocalVenue shard : venue.shards())
+        {
+            stage.fault("SIGTERM of " + GATEWAY + ", to get " + build.name());
+            end(GATEWAY, shard.gatewayPid(), shard::isGatewayAlive);
+            shard.gatewayPlacement().build(build.classPath());
+            shard.restartGateway();
+            stage.awaitNewAnswer();
+            shard.awaitGateway(TIMEOUT);
+            final long eventSeq = VenueStatus.ask(shard.members(), null).answers().stream()
+                .mapToLong(NodeStatus::eventSeq).max().orElseThrow();
+            GatewayStatus.awaitEvent(shard.gatewayUri(), eventSeq, TIMEOUT);
+            stage.mended(GATEWAY + " is live");
+            prove(shard, GATEWAY, shard.gatewayPid(), build);
+        }
 
         final LocalClientGateway gateway = venue.clientGateway();
         stage.fault("SIGTERM of " + CLIENT_GATEWAY + ", to get " + build.name());
@@ -112,7 +162,7 @@ final class Rollout
         stage.faultEnds(CLIENT_GATEWAY + " is ready");
         awaitEveryClient();
         stage.awaitNewAnswer();
-        prove(CLIENT_GATEWAY, gateway.pid(), build);
+        prove(venue, CLIENT_GATEWAY, gateway.pid(), build);
     }
 
     private static void end(final String name, final long pid, final BooleanSupplier isAlive)
@@ -145,23 +195,26 @@ final class Rollout
 
     void proveAll(final Build build) throws IOException
     {
-        for (int node = 0; node < stage.nodes(); node++)
+        for (final LocalVenue shard : venue.shards())
         {
-            proveNode(node, build);
+            for (int node = 0; node < stage.nodes(); node++)
+            {
+                prove(shard, "node " + node, shard.nodePid(node), build);
+            }
+            prove(shard, GATEWAY, shard.gatewayPid(), build);
         }
-        prove(GATEWAY, venue.gatewayPid(), build);
-        prove(CLIENT_GATEWAY, venue.clientGateway().pid(), build);
+        prove(venue, CLIENT_GATEWAY, venue.clientGateway().pid(), build);
         proveBroker(build);
     }
 
     void proveNode(final int node, final Build build) throws IOException
     {
-        prove("node " + node, venue.nodePid(node), build);
+        prove(venue, "node " + node, venue.nodePid(node), build);
     }
 
-    private void prove(final String name, final long pid, final Build build) throws IOException
+    private void prove(final LocalVenue shard, final String name, final long pid, final Build build) throws IOException
     {
-        stage.progress(name + " loaded its " + LoadedClasses.check(venue.directory(), pid, build) + " classes from " +
+        stage.progress(name + " loaded its " + LoadedClasses.check(shard.directory(), pid, build) + " classes from " +
             build.name());
     }
 

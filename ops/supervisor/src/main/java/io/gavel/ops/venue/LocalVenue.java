@@ -203,6 +203,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         }
         placements.put(FolderProcess.GATEWAY, context.gateway());
         placements.put(FolderProcess.CLIENT_GATEWAY, context.clientGateway());
+        placements.put(NewShards.COURIER, context.courier());
         runner = new FolderVenue(folder, null, first.context.notifierSettings == null ? null : first.notifierFile(),
             new FolderVenue.Hosting(this::placementOf, context.aotCache(), false), context::progress);
         children.addShard(runner.children());
@@ -507,6 +508,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public NodePlacement gatewayPlacement()
     {
         return context.gateway();
+    }
+
+    /** On shard 1: the same for the first courier. */
+    public NodePlacement courierPlacement()
+    {
+        return context.courier();
     }
 
     /** Where the gateway answers: {@code http://127.0.0.1:port/}; the same after a restart. */

@@ -26,6 +26,7 @@ public final class VenueContext
     private final Map<Integer, NodePlacement> placements = new TreeMap<>();
     private final NodePlacement gateway = new NodePlacement();
     private final NodePlacement clientGateway = new NodePlacement();
+    private final NodePlacement courier = new NodePlacement();
     private Consumer<String> progress = line ->
     {
     };
@@ -364,6 +365,12 @@ public final class VenueContext
     public NodePlacement gateway()
     {
         return gateway;
+    }
+
+    /** In the context of shard 1: how the process of the first courier is started. */
+    public NodePlacement courier()
+    {
+        return courier;
     }
 
     /** How the process of the client gateway is started. */
