@@ -187,13 +187,7 @@ class FrozenVenueTest
         startReleasedNode();
         try (TestCluster second = TestCluster.stopped(1))
         {
-            Files.move(new FrozenNode(Files.createDirectory(directory.resolve("second")), "bef1be7e/shard-1").dir(),
-                second.dataDir(0));
-            second.startAll();
-            second.awaitLeader();
-            // The map has the release's port, which may be somebody else's today.
-            final ObjIntConsumer<GavelClient.Context> readdress =
-                (context, id) -> context.members(second.membersText());
+            final ObjIntConsumer<GavelClient.Context> readdress = startSecondShard(second, "bef1be7e");
             try (GavelClient operator = GavelClient.connect(context("operator").allShards(readdress));
                 GavelClient alice = GavelClient.connect(context("alice").allShards(readdress));
                 GavelClient bob = GavelClient.connect(context("bob").allShards(readdress));
@@ -213,6 +207,35 @@ class FrozenVenueTest
             second.stopAll();
             assertEquals(List.of(), LogAudit.runOn(List.of(second.dataDir(0)), ReadingProgress.NONE).faults());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "9652cfa7")
+    void shouldStartOnShardsThatMustCatchUpAndTrade(final String release) throws IOException
+    {
+        frozen = new FrozenNode(directory, release);
+        startReleasedNode();
+        try (TestCluster second = TestCluster.stopped(1);
+            GavelClient operator = GavelClient.connect(
+                context("operator").connectionId(1).allShards(startSecondShard(second, release))))
+        {
+            // An operator's idle client of all shards catches them up.
+            get(operator.shards().connected());
+            await().atMost(Duration.ofSeconds(30)).until(() -> cluster.status(0).contains("\"behind\":false"));
+
+            assertTradesOn(frozen.accounts());
+        }
+    }
+
+    // Gives what leads a client there. The map has the release's port, which may be somebody else's today.
+    private ObjIntConsumer<GavelClient.Context> startSecondShard(final TestCluster second, final String release)
+        throws IOException
+    {
+        Files.move(new FrozenNode(Files.createDirectory(directory.resolve("second")), release + "/shard-1").dir(),
+            second.dataDir(0));
+        second.startAll();
+        second.awaitLeader();
+        return (context, id) -> context.members(second.membersText());
     }
 
     private void startReleasedNode() throws IOException
