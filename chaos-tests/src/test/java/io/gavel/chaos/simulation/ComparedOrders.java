@@ -80,8 +80,10 @@ final class ComparedOrders
         final NewOrder order = order(
             mayCrossShards ? dice.listing() : venue.operator().knownInstrument(dice.symbol(earlier.instrumentId())))
             .account(earlier.accountId()).clOrdId(earlier.clOrdId());
+        // An allowed difference: a restarted program has forgotten the ids that it has sent to other shards.
+        final boolean isForgotten = mayCrossShards && earlier.accountId() <= 2 && venue.hasTraderRestarted;
 
-        return dice.oneIn(2) ? order : order.reuseClOrdIdOf(earlier.orderId());
+        return dice.oneIn(2) && !isForgotten ? order : order.reuseClOrdIdOf(earlier.orderId());
     }
 
     private NewOrder order(final Listing listing)

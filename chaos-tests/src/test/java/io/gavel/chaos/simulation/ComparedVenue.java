@@ -6,6 +6,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.query.Futures;
 import io.gavel.engine.Venue;
+import io.gavel.engine.session.Session;
 import io.gavel.schema.Role;
 
 import java.time.Duration;
@@ -36,6 +37,7 @@ final class ComparedVenue
     final ComparedReports reports;
     /** The last command that a shard has got; null for none. */
     byte[] lastCommand;
+    boolean hasTraderRestarted;
     Instant hour = Instant.parse("2024-10-04T09:00:00Z");
 
     private final int behaviour;
@@ -143,7 +145,9 @@ final class ComparedVenue
             scene.time.leapTo(Duration.between(START, hour).plusMinutes(minute).minusSeconds(1).toNanos());
             scene.pass(50 * VirtualTime.MILLISECOND);
         }
-        scene.pass(VirtualTime.SECOND);
+        // To a shard, a leap of the clock is an absence, after which it takes no release for a while.
+        scene.pass(VirtualTime.SECOND + Session.BACKLOG_NS);
+        hasTraderRestarted |= isTraderAway;
         hour = hour.plus(Duration.ofHours(1));
         if (isTraderAway)
         {
