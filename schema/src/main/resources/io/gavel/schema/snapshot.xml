@@ -311,7 +311,7 @@
     </sbe:message>
 
     <sbe:message name="SnapshotRequestKeys" id="27" description="Movements of money and shares that were asked for, by ascending participant, oldest first">
-        <field name="participantId" id="5" type="int32" description="a trader; -1 for the keys that operators share; from version 12, -2 for the stopKeys that a shard has executed"/>
+        <field name="participantId" id="5" type="int32" description="a trader; -1 for the keys that operators share; from version 12, -2 for the stopKeys that a shard has executed; from version 17, -3 for requests that came with a move"/>
         <group name="keys" id="1" dimensionType="groupSizeEncoding">
             <field name="key" id="2" type="int64"/>
             <field name="digest" id="3" type="int64"/>

@@ -178,7 +178,8 @@ final class Comparison
         final boolean isLate = outages.explains(actual) && actual instanceof OutOfReachException e && e.mayBeDone();
         final boolean lacksShares =
             outages.isAnyMissing() && MAY_MOVE.contains(step.kind()) && RejectReason.WRONG_SHARD.name().equals(text);
-        if (!isLate && (outages.explains(actual) || lacksShares || wasMoving && isRefusedForMove(actual, haltedIds)))
+        if (!isLate && (outages.explains(actual) || lacksShares || wasMoving && isRefusedForMove(actual, haltedIds)) ||
+            RejectReason.ASSET_IS_QUOTE.name().equals(text) && hasFormerQuoteAsset())
         {
             note(describe(step.kind(), shards, false) + " is refused: " + text);
             if (HOLD_BACK.contains(step.kind()))
@@ -228,6 +229,16 @@ final class Comparison
         {
             comeToRest();
         }
+    }
+
+    // Such an asset may lie on any shard, and so takes no split or dividend.
+    private boolean hasFormerQuoteAsset()
+    {
+        final var instruments = single.first().instruments();
+
+        return IntStream.of(instruments.ids().all()).mapToObj(instruments::get).collect(Collectors.toMap(
+            (each) -> each.quoteAssetId(), (each) -> each.trading().isDelisted, Boolean::logicalAnd))
+            .containsValue(true);
     }
 
     // The money that comes first pays a debt, so it may be that of the trader's other account.
