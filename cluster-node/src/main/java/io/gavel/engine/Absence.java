@@ -1,9 +1,5 @@
-package io.gavel.engine.shard;
+package io.gavel.engine;
 
-import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Shards;
-import io.gavel.engine.Timers;
-import io.gavel.engine.Venue;
 import io.gavel.engine.session.Session;
 import io.gavel.venue.Feature;
 
@@ -11,7 +7,7 @@ import io.gavel.venue.Feature;
  * Finds by a gap in the log that this shard was away, and so may have missed a stop. It is then behind: nothing trades
  * until it has caught up. A timer, the pulse, keeps an idle shard's log free of such gaps.
  */
-public final class Absence
+final class Absence
 {
     // Clients wait about as long for a shard before they go on without it.
     private static final long GAP_NS_MAX = 3_000_000_000L;
@@ -23,7 +19,7 @@ public final class Absence
     private final Runnable onThaw;
     private final Runnable onCaughtUp;
 
-    public Absence(final Venue venue, final EngineOutput output, final Runnable onThaw, final Runnable onCaughtUp)
+    Absence(final Venue venue, final EngineOutput output, final Runnable onThaw, final Runnable onCaughtUp)
     {
         this.venue = venue;
         this.output = output;
@@ -33,7 +29,7 @@ public final class Absence
     }
 
     /** Finds that the shard was frozen and has kept its leader. Call it before the time advances. */
-    public void beforeEntry(final long nowNs)
+    void beforeEntry(final long nowNs)
     {
         if (nowNs - venue.timeNs() > GAP_NS_MAX && shards.hasPulse && shards.isReady())
         {
@@ -43,7 +39,7 @@ public final class Absence
         }
     }
 
-    public void onNewTerm()
+    void onNewTerm()
     {
         if (applies() && shards.isReady() && venue.timeNs() - venue.previousTimeNs() > GAP_NS_MAX)
         {
@@ -57,7 +53,7 @@ public final class Absence
         pulse();
     }
 
-    public void onTimer(final long timerId)
+    void onTimer(final long timerId)
     {
         shards.hasPulse |= applies() && Timers.PULSE == timerId % Timers.COUNT;
         poll();
@@ -79,7 +75,7 @@ public final class Absence
     }
 
     /** Opens the shard if that is due, and keeps the pulse going. A restored shard waits to be reconciled instead. */
-    public void poll()
+    void poll()
     {
         if (shards.isBehind() && (shards.isRestored() || 0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs()))
         {
