@@ -77,7 +77,8 @@ final class Absence
     /** Opens the shard if that is due, and keeps the pulse going. A restored shard waits to be reconciled instead. */
     void poll()
     {
-        if (shards.isBehind() && (shards.isRestored() || 0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs()))
+        final boolean isDue = 0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs();
+        if (shards.isBehind() && (isDue || shards.isRestored() || !shards.isSharded()))
         {
             shards.behindSince(0);
             onCaughtUp.run();

@@ -140,6 +140,12 @@ public final class Shards
         {
             copies.begin(0, 0);
             merged = Epochs.NONE;
+            // The snapshot of a venue without shards has none of these.
+            hasPulse = false;
+            pulseNs = 0;
+            opensAtNs = 0;
+            idReusedNs = 0;
+            dayCountedSeq = 0;
         }
         useSlots();
         afterCountChange.run();

@@ -353,7 +353,8 @@ public final class ShardMessages
         else if (ShardStepType.COUNT_DAY_ORDERS.value() == type && venue.hasVersionedControls())
         {
             result = venue.orders().openDayCount();
-            shards.dayCountedSeq = venue.behaviour().has(Feature.LATE_COMMANDS) ? venue.eventSeq() : 0;
+            shards.dayCountedSeq =
+                shards.isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS) ? venue.eventSeq() : 0;
         }
         else if (ShardStepType.CATCH_UP.value() == type && venue.behaviour().has(Feature.CAUGHT_UP_SHARDS))
         {
