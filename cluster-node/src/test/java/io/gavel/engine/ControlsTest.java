@@ -203,7 +203,32 @@ class ControlsTest
         assertEquals(List.of(ExecType.EXPIRED), told);
     }
 
+    @Test
+    void shouldKeepAClosingAuctionThatWasDueWhileTheRestoredShardWasBehind()
+    {
+        crossInTheClosingAuction();
+        small.operate((seq) -> length(new AddShardEncoder().wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder())
+            .clientSeq(seq).venueId(7).slotRanges(1).why("test").members("127.0.0.1:20100")));
+        step(ShardStepType.CONFIRM_COPIES, 1);
+        small.exchange.onNewLeadershipTerm(small.venue().timeNs() + Duration.ofSeconds(4).toNanos(), behaviour, 0);
+        phase(TradingPhase.POST_CLOSE);
+        small.exchange.onNewLeadershipTerm(small.venue().timeNs(), behaviour, 1);
+        small.exchange.onTimer(Timers.PULSE, small.venue().timeNs());
+        assertEquals(0, small.venue().matchId());
+
+        step(ShardStepType.END_RESTORE, small.venue().lineage().epoch());
+
+        assertEquals(1, small.venue().trades().newest());
+    }
+
     private void missTheClose()
+    {
+        crossInTheClosingAuction();
+        apply(Control.RESTORE);
+        phase(TradingPhase.POST_CLOSE);
+    }
+
+    private void crossInTheClosingAuction()
     {
         // The first day has the date 0, which stands for none.
         phase(TradingPhase.CLOSED);
@@ -212,8 +237,6 @@ class ControlsTest
         forTheDay.tif = TimeInForce.DAY;
         accept(trader, forTheDay);
         accept(maker, order(Side.SELL, 1, 100));
-        apply(Control.RESTORE);
-        phase(TradingPhase.POST_CLOSE);
     }
 
     @Test

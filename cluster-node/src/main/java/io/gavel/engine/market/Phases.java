@@ -129,6 +129,11 @@ public final class Phases implements Trading.Pauses
     void onCaughtUp()
     {
         onEndTimer();
+        if (venue.shards().isRestored())
+        {
+            // Reconciling lets them go on, and runs a closing auction that was missed.
+            return;
+        }
         for (int index = 1; index <= venue.instruments().count(); index++)
         {
             final Instrument each = venue.instruments().at(index);
