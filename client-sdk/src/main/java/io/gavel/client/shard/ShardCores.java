@@ -285,7 +285,13 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
     @Override
     public <T> CompletableFuture<T> ask(final int shardId, final Query<?, ?, T> query)
     {
-        return coreSoon(shardId).thenCompose((core) -> core.ask(query));
+        final Link link = links.get(shardId);
+        final CompletableFuture<T> answer = coreSoon(shardId).thenCompose((core) -> core.ask(query));
+
+        // The session with a shard that has left is closed. The asker must not take that for the whole client's end.
+        return link == null ? answer : answer.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(
+            link == links.get(shardId) ? failure :
+            new GavelException("shard " + shardId + " is no longer part of the venue", failure)));
     }
 
     @Override
