@@ -126,7 +126,7 @@ final class ComparedOutages
     }
 
     // Until then it refuses releases.
-    private static boolean isReturning(final Venue shard)
+    static boolean isReturning(final Venue shard)
     {
         return shard.shards().isBehind() || IntStream.range(0, shard.sessions().count())
             .anyMatch((i) -> shard.sessions().at(i).backlogUntilNs > shard.timeNs());

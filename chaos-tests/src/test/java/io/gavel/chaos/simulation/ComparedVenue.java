@@ -147,6 +147,8 @@ final class ComparedVenue
         }
         // To a shard, a leap of the clock is an absence, after which it takes no release for a while.
         scene.pass(VirtualTime.SECOND + Session.BACKLOG_NS);
+        scene.until(() -> scene.shards.stream().noneMatch((each) -> ComparedOutages.isReturning(each.venue())),
+            () -> "the return of all shards");
         hasTraderRestarted |= isTraderAway;
         hour = hour.plus(Duration.ofHours(1));
         if (isTraderAway)
