@@ -210,7 +210,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "9652cfa7")
+    @ValueSource(strings = "40a923d3")
     void shouldStartOnShardsThatMustCatchUpAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);
