@@ -199,6 +199,7 @@ final class Comparison
         {
             note(text);
             comeToRest();
+            List.of(shards, single).forEach(ComparedVenue::learnNames);
 
             return;
         }
