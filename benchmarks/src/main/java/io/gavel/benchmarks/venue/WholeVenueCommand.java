@@ -91,7 +91,10 @@ public final class WholeVenueCommand extends Benchmark
     protected void check()
     {
         output.checkRange("--gateway-rate", gatewayRate, 10, 2_000);
-        output.checkRange("--rate", rate, 2L * gatewayRate + 100, 1_000_000);
+        final long rateMin = 2L * gatewayRate + 100;
+        output.refuseIf(rate < rateMin, "--rate " + rate + ": expected at least " + rateMin +
+            ", as REST and FIX each send " + gatewayRate + " of these commands; a lower --gateway-rate allows less");
+        output.checkRange("--rate", rate, rateMin, 1_000_000);
         output.checkRange("--streams", streams, 0, 900);
         output.checkRange("--warm-up", warmUpSeconds, 0, 600);
         output.checkRange("--seconds", seconds, 1, 3_600);
@@ -173,9 +176,13 @@ public final class WholeVenueCommand extends Benchmark
             "each answer was right, and the nodes have one state; %d streams got %,d updates, with %d gaps%n" +
             "venue: %,.0f of %,d commands/s for %d s (%s), %s; %,.0f flat out (%s), and all caught up after %d s",
             clients, parts, streams, listeners.updates(), listeners.gaps(), held.perSecond(), rate, seconds,
-            latencies(held),
-            growing.isEmpty() ? "no lag grows" : "the lag of " + String.join(" and ", growing) + " grows",
-            flatOut.perSecond(), latencies(flatOut), allSeconds), null);
+            latencies(held), verdict(isSustained, growing), flatOut.perSecond(), latencies(flatOut), allSeconds), null);
+    }
+
+    static String verdict(final boolean isSustained, final List<String> growing)
+    {
+        return (isSustained ? "sustained, " : "not sustained, ") +
+            (growing.isEmpty() ? "no lag grows" : "the lag of " + String.join(" and ", growing) + " grows");
     }
 
     static String latencies(final VenueDay.Step step)

@@ -104,7 +104,16 @@ class VenuePairsTest
         assertEquals(2, run(against, "--pairs=0"));
         assertEquals(2, run(against, "--seconds=3600"));
         assertEquals(2, run("--against=" + directory));
+        assertEquals(2, run("--rate=1000"));
+        assertHas(err, "at least 1100", "a lower --gateway-rate");
         assertFalse(Files.exists(directory.resolve("calls")));
+    }
+
+    @Test
+    void shouldSayThatARateWasMissedAlthoughNoLagGrows()
+    {
+        assertEquals("not sustained, no lag grows", WholeVenueCommand.verdict(false, List.of()));
+        assertEquals("sustained, the lag of reporter grows", WholeVenueCommand.verdict(true, List.of("reporter")));
     }
 
     @Test
