@@ -13,7 +13,7 @@ import io.gavel.schema.RejectReason;
  * @param commandTemplateId of the admin schema.
  * @param rejectReason      {@code NONE} where it was done.
  * @param why               the reason that the operator gave; empty where made from the short record.
- *                          If a kill or a halt has not reached a shard, it names that shard instead.
+ *                          If the command {@link #hasMissedShards() has missed shards}, it names those instead.
  */
 public record AdminReport(
     long eventSeq,
@@ -25,4 +25,9 @@ public record AdminReport(
     RejectReason rejectReason,
     String why) implements Report
 {
+    /** Whether a kill, a halt or another restriction has not reached some shard, which may be trading without it. */
+    public boolean hasMissedShards()
+    {
+        return why.matches("(shard \\d+ is out of reach(, )?)+");
+    }
 }

@@ -81,6 +81,7 @@ final class Absence
         if (shards.isBehind() && (isDue || shards.isRestored() || !shards.isSharded()))
         {
             shards.behindSince(0);
+            shards.cutOff.onCaughtUp(venue);
             onCaughtUp.run();
         }
         pulse();

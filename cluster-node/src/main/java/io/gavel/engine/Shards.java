@@ -61,6 +61,9 @@ public final class Shards
     public long courierCalls;
     /** While it is behind: the log time from which it counts as caught up; 0 until a courier asks. */
     public long opensAtNs;
+    /** When a courier first asked after the last absence. */
+    public long greetedNs;
+    public CutOff cutOff = new CutOff();
     public long pulseNs;
     /** Whether a pulse has ever come. A sandbox, whose clock jumps, gives none. */
     public boolean hasPulse;
@@ -144,6 +147,8 @@ public final class Shards
             hasPulse = false;
             pulseNs = 0;
             opensAtNs = 0;
+            greetedNs = 0;
+            cutOff = new CutOff();
             idReusedNs = 0;
             dayCountedSeq = 0;
         }
@@ -269,10 +274,20 @@ public final class Shards
     /** Whether another shard's positions are too old for a limit to rely on. */
     public boolean isAnySilent(final long nowNs)
     {
+        return isAnySilent(nowNs, 0);
+    }
+
+    static boolean isSilent(final long heardNs, final long nowNs)
+    {
+        return 0 != heardNs && nowNs - heardNs > SILENT_AFTER_NS;
+    }
+
+    boolean isAnySilent(final long nowNs, final long heardAfterNs)
+    {
         boolean isSilent = false;
         for (int id = 0; id < count(); id++)
         {
-            isSilent |= id != ownId && 0 != get(id).heardNs && nowNs - get(id).heardNs > SILENT_AFTER_NS;
+            isSilent |= id != ownId && get(id).heardNs > heardAfterNs && isSilent(get(id).heardNs, nowNs);
         }
 
         return isSilent;

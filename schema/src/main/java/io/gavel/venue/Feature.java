@@ -18,6 +18,10 @@ public enum Feature
     VERSIONED_CONTROLS(15),
     /** A shard that was away trades only once it has the stops and changes that it has missed. */
     CAUGHT_UP_SHARDS(16),
+    /** New sessions wait for a courier after a cut, and an older courier opens a further shard only by its copies. */
+    HEALED_SHARDS(17),
+    /** After a late close of the day, a trade of unknown age counts against the new day's limits. */
+    KEPT_DAY_LIMITS(17),
     /** A late release ends no newer stop, and a late close of the day keeps newer ids, orders and used limits. */
     LATE_COMMANDS(16),
     /** A bracket's entry reserves what its exit needs, and an instrument takes any number of stops. */

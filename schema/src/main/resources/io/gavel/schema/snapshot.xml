@@ -450,6 +450,10 @@
         <field name="dayCountedSeq" id="43" type="int64" sinceVersion="17" description="the newest event at the last COUNT_DAY_ORDERS"/>
         <field name="idReusedNs" id="44" type="int64" sinceVersion="17" description="when an order last had a reusedOrderId"/>
         <field name="hasPulse" id="45" type="uint8" sinceVersion="17" description="1 once a pulse has come"/>
+        <field name="courierNs" id="50" type="int64" sinceVersion="18" description="when a courier last asked for news"/>
+        <field name="waitedNs" id="51" type="int64" sinceVersion="18" description="when new sessions last began to wait for a courier"/>
+        <field name="healedNs" id="52" type="int64" sinceVersion="18" description="when a silence ended, until it has caught up; else 0"/>
+        <field name="greetedNs" id="53" type="int64" sinceVersion="18" description="when a courier first asked after its last absence"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>

@@ -20,10 +20,11 @@ final class ShardLink implements Transport, InProcessVenue
 {
     private static final int KEY_BYTES = 32;
 
+    final int participantId;
+
     private final Deque<Consumer<TransportListener>> inbox = new ArrayDeque<>();
     private final ShardScene scene;
     private final SimulatedShard cluster;
-    private final int participantId;
     private final Runnable wake;
     private long sessionId;
     private long cutUntilNs;

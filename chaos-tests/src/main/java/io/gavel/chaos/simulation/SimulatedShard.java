@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 
@@ -214,6 +215,13 @@ final class SimulatedShard
             scene.trace.line(() -> name + " executes, of session " + sessionId + ": " + MessageLine.of(sent));
             append((exchange, nowNs) -> exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs));
         }
+    }
+
+    /** Some participants lose their sessions for a time, while it keeps its leader. */
+    void cutOff(final IntPredicate isCut, final long durationNs)
+    {
+        List.copyOf(sessions.values()).stream().filter((each) -> isCut.test(each.participantId))
+            .forEach((each) -> each.cut(durationNs));
     }
 
     /** It stands still for a time, and keeps its leader. What is sent to it waits. */

@@ -1,10 +1,13 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.ShardStatus;
+import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
@@ -140,17 +143,90 @@ class ShardReturnTest extends TwoShards
         assertFalse(second.venue().shards().isBehind());
     }
 
+    private void sendAsOlderCourier(final SimulatedShard shard, final Query<?, ?, ?> query)
+    {
+        final DirectBuffer message = query.message();
+        shard.onIngress(shard.open(0, new ShardLink(scene, shard, 0, () -> {})),
+            Arrays.copyOf(message.byteArray(), message.capacity()));
+    }
+
     @Test
     void shouldOpenForACourierThatKnowsNoCatchingUp()
     {
+        final ShardStatus target = ask(1, ShardQueries.status());
+        final long cursor = target.copyCursor();
+        final Query<?, ?, ?> emptyPage =
+            ShardQueries.apply(0, ask(0, ShardQueries.copies(1, 0, cursor, false)), target, 0, cursor);
         endCarriers();
-        second.goDown(4 * SECOND);
+        scene.shards.forEach((each) -> each.goDown(4 * SECOND));
         scene.pass(5 * SECOND);
-        final DirectBuffer question = ShardQueries.sendings(0, 0, true).message();
-        second.onIngress(second.open(0, new ShardLink(scene, second, 0, () -> {})),
-            Arrays.copyOf(question.byteArray(), question.capacity()));
+        sendAsOlderCourier(first, ShardQueries.sendings(1, 0, true));
+        sendAsOlderCourier(second, ShardQueries.sendings(0, 0, true));
+        // This one may be from before a kill.
+        sendAsOlderCourier(second, emptyPage);
 
+        assertEquals(NONE, await(sell(0)).rejectReason());
+        assertEquals(RejectReason.SHARD_NOT_READY, await(sell(1)).rejectReason());
+        second.restart();
+        sendAsOlderCourier(second, emptyPage);
         assertEquals(NONE, await(sell(1)).rejectReason());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "0, true", "1, true"})
+    void shouldLetTheCourierGoFirstAfterEachCut(final int shardId, final boolean isClientNew)
+    {
+        final SimulatedShard shard = scene.shards.get(shardId);
+        for (int accountId = 1; accountId <= 2; accountId++)
+        {
+            scene.pass(4 * SECOND);
+            shard.cutOff((id) -> 0 == id, 11 * SECOND);
+            shard.cutOff((id) -> 0 != id, (isClientNew ? 11 : 8) * SECOND);
+            load.done(at(1 - shardId).risk().kill(ACCOUNT, accountId));
+            scene.pass(9 * SECOND);
+            shard.restart();
+            final ShardClient client =
+                isClientNew ? new ShardClient(scene, first, 1, accountId, false) : load.clients.get(1);
+            await(client.driven.connected());
+            final NewOrder order = NewOrder.limit(SYMBOLS.get(shardId), Side.SELL, 1, "0.05").account(accountId);
+            scene.until(() -> client.driven.links().isConnected(shardId), () -> "the trader's session");
+
+            assertEquals(ACCOUNT_KILLED, await(client.api().placeOrder(order)).rejectReason());
+        }
+    }
+
+    @Test
+    void shouldHoldAReturningTraderOnlyOnceWhileNoCourierRuns()
+    {
+        scene.pass(4 * SECOND);
+        endCarriers();
+        for (final int seconds : new int[]{7, 1})
+        {
+            second.cutOff((id) -> 1 == id, 0);
+            final CompletableFuture<ExecutionReport> held = sell(1);
+            final CompletableFuture<ExecutionReport> other =
+                load.trader(3).placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "9").account(3));
+            scene.pass(SECOND);
+            assertEquals(NONE, other.getNow(null).rejectReason());
+            scene.pass(seconds * SECOND);
+            assertEquals(NONE, held.getNow(null).rejectReason());
+        }
+    }
+
+    @Test
+    void shouldNameEachShardThatTradesOnWithoutARestriction()
+    {
+        load.done(add(newCluster()));
+        settle();
+        scene.pass(SECOND);
+        scene.shards.subList(1, 3).forEach((each) -> each.cutOff((id) -> 0 == id, 60 * SECOND));
+
+        for (final AdminReport report : List.of(await(load.admin().day().haltMarket()),
+            await(load.admin().risk().setAccountStatus(1, AccountStatus.SUSPENDED))))
+        {
+            assertTrue(report.hasMissedShards());
+            assertEquals("shard 1 is out of reach, shard 2 is out of reach", report.why());
+        }
     }
 
     @Test
@@ -258,6 +334,27 @@ class ShardReturnTest extends TwoShards
         {
             assertEquals(expected, await(sell(1)).rejectReason());
         }
+    }
+
+    @Test
+    void shouldCountATradeWhoseReportsAreGoneAfterALateClose()
+    {
+        load.done(load.admin().risk().setLimit(RiskLimit.of(ACCOUNT, 1, LimitType.MAX_DAY_LOTS, 2)));
+        await(load.trader(5).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "0.05").account(5)));
+        await(sell(1));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "0.05").account(3)));
+        closeOnShardZero();
+        await(sell(1));
+        for (int i = 0; i < 1_030; i++)
+        {
+            load.trader(3).shard(1).cancelOrder(1);
+            sellAs("refused");
+        }
+        bringCopyLate();
+
+        assertEquals(2, second.venue().matchId());
+        assertEquals(NONE, await(sell(1)).rejectReason());
+        assertEquals(RejectReason.DAY_LOTS_LIMIT, await(sell(1)).rejectReason());
     }
 
     @Test

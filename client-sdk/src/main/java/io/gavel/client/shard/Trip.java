@@ -19,6 +19,8 @@ import io.gavel.schema.KillDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCancelOnDisconnectDecoder;
+import io.gavel.schema.SetPasswordDecoder;
+import io.gavel.schema.SetRoleDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
 import io.gavel.venue.FundsCodes;
@@ -375,7 +377,8 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             router.carried.ask();
 
-            return router.confirm(routing.limitsOpenOrders).thenCompose((done) -> placed(shardId, first));
+            return router.confirm(routing.limitsOpenOrders).thenCompose((done) -> placed(shardId, first))
+                .thenApply((done) -> namingMissed(cores.filled().filter(this::isOutOfReach), done));
         }
 
         return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
@@ -528,29 +531,45 @@ final class Trip<T extends Report> implements Lanes.Step
             .thenCompose((best) -> best)
             .thenCompose((report) ->
             routing.templateId() == KillDecoder.TEMPLATE_ID || routing.templateId() == HaltDecoder.TEMPLATE_ID ?
-            completedFuture(namingMissed(each, report)) : report.isRejected() || !cores.isConnected(0) ?
+            completedFuture(
+            namingMissed(IntStream.range(0, each.size()).filter((id) -> isMissed(each.get(id))), report)) :
+            report.isRejected() || !cores.isConnected(0) ?
             completedFuture(report) : router.copied.ask().handle((done, failure) -> report));
     }
 
     // A shard that only this client can't reach trades on until a courier brings the stop.
     @SuppressWarnings("unchecked")
-    private T namingMissed(final List<CompletableFuture<T>> answers, final T report)
+    private T namingMissed(final IntStream shardIds, final T report)
     {
-        final int missedId = IntStream.range(0, answers.size())
-            .filter((id) -> !answers.get(id).isDone() || answers.get(id).isCompletedExceptionally())
-            .findFirst().orElse(ANY);
-        if (missedId == ANY || report.isRejected() && report.rejectReason() != RejectReason.ALREADY_SO)
+        final List<Integer> missed = shardIds.boxed().toList();
+        if (missed.isEmpty() || report.isRejected() && report.rejectReason() != RejectReason.ALREADY_SO)
         {
             return report;
         }
-        if (router.merged != null)
+        if (router.merged != null && routing.reach == Reach.URGENT)
         {
-            throw cores.presence(missedId).failure(true);
+            throw cores.presence(missed.get(0)).failure(true);
         }
 
         return (T)new AdminReport(report.eventSeq(), report.timeNs(), report.reportSeq(), report.clientSeq(),
             ((AdminReport)report).resultId(), routing.templateId(), report.rejectReason(),
-            "shard " + missedId + " is out of reach");
+            String.join(", ", missed.stream().map((id) -> "shard " + id + " is out of reach").toList()));
+    }
+
+    // The copy of a new password or role may end this very client's session.
+    private boolean isOutOfReach(final int shardId)
+    {
+        final boolean endsSessions = routing.templateId() == SetPasswordDecoder.TEMPLATE_ID ||
+            routing.templateId() == SetRoleDecoder.TEMPLATE_ID;
+
+        return endsSessions ? cores.presence(shardId).isAway() : shardId > 0 && !cores.isConnected(shardId);
+    }
+
+    // A shard may lack the copy of the sender's new role.
+    private boolean isMissed(final CompletableFuture<T> stop)
+    {
+        return !stop.isDone() || stop.isCompletedExceptionally() ||
+            stop.join().rejectReason() == RejectReason.NOT_PERMITTED;
     }
 
     // A rejection if there is one. Else the earliest answer, which says so if any shard still cancels.

@@ -139,9 +139,16 @@ public final class Calendars
     }
 
     /** The same for all instruments at once, but orders that were accepted from this event on stay. */
-    public void closeDayBefore(final long eventSeq)
+    public void closeDayBefore(final long eventSeq, final boolean keepsLimitsUsed)
     {
-        beginLimits();
+        if (keepsLimitsUsed)
+        {
+            venue.fees().tiers().onRoll(venue.timeNs(), venue.matchId());
+        }
+        else
+        {
+            beginLimits();
+        }
         for (int index = 1; index <= venue.instruments().count(); index++)
         {
             phases.closeDay(venue.instruments().at(index), eventSeq - 1);

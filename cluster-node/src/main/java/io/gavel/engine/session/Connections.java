@@ -1,5 +1,6 @@
 package io.gavel.engine.session;
 
+import io.gavel.engine.CutOff;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Lineage;
@@ -46,7 +47,6 @@ public final class Connections implements ExpiryQueue.Terms
 
     private static final int FIRST_TRADER_TIMER = 2 * Limits.PARTICIPANTS_MAX * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
     private static final int EVERY_CONNECTION = -1;
-    private static final long CATCH_UP_WAIT_NS = 5_000_000_000L;
 
     private final Venue venue;
     private final EngineOutput output;
@@ -142,15 +142,20 @@ public final class Connections implements ExpiryQueue.Terms
                 RejectReason.INVALID_CONNECTION :
             null == participant.connection(connectionId) && !new Admission(venue).hasRoomForConnection(participant) ?
             RejectReason.TOO_MANY :
-            awaitsCatchUp(participant.role()) ? RejectReason.RATE_EXCEEDED :
+            awaitsCatchUp(session, participant.role()) ? RejectReason.RATE_EXCEEDED :
             session.mayResume(venue.timeNs()) ? RejectReason.NONE : RejectReason.RATE_EXCEEDED;
     }
 
     // Every SDK then asks again after a second. So its orders wait as in an election, and are not refused.
-    private boolean awaitsCatchUp(final Role role)
+    private boolean awaitsCatchUp(final Session session, final Role role)
     {
-        return (Role.TRADER == role || Role.GATEWAY == role) && venue.shards().isBehind() &&
-            venue.timeNs() < venue.shards().behindSinceNs() + CATCH_UP_WAIT_NS;
+        return (Role.TRADER == role || Role.GATEWAY == role) && (venue.shards().isBehind() ? isJustBack() :
+            null == session.connection() && venue.shards().cutOff.holds(venue, resume.venueId() > 0));
+    }
+
+    private boolean isJustBack()
+    {
+        return venue.shards().isBehind() && venue.timeNs() < venue.shards().behindSinceNs() + CutOff.WAIT_NS;
     }
 
     /** A session is gone: its connection has no owner until the next Resume. */
@@ -264,7 +269,8 @@ public final class Connections implements ExpiryQueue.Terms
     {
         if (0 != timer(id).deadlineNs)
         {
-            run(id, venue.timeNs() + timer(id).durationNs + (awaitsCatchUp(Role.TRADER) ? CATCH_UP_WAIT_NS : 0));
+            final boolean mayWait = isJustBack() || venue.shards().cutOff.isSuspected(venue);
+            run(id, venue.timeNs() + timer(id).durationNs + (mayWait ? CutOff.WAIT_NS : 0));
         }
     }
 

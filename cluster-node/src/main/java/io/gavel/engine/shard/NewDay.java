@@ -14,6 +14,8 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
+import org.agrona.collections.IntHashSet;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,8 @@ public final class NewDay
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
     private final ClOrdId clOrdId = new ClOrdId();
     private final List<Use> uses = new ArrayList<>();
+    // The connections that may have had more reports since the close than they keep.
+    private final IntHashSet overrun = new IntHashSet();
     private final Venue venue;
     private final long closedNs;
     private boolean hasAllIds = true;
@@ -57,7 +61,7 @@ public final class NewDay
             {
                 if (null != connection)
                 {
-                    read(connection.reports());
+                    read(connection);
                 }
             }
         }
@@ -75,11 +79,31 @@ public final class NewDay
         {
             findOldestOrder();
         }
-        calendars.closeDayBefore(firstEventSeq);
-        for (long number = Math.max(firstTrade, venue.trades().oldest()); number <= venue.trades().newest(); number++)
+        final boolean hasAllTrades = !venue.behaviour().has(Feature.KEPT_DAY_LIMITS) || findOldestTrade();
+        calendars.closeDayBefore(firstEventSeq, !hasAllTrades);
+        final long oldest = Math.max(firstTrade, venue.trades().oldest());
+        for (long number = oldest; hasAllTrades && number <= venue.trades().newest(); number++)
         {
             countAgain(number);
         }
+    }
+
+    // Trades have no time, so each counts as new unless reports show otherwise. False if some are no longer kept.
+    private boolean findOldestTrade()
+    {
+        firstTrade = Math.min(firstTrade, venue.trades().newest() + 1);
+        while (venue.trades().contains(firstTrade - 1) && mayBeNew(venue.trades().get(firstTrade - 1)))
+        {
+            firstTrade--;
+        }
+
+        return 1 == firstTrade || venue.trades().contains(firstTrade - 1);
+    }
+
+    private boolean mayBeNew(final Trade trade)
+    {
+        return trade.day() == venue.day() &&
+            overrun.contains(trade.connection(Side.BUY)) && overrun.contains(trade.connection(Side.SELL));
     }
 
     // An order may be older than the reports that are kept. This reads every slot, so it is only for that rare case.
@@ -132,8 +156,9 @@ public final class NewDay
         }
     }
 
-    private void read(final ReportWindow reports)
+    private void read(final Connection connection)
     {
+        final ReportWindow reports = connection.reports();
         for (long seq = reports.last(); seq >= reports.first(); seq--)
         {
             // All kinds of reports begin with the same fields.
@@ -150,6 +175,11 @@ public final class NewDay
             }
         }
         hasAllIds &= 1 == reports.first();
+        if (reports.first() > 1 && isOfNewDay() && venue.behaviour().has(Feature.KEPT_DAY_LIMITS))
+        {
+            overrun.add(connection.handle());
+            firstEventSeq = Math.min(firstEventSeq, report.eventSeq());
+        }
     }
 
     private void onExecutionReport()
@@ -162,8 +192,7 @@ public final class NewDay
             clOrdId.read(report.buffer(), report.limit(), owner.hashSalt());
             uses.add(new Use(owner.usedIds(), clOrdId.key(owner.hashSalt())));
         }
-        // A prompt copy ends all orders, or a clock that is ahead would save some of the old day.
-        if (report.timeNs() > closedNs && venue.timeNs() > closedNs + Controls.CLOCK_MARGIN_NS)
+        if (isOfNewDay())
         {
             firstEventSeq = Math.min(firstEventSeq, report.eventSeq());
             if (ExecType.TRADE == report.execType())
@@ -171,6 +200,12 @@ public final class NewDay
                 firstTrade = Math.min(firstTrade, venue.lineage().trades().seq(report.matchId()));
             }
         }
+    }
+
+    // A prompt copy ends all orders, or a clock that is ahead would save some of the old day.
+    private boolean isOfNewDay()
+    {
+        return report.timeNs() > closedNs && venue.timeNs() > closedNs + Controls.CLOCK_MARGIN_NS;
     }
 
     // Clocks differ. But a client of all shards counts the day's orders first, and what precedes that is surely old.

@@ -61,6 +61,8 @@ public final class ShardMessages
     private static final long COURIER_WAIT_NS_MAX = 4_000_000_000L;
     // An older courier does not say when a shard has caught up, so it gets this much time.
     private static final long OLDER_COURIER_NS = 3_000_000_000L;
+    // What a courier sends first may have waited for this shard.
+    private static final long STALE_PAGES_NS = 1_000_000_000L;
 
     private final Venue venue;
     private final Shards shards;
@@ -194,14 +196,38 @@ public final class ShardMessages
         {
             courierSessionId = asker.sessionId();
             courierUntilNs = venue.timeNs() + COURIER_WAIT_NS_MAX;
-            if (shards.isBehind() && 0 == shards.opensAtNs && Role.OPERATOR == sender.role())
+            if (Role.OPERATOR == sender.role())
             {
-                shards.opensAtNs = venue.timeNs() + OLDER_COURIER_NS;
+                shards.cutOff.onCourier(venue);
+                allowForOlderCourier();
             }
         }
         if (courierSessionId == asker.sessionId() && venue.timeNs() < courierUntilNs)
         {
             shards.courierCalls++;
+        }
+    }
+
+    // It brings shard 0 no stops, so only a further shard has something to wait for: an empty page of changes.
+    private void allowForOlderCourier()
+    {
+        if (0 != shards.ownId && venue.behaviour().has(Feature.HEALED_SHARDS))
+        {
+            shards.greetedNs = shards.greetedNs < shards.behindSinceNs() ? venue.timeNs() : shards.greetedNs;
+        }
+        else if (shards.isBehind() && 0 == shards.opensAtNs)
+        {
+            shards.opensAtNs = venue.timeNs() + OLDER_COURIER_NS;
+        }
+    }
+
+    private void onAllCopied()
+    {
+        final boolean isFresh =
+            shards.greetedNs >= shards.behindSinceNs() && venue.timeNs() > shards.greetedNs + STALE_PAGES_NS;
+        if (shards.isBehind() && 0 == shards.opensAtNs && isFresh)
+        {
+            shards.opensAtNs = venue.timeNs();
         }
     }
 
@@ -291,6 +317,10 @@ public final class ShardMessages
             final RejectReason reason = !isNext ? NONE :
                 message.digest() == shards.copies.digest(message.cursor()) ?
                 commands.takeChanges(page, asker.sessionId()) : INVALID_SHARD;
+            if (isNext && NONE == reason && 0 == page.length)
+            {
+                onAllCopied();
+            }
             replies.result(asker, shards.copies.cursor(), reason);
         }
 
@@ -397,9 +427,18 @@ public final class ShardMessages
         {
             shards.opensAtNs = 0 == value ? Long.MAX_VALUE : venue.timeNs();
         }
-        await(() -> 0 != value || shards.isBehind(), (to) -> replies.result(to, shards.behindSinceNs(), NONE));
+        if (shards.cutOff.healedNs == value)
+        {
+            shards.cutOff.healedNs = 0;
+        }
+        await(() -> 0 != value || 0 != absence(), (to) -> replies.result(to, absence(), NONE));
 
         return NONE;
+    }
+
+    private long absence()
+    {
+        return !shards.isBehind() && shards.cutOff.isHealing(venue) ? shards.cutOff.healedNs : shards.behindSinceNs();
     }
 
     private int nextBlindTrader(final long afterId)
@@ -543,6 +582,7 @@ public final class ShardMessages
         }
         if (!isRepeat && source.receivedSeq >= message.upToSeq() && venue.behaviour().has(Feature.TOLD_POSITIONS))
         {
+            shards.cutOff.onHeard(venue, source.heardNs);
             source.heardNs = venue.timeNs();
         }
         replies.result(asker, source.receivedSeq, first);

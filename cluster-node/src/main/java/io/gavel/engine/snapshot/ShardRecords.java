@@ -65,6 +65,8 @@ final class ShardRecords
             .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId).directHaltKey(shards.directHaltKey)
             .behindSinceNs(shards.behindSinceNs()).opensAtNs(shards.opensAtNs).pulseNs(shards.pulseNs)
             .dayCountedSeq(shards.dayCountedSeq).idReusedNs(shards.idReusedNs)
+            .courierNs(shards.cutOff.courierNs).waitedNs(shards.cutOff.waitedNs).healedNs(shards.cutOff.healedNs)
+            .greetedNs(shards.greetedNs)
             .hasPulse((short)(shards.hasPulse ? 1 : 0))
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
@@ -124,6 +126,10 @@ final class ShardRecords
         shards.pulseNs = Math.max(0, from.pulseNs());
         shards.dayCountedSeq = Math.max(0, from.dayCountedSeq());
         shards.idReusedNs = Math.max(0, from.idReusedNs());
+        shards.cutOff.courierNs = Math.max(0, from.courierNs());
+        shards.cutOff.waitedNs = Math.max(0, from.waitedNs());
+        shards.cutOff.healedNs = Math.max(0, from.healedNs());
+        shards.greetedNs = Math.max(0, from.greetedNs());
         shards.hasPulse = 1 == from.hasPulse();
         shards.merged = new Epochs(0 == shards.ownId ? venue.lineage().venueId() : 0, List.of());
         from.restores().forEach((row) -> shards.merged = shards.merged.then(row.epoch(), row.afterSeq()));

@@ -67,11 +67,27 @@ public record Change(String sentence, List<String> reach, Step step)
         return (sentence + " " + String.join(" ", reach)).strip();
     }
 
+    /** Makes the change. Its outcome names the shards that a restriction has not reached. */
+    public Outcome make(final GavelClient client, final GavelOperator operator, final Answers answers)
+        throws InterruptedException
+    {
+        final String[] missed = {null};
+        final Outcome outcome = step.run(new Actor(client, operator, (answer) ->
+        {
+            final long resultId = answers.resultOf(answer);
+            missed[0] = answer.join().hasMissedShards() ? answer.join().why() : missed[0];
+            return resultId;
+        }));
+
+        return missed[0] == null ? outcome : new Outcome(outcome.document.deepCopy().put("warning", missed[0]),
+            outcome.text + "; but " + missed[0] + ", so this is NOT DONE there until a courier brings it");
+    }
+
     /** Makes the change for a command, and prints its outcome. */
     public void run(final GavelClient client, final GavelOperator operator, final Output output)
         throws InterruptedException
     {
-        final Outcome outcome = step.run(new Actor(client, operator, AdminReports::resultOf));
+        final Outcome outcome = make(client, operator, AdminReports::resultOf);
         output.print(outcome.document, outcome.text);
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.ops.apply;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -86,12 +87,12 @@ final class Step
         answer = action.begin(operator);
     }
 
-    /** Waits for the venue's answer, and throws where it refused. */
+    /** Waits for the venue's answer, and throws where it refused, or a restriction has missed a shard. */
     void finish() throws InterruptedException
     {
-        if (answer != null)
+        if (answer != null && AdminReports.accepted(answer).hasMissedShards())
         {
-            AdminReports.accepted(answer);
+            throw new CommandFailure("the change is stored, but " + answer.join().why());
         }
     }
 }

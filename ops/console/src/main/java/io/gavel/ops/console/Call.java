@@ -202,7 +202,7 @@ final class Call
         return new Action.Plan(change.sentence(), Stream.concat(Stream.of(facts), change.reach().stream()).toList(),
             confirmation, () ->
         {
-            final String text = change.step().run(new Change.Actor(client(), operator(), this::done)).text();
+            final String text = change.make(client(), operator(), this::done).text();
             // A name keeps its case.
             return review.of((text.matches(BEGINS_WITH_WORD) ?
                 Character.toUpperCase(text.charAt(0)) + text.substring(1) : text) + ".");
