@@ -10,14 +10,23 @@ public record Placement(ShardMap map, Map<Integer, Home> homes)
 {
     public static final Placement NONE = new Placement(ShardMap.NONE, Map.of());
 
-    /** @param formerShards bit n is set where shard n was its home. */
-    public record Home(int shardId, int formerShards)
+    private static final Home FIRST_SHARD = new Home(0, 0);
+
+    /**
+     * @param formerShards   bit n is set where shard n was its home.
+     * @param namesakeShards the same for the homes of the assets that had its symbol within a week.
+     */
+    public record Home(int shardId, int formerShards, int namesakeShards)
     {
+        public Home(final int shardId, final int formerShards)
+        {
+            this(shardId, formerShards, 0);
+        }
     }
 
     public Home home(final int assetId)
     {
-        return homes.getOrDefault(assetId, new Home(0, 0));
+        return homes.getOrDefault(assetId, FIRST_SHARD);
     }
 
     /** The shard that lists an instrument, or would if it were not delisted. */

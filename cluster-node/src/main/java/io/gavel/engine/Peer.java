@@ -21,6 +21,10 @@ public final class Peer
     public long receivedSeq;
     /** When a page of its sendings was last credited in full, even an empty one; 0 before the first. */
     public long heardNs;
+    /** It has got the sendings to it up to this one, as a courier says. */
+    public long takenSeq;
+    /** Whether anybody has told of its excess orders. A courier from before behaviour 16 never does. */
+    public boolean tellsExcess;
 
     /** No funds go to it meanwhile, as it may be taken back. */
     public boolean isJoining;

@@ -22,6 +22,7 @@ import io.gavel.venue.Feature;
 import io.gavel.venue.LimitShare;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The whole state, by noun. Everything here is in the snapshot, or follows from what is.
@@ -65,11 +66,13 @@ public record Venue(
         final Orders orders = new Orders(participants.ids());
         counts.custody = new Custody((id) -> participants.get(id).hashSalt());
         counts.shards = new Shards(pool, killSwitches, counts.custody);
+        // A sandbox's clock stands still, so a turn would never come.
+        final BooleanSupplier mayTakeTurns = () -> counts.shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);
 
         final Venue venue = new Venue(behaviour, assets, pool, new Instruments(assets, pool, orders),
             participants, accounts, orders, new Sessions(), new Markets(),
-            new LimitTable(accounts.ids()), new LimitTable(participants.ids()), new Exposures(), new Exposures(),
-            killSwitches, new FeeSchedule(participants.ids()),
+            new LimitTable(accounts.ids(), mayTakeTurns), new LimitTable(participants.ids(), mayTakeTurns),
+            new Exposures(), new Exposures(), killSwitches, new FeeSchedule(participants.ids()),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
         behaviour.afterSchemaChange(venue::shareLimits);
         counts.shards.afterCountChange = venue::shareLimits;

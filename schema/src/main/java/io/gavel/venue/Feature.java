@@ -72,6 +72,10 @@ public enum Feature
     MOVED_REQUESTS(16),
     /** Each shard has a share of the limits that count over all instruments. */
     SHARED_LIMITS(16),
+    /** Shards take turns with a small burst, and refuse an order whose limit needs news that is on its way. */
+    STRICT_SHARES(17),
+    /** The map names the shards of a symbol's former bearers, which may have done a command that is repeated. */
+    PLACED_NAMESAKES(17),
     /** An order that reuses a client order id is accepted once, also where the id is not known as used. */
     SINGLE_REUSE(16),
     /** A new shard announces no debt before it knows its own id, under which a snapshot keeps that. */

@@ -571,6 +571,7 @@
         <field name="value" id="2" type="int64" description="as the step says"/>
         <field name="shardId" id="3" type="int32"/>
         <field name="step" id="4" type="ShardStepType"/>
+        <field name="copyCursor" id="5" type="int64" sinceVersion="18" description="of TELL_EXCESS: the changes that the shard had before it was asked; 0 if that is not known"/>
     </sbe:message>
 
     <sbe:message name="SendFunds" id="38" sinceVersion="10" description="Sends what is available to another shard; answered by FundsReply with the totals of that balance">
@@ -655,6 +656,7 @@
             <field name="assetId" id="4" type="int32"/>
             <field name="shardId" id="5" type="int32"/>
             <field name="formerShards" id="6" type="int32" description="bit n is set where shard n was its home"/>
+            <field name="namesakeShards" id="8" type="int32" sinceVersion="18" description="the same for the assets that had its symbol within a week"/>
         </group>
         <data name="text" id="7" type="varBytes" description="the map, as properties in UTF-8; only on the last page"/>
     </sbe:message>

@@ -273,7 +273,7 @@
         <field name="scope" id="1" type="Scope"/>
         <group name="limits" id="2" dimensionType="groupSizeEncoding">
             <field name="value" id="3" type="int64"/>
-            <field name="arrivalNs" id="4" type="int64" description="of ORDER_RATE: theoretical arrival time; of MAX_OPEN_ORDERS: a bit for each other shard where the owner is above his share"/>
+            <field name="arrivalNs" id="4" type="int64" description="of ORDER_RATE: theoretical arrival time; of MAX_OPEN_ORDERS: a bit for each other shard where the owner may be above his share, and from bit 16 on the change that last lowered it"/>
             <field name="ownerId" id="5" type="int32"/>
             <field name="instrumentId" id="6" type="int32"/>
             <field name="burst" id="7" type="int32"/>
@@ -492,6 +492,8 @@
         <field name="dueDebtsVersion" id="40" type="int64" sinceVersion="15" description="on shard 0: of its debts, which that shard has yet to confirm; else 0"/>
         <field name="announcedNs" id="41" type="int64" sinceVersion="15" description="for shard 0 itself: when it last announced a debt"/>
         <field name="heardNs" id="50" type="int64" sinceVersion="17" description="when a page of its sendings was last credited in full; 0 before the first"/>
+        <field name="takenSeq" id="60" type="int64" sinceVersion="18" description="it has got the sendings to it up to this one"/>
+        <field name="tellsExcess" id="61" type="uint8" sinceVersion="18" description="1 once a TELL_EXCESS has come for it"/>
     </sbe:message>
 
     <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">

@@ -5,6 +5,7 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.engine.Venue;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 
 import java.util.List;
@@ -123,6 +124,15 @@ final class ComparedOutages
             require(attempt < 200, () -> "the couriers don't come to an end: " + venue.faults.problems());
             scene.pass(100 * VirtualTime.MILLISECOND);
         }
+        scene.until(() -> scene.shards.stream().noneMatch((each) -> holdsAnOwner(each.venue())), () -> "the shares");
+    }
+
+    // A new limit on open orders does so until the other shards have counted theirs.
+    private static boolean holdsAnOwner(final Venue shard)
+    {
+        return IntStream.rangeClosed(0, Math.max(shard.accounts().count(), shard.participants().count()))
+            .anyMatch((id) -> 0 == shard.accountLimits().limit(id, 0, LimitType.MAX_OPEN_ORDERS) ||
+            0 == shard.participantLimits().limit(id, 0, LimitType.MAX_OPEN_ORDERS));
     }
 
     // Until then it refuses releases.

@@ -9,6 +9,7 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingHours;
+import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
@@ -74,14 +75,14 @@ class ShardLimitsTest extends TwoShards
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5})
+    @ValueSource(ints = {2, 5})
     void shouldShareTheRateAndItsBurst(final int burst)
     {
         load.done(load.admin().risk().setLimit(RiskLimit.orderRate(Scope.PARTICIPANT, 1, 1, burst)));
         restart();
 
         assertEquals(burst - burst / 2, accepted("AAA", 6));
-        assertEquals(Math.max(1, burst / 2), accepted("BBB", 6));
+        assertEquals(burst / 2, accepted("BBB", 6));
         scene.pass(VirtualTime.SECOND);
         assertEquals(0, accepted("AAA", 6) + accepted("BBB", 6));
         scene.pass(VirtualTime.SECOND);
@@ -103,6 +104,127 @@ class ShardLimitsTest extends TwoShards
         await(trader().massCancel(MassCancel.all()));
         scene.pass(2 * VirtualTime.SECOND);
         assertEquals(2, accepted("AAA", 4));
+    }
+
+    @Test
+    void shouldTakeTurnsWithABurstOfOne()
+    {
+        scene.pass(VirtualTime.SECOND);
+        load.done(load.admin().risk().setLimit(RiskLimit.orderRate(Scope.PARTICIPANT, 1, 1, 1)));
+        load.done(load.admin().risk().setLimit(RiskLimit.orderRate(Scope.ACCOUNT, 1, 2, 1)));
+        restart();
+        int onFirst = 0;
+        int onSecond = 0;
+        for (int round = 0; round < 10; round++)
+        {
+            final int before = onFirst + onSecond;
+            onFirst += accepted("AAA", 2);
+            onSecond += accepted("BBB", 2);
+            assertTrue(onFirst + onSecond <= before + 1);
+            scene.pass(VirtualTime.SECOND / 2);
+        }
+        assertTrue(onFirst > 0 && onSecond > 0);
+    }
+
+    @Test
+    void shouldGiveANewShardNoBurstThatIsUsed()
+    {
+        load.list("CCC");
+        load.done(load.admin().risk().setLimit(RiskLimit.orderRate(Scope.ACCOUNT, 1, 1, 60)));
+        final long beginNs = scene.time.nowNs();
+        final int before = accepted("AAA", 30) + accepted("BBB", 30);
+        load.done(add(newCluster()));
+        settle();
+        move("CCC", 2);
+
+        assertTrue(before + accepted("CCC", 20) <= 60 + (scene.time.nowNs() - beginNs) / VirtualTime.SECOND);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ACCOUNT", "PARTICIPANT"})
+    void shouldTakeNoOrderUnderALowerLimitUntilAShardThatIsDownHasCounted(final Scope scope)
+    {
+        load.done(load.admin().risk().setLimit(RiskLimit.of(scope, 1, LimitType.MAX_OPEN_ORDERS, 10)));
+        assertEquals(4, accepted("BBB", 4));
+        takeSecondShardAway();
+        load.done(load.admin().risk().setLimit(RiskLimit.of(scope, 1, LimitType.MAX_OPEN_ORDERS, 20)));
+        assertEquals(1, accepted("AAA", 1));
+        load.done(load.admin().risk().setLimit(RiskLimit.of(scope, 1, LimitType.MAX_OPEN_ORDERS, 5)));
+        first.restart();
+        assertEquals(RejectReason.SHARD_NOT_READY, place(sell("AAA")));
+
+        // A late courier brings what it had found under the old limit.
+        ask(0, ShardQueries.tellExcess(1, 0, Integer.MAX_VALUE, second.venue().shards().copies.cursor()));
+        for (int round = 0; round < 100; round++)
+        {
+            assertEquals(0, accepted("AAA", 1));
+            scene.pass(VirtualTime.SECOND / 4);
+        }
+        await(trader().massCancel(MassCancel.all()));
+        scene.pass(2 * VirtualTime.SECOND);
+        assertEquals(5, accepted("AAA", 4) + accepted("BBB", 4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldRefuseARestartedClientsRetryWhoseSymbolHasGoneToAnotherShard(final boolean restartsFirst)
+    {
+        final NewOrder order = sell("BBB").clOrdId("one");
+        assertEquals(NONE, place(order));
+        if (restartsFirst)
+        {
+            restartTrader();
+        }
+        rename("BBB", "OLD");
+        rename("AAA", "BBB");
+        if (!restartsFirst)
+        {
+            restartTrader();
+        }
+
+        assertEquals(DUPLICATE_CL_ORD_ID, place(order));
+        assertEquals(NONE, place(sell("BBB").clOrdId("two")));
+    }
+
+    @Test
+    void shouldNotRepeatARequestWhileTheShardOfItsSymbolsFormerBearerIsDown()
+    {
+        load.done(load.admin().ledger().deposit(2, "BBB", ONE, 7));
+        rename("BBB", "OLD");
+        load.done(load.admin().addAsset("BBB", 0));
+        await(load.operator.api().assets());
+        takeSecondShardAway();
+
+        assertInstanceOf(OutOfReachException.class, assertThrows(
+            CompletionException.class, () -> await(load.admin().ledger().deposit(2, "BBB", ONE, 7))).getCause());
+    }
+
+    @Test
+    void shouldRefuseARestartedClientsRetryAfterEachMoveUnderAWindow()
+    {
+        load.done(load.admin().risk().setLimit(RiskLimit.of(Scope.PARTICIPANT, 1, LimitType.CL_ORD_ID_WINDOW, 3)));
+        assertEquals(4, accepted("AAA", 2) + accepted("BBB", 2));
+        for (int round = 0; round < 4; round++)
+        {
+            assertEquals(NONE, place(sell("BBB").clOrdId("n" + round)));
+            move("BBB", round % 2);
+            restart();
+            restartTrader();
+            for (int earlier = Math.max(0, round - 2); earlier <= round; earlier++)
+            {
+                assertEquals(DUPLICATE_CL_ORD_ID, place(sell("BBB").clOrdId("n" + earlier)));
+            }
+        }
+    }
+
+    @Test
+    void shouldRefuseTheIdOfAnOpenOrderThatARestartedClientHasRead()
+    {
+        assertEquals(NONE, place(sell("BBB").clOrdId("one")));
+        restartTrader();
+        await(trader().openOrders(1));
+
+        assertEquals(DUPLICATE_CL_ORD_ID, place(sell("AAA").clOrdId("one")));
     }
 
     @Test
@@ -238,6 +360,33 @@ class ShardLimitsTest extends TwoShards
         await(officer.api().shards().connected());
 
         return officer;
+    }
+
+    // It is back after 20 more seconds.
+    private void takeSecondShardAway()
+    {
+        scene.pass(VirtualTime.SECOND);
+        second.goDown(30 * VirtualTime.SECOND);
+        while (second.venue().sessions().count() > 0)
+        {
+            second.close(second.venue().sessions().at(0).sessionId());
+        }
+        scene.pass(10 * VirtualTime.SECOND);
+    }
+
+    private void restartTrader()
+    {
+        load.clients.get(1).die();
+        load.connect(1, false);
+        load.clients.set(1, load.clients.remove(load.clients.size() - 1));
+        await(trader().listings());
+        await(trader().shards().connected());
+    }
+
+    private void rename(final String asset, final String symbol)
+    {
+        load.done(load.admin().corporateActions().changeSymbol(asset, symbol, 0));
+        scene.pass(VirtualTime.SECOND);
     }
 
     private void restart()

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
 
 import static io.gavel.schema.RejectReason.NONE;
 import static io.gavel.schema.RejectReason.POSITION_LIMIT;
@@ -59,10 +60,18 @@ class ToldPositionsTest extends TwoShards
 
     private void activate()
     {
+        activate(16);
+    }
+
+    private void activate(final int version)
+    {
         scene.shards.forEach(SimulatedShard::upgrade);
         scene.pass(VirtualTime.SECOND);
-        load.done(load.operator.api().shard(1).operator().activateBehaviour(16, 16));
-        load.done(load.operator.api().shard(0).operator().activateBehaviour(16, 16));
+        for (int next = 16; next <= version; next++)
+        {
+            load.done(load.operator.api().shard(1).operator().activateBehaviour(next, next));
+            load.done(load.operator.api().shard(0).operator().activateBehaviour(next, next));
+        }
     }
 
     private void limitEuros()
@@ -88,6 +97,66 @@ class ToldPositionsTest extends TwoShards
         await(trader().listings());
 
         return await(trader().placeOrder(NewOrder.limit("EUR", BUY, euros, "1").account(1))).rejectReason();
+    }
+
+    private RejectReason placeTen(final int accountId, final Side side, final String symbol)
+    {
+        await(load.trader(accountId).listings());
+
+        return await(load.trader(accountId).placeOrder(NewOrder.limit(symbol, side, 10, "1").account(accountId)))
+            .rejectReason();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAllowABuyThatPassesAGainOnlyWhatItGetsByComingFirst(final boolean passes)
+    {
+        activate(17);
+        limitEuros();
+        load.done(load.admin().deposit(3, "EUR", BigDecimal.valueOf(100)));
+        load.done(load.admin().deposit(1, "BBB", BigDecimal.TEN));
+        assertEquals(NONE, placeTen(3, BUY, "BBB/EUR"));
+        faults.killCourier(0);
+        if (passes)
+        {
+            assertEquals(NONE, placeTen(1, SELL, "BBB/EUR"));
+        }
+        assertEquals(List.of(POSITION_LIMIT, NONE, POSITION_LIMIT), List.of(buy(11), buy(10), buy(1)));
+        if (!passes)
+        {
+            assertEquals(NONE, placeTen(1, SELL, "BBB/EUR"));
+        }
+    }
+
+    // He is at both limits, and sells each asset for the other. In no order does one engine let him buy both back.
+    @ParameterizedTest
+    @ValueSource(ints = {16, 17})
+    void shouldNotLetTwoBuysEachPassTheOtherShardsGain(final int version)
+    {
+        activate(version);
+        limitEuros();
+        load.done(shards().move("CCC", 1));
+        load.done(load.admin().addInstrument("CCC", "CCC", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument("CCC/EUR", "CCC", "EUR", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument("EUR/CCC", "EUR", "CCC", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().risk().setLimit(RiskLimit.of(Scope.PARTICIPANT, 1, LimitType.MAX_POSITION_LOTS, 10)));
+        for (final String asset : List.of("CCC", "EUR"))
+        {
+            load.done(load.admin().deposit(1, asset, BigDecimal.TEN));
+            load.done(load.admin().deposit(3, asset, BigDecimal.valueOf(100)));
+        }
+        await(trader().shards().moveFunds(1, "USD", BigDecimal.valueOf(50), 0, 1));
+        assertEquals(List.of(NONE, NONE), List.of(placeTen(3, BUY, "CCC/EUR"), placeTen(3, BUY, "EUR/CCC")));
+        faults.killCourier(0);
+        assertEquals(List.of(NONE, NONE), List.of(placeTen(1, SELL, "CCC/EUR"), placeTen(1, SELL, "EUR/CCC")));
+        scene.shards.forEach(SimulatedShard::restart);
+
+        final RejectReason expected = 16 == version ? NONE : SHARD_NOT_READY;
+        assertEquals(List.of(expected, expected), List.of(placeTen(1, BUY, "CCC"), placeTen(1, BUY, "EUR")));
+        faults.startCourier(0);
+        scene.pass(VirtualTime.SECOND);
+        assertEquals(POSITION_LIMIT, placeTen(1, BUY, "CCC"));
+        assertEquals(POSITION_LIMIT, placeTen(1, BUY, "EUR"));
     }
 
     @Test

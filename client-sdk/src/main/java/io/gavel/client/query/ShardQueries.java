@@ -88,8 +88,8 @@ public final class ShardQueries
             new ShardMapReplyDecoder(),
             (reply, instruments, texts) ->
             {
-                reply.homes().forEach(
-                    (row) -> homes.put(row.assetId(), new Placement.Home(row.shardId(), row.formerShards())));
+                reply.homes().forEach((row) -> homes.put(row.assetId(),
+                    new Placement.Home(row.shardId(), row.formerShards(), Math.max(0, row.namesakeShards()))));
                 final byte[] text = new byte[checked(reply.textLength(), reply.buffer())];
                 reply.getText(text, 0, text.length);
                 texts.add(new String(text, StandardCharsets.UTF_8));
@@ -249,6 +249,15 @@ public final class ShardQueries
     {
         return progress("the step " + step,
             (id) -> message(new ShardStepEncoder()).correlationId(id).step(step).shardId(shardId).value(value));
+    }
+
+    /** Passes on what a shard with so many changes has answered to FIND_EXCESS. Before behaviour 17, give 0 changes. */
+    public static Query<?, ?, Progress> tellExcess(
+        final int sourceId, final long from, final long found, final long copyCursor)
+    {
+        return progress("the step " + ShardStepType.TELL_EXCESS,
+            (id) -> message(new ShardStepEncoder()).correlationId(id).step(ShardStepType.TELL_EXCESS)
+            .shardId(sourceId).value(from << Integer.SIZE | found).copyCursor(copyCursor));
     }
 
     /** The value is 1 where the shard knows the asker's key. */

@@ -64,6 +64,12 @@ public final class CourierTasks implements Shards.Tasks
         }
 
         @Override
+        public int behaviourVersion()
+        {
+            return open.behaviourVersion();
+        }
+
+        @Override
         public int count()
         {
             return open.count();

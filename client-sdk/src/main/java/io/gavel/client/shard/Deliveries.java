@@ -9,6 +9,7 @@ import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.Feature;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -140,12 +141,19 @@ public final class Deliveries
     /** Tells the target who has more open orders on the source than his share. Shards refuse before behaviour 16. */
     CompletableFuture<?> excess(final int sourceId, final int targetId)
     {
+        return links.behaviourVersion() < Feature.STRICT_SHARES.behaviour() ? excess(sourceId, targetId, 0) :
+            links.ask(sourceId, ShardQueries.awaitCopies(0))
+            .thenCompose((copies) -> excess(sourceId, targetId, copies.value()));
+    }
+
+    private CompletableFuture<?> excess(final int sourceId, final int targetId, final long copyCursor)
+    {
         final long[] from = {0};
 
         return ShardReads.unlessRefused(Futures.repeat(() ->
             links.ask(sourceId, ShardQueries.step(ShardStepType.FIND_EXCESS, sourceId, from[0]))
             .thenCompose((found) -> links.ask(targetId,
-            ShardQueries.step(ShardStepType.TELL_EXCESS, sourceId, from[0] << Integer.SIZE | found.value())))
+            ShardQueries.tellExcess(sourceId, from[0], found.value(), copyCursor)))
             .thenApply((told) ->
             {
                 from[0] = told.value() + 1;

@@ -36,7 +36,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** Answers questions from all shards. Those that need a shard which is away fail. */
-record ShardReads(ShardCores<?> cores) implements SpreadQueries
+record ShardReads(ShardCores<?> cores, SentIds sentIds) implements SpreadQueries
 {
     @Override
     public <T> CompletableFuture<T> ask(final int shardId, final int onBehalfOf, final Query<?, ?, T> query)
@@ -105,8 +105,14 @@ record ShardReads(ShardCores<?> cores) implements SpreadQueries
     @Override
     public CompletableFuture<List<OpenOrder>> openOrders(final int onBehalfOf, final long accountId)
     {
-        return askAll(onBehalfOf, () -> Queries.openOrders(accountId))
-            .thenApply((parts) -> parts.stream().flatMap(List::stream).toList());
+        return askAll(onBehalfOf, () -> Queries.openOrders(accountId)).thenApply((parts) ->
+        {
+            final List<OpenOrder> orders = parts.stream().flatMap(List::stream).toList();
+            orders.forEach((each) -> sentIds.addOpen(
+                SentIds.hash(onBehalfOf, each.clOrdId()), cores.placement().map().shardOfOrder(each.orderId())));
+
+            return orders;
+        });
     }
 
     @Override

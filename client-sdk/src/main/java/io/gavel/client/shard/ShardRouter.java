@@ -65,7 +65,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     {
         this.cores = cores;
         merged = isMerged ? new MergedSequence(cores) : null;
-        reads = new ShardReads(cores);
+        reads = new ShardReads(cores, sentIds);
         funding = new Funding(cores);
         newestSeqs = IntStream.range(0, ShardMap.SHARDS_MAX).mapToObj((id) ->
             new SharedQuestion<>(() -> cores.ask(id, Queries.self()).thenApply(Identity::eventSeq))).toList();

@@ -249,13 +249,13 @@ final class Trip<T extends Report> implements Lanes.Step
     private CompletableFuture<Integer> shardOf(final Placement placement)
     {
         final Listing listed = instrument != null ? instrument : cores.core(0).cache().get(routing.instrumentId);
+        final Placement.Home home = placement.home(routing.assetId);
 
         return switch (routing.reach)
         {
             case LOCAL, FIRST_ONLY, COPIED, ONLY_AS_COPY -> completedFuture(0);
             case EACH, URGENT -> completedFuture(ANY);
-            case BY_ASSET ->
-                shardOfKey(placement.home(routing.assetId).shardId(), placement.home(routing.assetId).formerShards());
+            case BY_ASSET -> shardOfKey(home.shardId(), home.formerShards() | home.namesakeShards());
             case BY_INSTRUMENT -> completedFuture(listed == null ? 0 : placement.shardOf(listed));
             case BY_ORDER -> routing.orderId != 0 ? completedFuture(placement.map().shardOfOrder(routing.orderId)) :
                 listed != null ? completedFuture(placement.shardOf(listed)) : shardOfClOrdId(placement);
@@ -280,8 +280,10 @@ final class Trip<T extends Report> implements Lanes.Step
         // Another client may have sent that order, or this program before a restart.
         final long ofReused =
             routing.reusedOrderId == 0 ? 0 : 1L << cores.placement().map().shardOfOrder(routing.reusedOrderId);
+        final long ofNamesakes =
+            instrument == null ? 0 : cores.placement().home(instrument.base().assetId()).namesakeShards();
 
-        return idHash == 0 ? 0 : (router.sentIds.shardsOf(idHash) | ofReused) & ~(1L << shardId);
+        return idHash == 0 ? 0 : (router.sentIds.shardsOf(idHash) | ofReused | ofNamesakes) & ~(1L << shardId);
     }
 
     // A shard that still keeps the id gets the command, and refuses it as one engine would.

@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.risk.Excess;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
@@ -54,9 +55,27 @@ final class LimitCommands
                 venue.accounts().balances().countPosition(
                     ownerId, venue.participants().get(ownerId).accountIds());
             }
+            final boolean isLower = Long.compareUnsigned(value, limits.get(ownerId, instrumentId, type)) < 0;
             limits.set(ownerId, instrumentId, type, value, burst);
+            if (isLower && venue.behaviour().has(Feature.STRICT_SHARES))
+            {
+                countOtherShards(limits, ownerId, type);
+            }
             events.begin(new LimitSetEncoder()).value(value).ownerId(ownerId).instrumentId(instrumentId).burst(burst)
                 .scope(scope).limitType(type);
+        }
+    }
+
+    // They may have used more than their share of a new or lower limit, or the share of a shard that is being filled.
+    private void countOtherShards(final LimitTable limits, final int ownerId, final LimitType type)
+    {
+        if (LimitType.MAX_OPEN_ORDERS == type)
+        {
+            new Excess(venue).onLowered(limits, ownerId);
+        }
+        else if (LimitType.ORDER_RATE == type && venue.shards().copies.cursor() < 0)
+        {
+            limits.useBurst(ownerId, venue.timeNs());
         }
     }
 

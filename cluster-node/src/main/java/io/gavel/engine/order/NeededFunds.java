@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.risk.CrossingPositions;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.RejectReason;
@@ -52,7 +53,8 @@ final class NeededFunds
             return needsPositions || isShort && !venue.shards().staysAtHome(assetId, venue.instruments()) ?
                 RejectReason.SHARD_NOT_READY : reason;
         }
-        needsPositions &= FundsCodes.FIRST_TRY == attempt;
+        needsPositions = needsPositions && (FundsCodes.FIRST_TRY == attempt ||
+            FundsCodes.NEXT_TRY == attempt && CrossingPositions.mayCross(venue, rows));
 
         return needsPositions || isShort && FundsCodes.LAST_TRY != attempt ||
             isTight && FundsCodes.FIRST_TRY == attempt ? RejectReason.NEEDS_FUNDS : reason;

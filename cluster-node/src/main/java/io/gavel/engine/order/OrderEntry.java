@@ -153,8 +153,7 @@ public final class OrderEntry
             venue.accountLimits().release(rows.accountId);
         }
 
-        return RejectReason.POSITION_LIMIT == reason && venue.shards().isAnySilent(venue.timeNs()) &&
-            risk.limitsSharedPosition(rows) ? RejectReason.SHARD_NOT_READY : reason;
+        return risk.lacksNews(reason, rows) ? RejectReason.SHARD_NOT_READY : reason;
     }
 
     // Adds to what checkMeans has noted.

@@ -1,6 +1,8 @@
 package io.gavel.engine.risk;
 
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.venue.Feature;
 
 /**
  * An owner's open orders may be above a shard's share once that has shrunk. The other shards then take no new order of
@@ -21,10 +23,27 @@ public record Excess(Venue venue)
         return participant >= 0 ? participant : account >= 0 ? FIRST_ACCOUNT + account : Integer.MAX_VALUE;
     }
 
-    /** Takes what another shard has found. */
-    public void onFound(final int shardId, final int from, final int found)
+    /** The change that is being executed sets or lowers an owner's limit, so any other shard may have an excess. */
+    public void onLowered(final LimitTable limits, final int ownerId)
     {
-        venue.participantLimits().onExcess(shardId, from, found);
-        venue.accountLimits().onExcess(shardId, Math.max(0, from - FIRST_ACCOUNT), found - FIRST_ACCOUNT);
+        final Shards shards = venue.shards();
+        int shardBits = 0;
+        for (int id = 0; id < shards.count(); id++)
+        {
+            shardBits |= shards.get(id).tellsExcess && !shards.get(id).isJoining ? 1 << id : 0;
+        }
+        if (0 != shardBits && shards.copies.cursor() >= 0)
+        {
+            limits.presumeExcess(ownerId, shardBits, shards.copies.cursor() + 1);
+        }
+    }
+
+    /** Takes what another shard has found when it had so many changes. An older client does not say how many. */
+    public void onFound(final int shardId, final int from, final int found, final long copyCursor)
+    {
+        final long cursor = copyCursor > 0 ? copyCursor : Long.MAX_VALUE;
+        venue.shards().get(shardId).tellsExcess = venue.behaviour().has(Feature.STRICT_SHARES);
+        venue.participantLimits().onExcess(shardId, from, found, cursor);
+        venue.accountLimits().onExcess(shardId, Math.max(0, from - FIRST_ACCOUNT), found - FIRST_ACCOUNT, cursor);
     }
 }

@@ -6,9 +6,11 @@ import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.LimitShare;
+import io.gavel.venue.ShardMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -44,6 +46,7 @@ public final class LimitTable
     }
 
     private final Ids ownerIds;
+    private final BooleanSupplier mayTakeTurns;
     private Owner[] owners = new Owner[64];
     private int rowCount;
     private LimitShare share = LimitShare.WHOLE;
@@ -67,9 +70,16 @@ public final class LimitTable
         private long intervalNs;
         private long toleranceNs;
         private long arrivalNs;
-        // A bit for each other shard where it has more open orders than its share.
+        // A bit for each other shard where it may have more open orders than its share.
         private int excessShards;
+        // The change that last lowered its MAX_OPEN_ORDERS. What a shard has found before that clears no bit.
+        private long loweredAtCopy;
         private int count;
+
+        private long excessState()
+        {
+            return loweredAtCopy << ShardMap.SHARDS_MAX | excessShards;
+        }
 
         private long[] get(final int instrumentId)
         {
@@ -100,14 +110,21 @@ public final class LimitTable
     {
         /**
          * A limit; an ORDER_RATE has a burst, and the time when the orders let through so far would be done. In place
-         * of that time, a MAX_OPEN_ORDERS has the bits of the shards with an {@link Excess}.
+         * of that time, a MAX_OPEN_ORDERS has what is known of an {@link Excess}.
          */
         void onLimit(int ownerId, int instrumentId, LimitType type, long value, int burst, long arrivalNs);
     }
 
     public LimitTable(final Ids ownerIds)
     {
+        this(ownerIds, () -> false);
+    }
+
+    /** @param mayTakeTurns whether shards take turns with a burst that is too small to share. */
+    public LimitTable(final Ids ownerIds, final BooleanSupplier mayTakeTurns)
+    {
         this.ownerIds = ownerIds;
+        this.mayTakeTurns = mayTakeTurns;
     }
 
     /** Whether {@link #set(int, int, LimitType, long, int)} has room for a limit. */
@@ -179,6 +196,7 @@ public final class LimitTable
         owner.intervalNs = rate > 0 ? NS_PER_SECOND / rate * share.shardCount() : 0;
         owner.toleranceNs = (share.ofBurst(owner.burst) - 1) * owner.intervalNs;
         owner.excessShards = limitsOpen ? owner.excessShards : 0;
+        owner.loweredAtCopy = limitsOpen ? owner.loweredAtCopy : 0;
         owner.each = whole;
         if (share.shardCount() > 1 && limitsOpen)
         {
@@ -204,14 +222,31 @@ public final class LimitTable
         return -1;
     }
 
+    /** Takes an owner to be above his share on some shards, until each has this change and says otherwise. */
+    void presumeExcess(final int ownerId, final int shardBits, final long copy)
+    {
+        final Owner owner = owner(ownerId);
+        owner.excessShards |= shardBits;
+        owner.loweredAtCopy = copy;
+        bind(ownerIds.index(ownerId), owner);
+    }
+
+    boolean isHeld(final int ownerId)
+    {
+        return hasLimits(ownerId) && 0 != owner(ownerId).excessShards;
+    }
+
     /** Another shard has no excess from one index on, until that of the owner whom it has found. */
-    void onExcess(final int shardId, final int from, final int found)
+    void onExcess(final int shardId, final int from, final int found, final long copyCursor)
     {
         for (int at = held.countUpTo(found - 1L) - 1; at >= 0 && held.at(at) >= from; at--)
         {
             final int index = (int)held.at(at);
-            owners[index].excessShards &= ~(1 << shardId);
-            bind(index, owners[index]);
+            if (copyCursor >= owners[index].loweredAtCopy)
+            {
+                owners[index].excessShards &= ~(1 << shardId);
+                bind(index, owners[index]);
+            }
         }
         if (found >= 0 && found < owners.length && null != owners[found])
         {
@@ -220,7 +255,8 @@ public final class LimitTable
         }
     }
 
-    private long get(final int ownerId, final int instrumentId, final LimitType type)
+    /** A limit as it was set, for the whole venue; or {@link #NONE}. */
+    public long get(final int ownerId, final int instrumentId, final LimitType type)
     {
         return hasLimits(ownerId) ? owner(ownerId).get(instrumentId)[type.value()] : NONE;
     }
@@ -283,12 +319,32 @@ public final class LimitTable
             return NONE == rate;
         }
         final long arrivalNs = Math.max(owner.arrivalNs, nowNs);
-        if (arrivalNs - nowNs > owner.toleranceNs)
+        final long intervalNs = intervalNs(owner);
+        if (arrivalNs - nowNs > owner.toleranceNs ||
+            takesTurns(owner) && !share.hasTurn(owner.burst, intervalNs, nowNs))
         {
             return false;
         }
-        owner.arrivalNs = arrivalNs + owner.intervalNs;
+        owner.arrivalNs = arrivalNs + intervalNs;
         return true;
+    }
+
+    private boolean takesTurns(final Owner owner)
+    {
+        return owner.burst < share.shardCount() && mayTakeTurns.getAsBoolean();
+    }
+
+    // Only the shards that have their turn divide the rate.
+    private long intervalNs(final Owner owner)
+    {
+        return takesTurns(owner) ? owner.intervalNs / share.shardCount() * owner.burst : owner.intervalNs;
+    }
+
+    /** Counts the burst of an owner's ORDER_RATE as used. */
+    public void useBurst(final int ownerId, final long nowNs)
+    {
+        final Owner owner = owner(ownerId);
+        owner.arrivalNs = nowNs + owner.toleranceNs + owner.intervalNs;
     }
 
     /** Takes back the last {@link #acquire}, which succeeded. */
@@ -297,7 +353,7 @@ public final class LimitTable
         final Owner owner = owner(ownerId);
         if (null != owner && owner.each[ORDER_RATE] > 0)
         {
-            owner.arrivalNs -= owner.intervalNs;
+            owner.arrivalNs -= intervalNs(owner);
         }
     }
 
@@ -329,7 +385,7 @@ public final class LimitTable
                     final boolean isRate = LimitType.ORDER_RATE == type;
                     visitor.onLimit(ownerId, owner.instruments[i], type, values[type.value()],
                         isRate ? owner.burst : 0,
-                        isRate ? owner.arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? owner.excessShards : 0);
+                        isRate ? owner.arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? owner.excessState() : 0);
                 }
             }
         }
@@ -353,8 +409,7 @@ public final class LimitTable
         }
         else if (0 != arrivalNs)
         {
-            owner(ownerId).excessShards = (int)arrivalNs;
-            bind(ownerIds.index(ownerId), owner(ownerId));
+            presumeExcess(ownerId, (int)(arrivalNs % (1 << ShardMap.SHARDS_MAX)), arrivalNs >> ShardMap.SHARDS_MAX);
         }
     }
 }

@@ -168,7 +168,7 @@ public final class PreTradeRisk
         }
         if (travels(instrument.baseAssetId()))
         {
-            mostMinor = venue.shards().isAnySilent(venue.timeNs()) ? Long.MAX_VALUE : mostMinor;
+            mostMinor = isPositionInDoubt(rows) ? Long.MAX_VALUE : mostMinor;
             final IntArrayList accountIds = venue.participants().get(rows.participantId).accountIds();
             for (int i = 0; i < (isOfAccount ? 1 : accountIds.size()); i++)
             {
@@ -177,6 +177,23 @@ public final class PreTradeRisk
             }
         }
         return mostMinor;
+    }
+
+    private boolean isPositionInDoubt(final OrderRows rows)
+    {
+        return venue.shards().isAnySilent(venue.timeNs()) || CrossingPositions.mayCross(venue, rows);
+    }
+
+    /** Whether a limit has refused an order for want of news from another shard. */
+    public boolean lacksNews(final RejectReason reason, final OrderRows rows)
+    {
+        if (RejectReason.OPEN_ORDERS_LIMIT == reason && venue.behaviour().has(Feature.STRICT_SHARES))
+        {
+            return venue.shards().isAnySilent(venue.timeNs()) &&
+                (venue.accountLimits().isHeld(rows.accountId) || venue.participantLimits().isHeld(rows.participantId));
+        }
+
+        return RejectReason.POSITION_LIMIT == reason && limitsSharedPosition(rows) && isPositionInDoubt(rows);
     }
 
     // What is in transit, or on other shards.

@@ -154,6 +154,12 @@ public final class ShardCommands
             final boolean isTimed = venue.hasVersionedControls() &&
                 (AdminCommand.SET_PHASE == command.adminCommand() || AdminCommand.CLOSE_DAY == command.adminCommand());
             shards.copies.add(isTimed ? Commands.withVersion(command.bytes(), venue.timeNs()) : command.bytes());
+            final boolean givesSymbol = AdminCommand.ADD_ASSET == command.adminCommand() ||
+                AdminCommand.CHANGE_SYMBOL == command.adminCommand();
+            if (givesSymbol && !Namesakes.shardsByAsset(venue).isEmpty())
+            {
+                tellMap();
+            }
         }
     }
 

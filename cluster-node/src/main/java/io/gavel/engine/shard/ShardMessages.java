@@ -359,7 +359,8 @@ public final class ShardMessages
         }
         if (hasShares && ShardStepType.TELL_EXCESS.value() == step.stepRaw() && shards.isOther(step.shardId()))
         {
-            new Excess(venue).onFound(step.shardId(), Math.max(0, (int)(step.value() >> Integer.SIZE)), place);
+            final int from = Math.max(0, (int)(step.value() >> Integer.SIZE));
+            new Excess(venue).onFound(step.shardId(), from, place, step.copyCursor());
             replies.result(asker, place, NONE);
             return NONE;
         }
@@ -544,6 +545,11 @@ public final class ShardMessages
         }
         else
         {
+            // A courier asks for what follows the sendings that it has delivered.
+            if (waits && cursor <= other.sentSeq && venue.behaviour().has(Feature.STRICT_SHARES))
+            {
+                other.takenSeq = Math.max(other.takenSeq, cursor);
+            }
             await(() -> !waits || other.sentSeq != cursor, (to) -> replies.sendings(to, other, cursor));
         }
 

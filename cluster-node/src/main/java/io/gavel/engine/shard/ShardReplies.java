@@ -22,6 +22,7 @@ import io.gavel.schema.TotalsReplyEncoder;
 import io.gavel.schema.VolumeReplyEncoder;
 import io.gavel.venue.Feature;
 import io.gavel.venue.FundsCodes;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.nio.ByteOrder;
@@ -69,12 +70,14 @@ final class ShardReplies
 
     void map(final Asker asker, final int afterAssetId)
     {
-        final int[] ids = assetsAfter(afterAssetId, shards::isPlaced);
+        final Int2IntHashMap namesakes = Namesakes.shardsByAsset(venue);
+        final int[] ids = assetsAfter(afterAssetId, (id) -> shards.isPlaced(id) || namesakes.containsKey(id));
         final ShardMapReplyEncoder reply = Commands.begin(new ShardMapReplyEncoder()).nextAssetId(next(ids));
         final ShardMapReplyEncoder.HomesEncoder rows = reply.homesCount(ids.length);
         for (final int id : ids)
         {
-            rows.next().assetId(id).shardId(shards.homeOf(id)).formerShards(shards.formerHomesOf(id));
+            rows.next().assetId(id).shardId(shards.homeOf(id)).formerShards(shards.formerHomesOf(id))
+                .namesakeShards(namesakes.get(id));
         }
         final byte[] text = (0 == next(ids) ? shards.map().text() : "").getBytes(StandardCharsets.UTF_8);
         send(asker, reply.putText(text, 0, text.length));

@@ -100,7 +100,8 @@ final class ShardRecords
             .debtChanges(peer.debtChanges).wholeDebtsVersion(peer.debts.wholeVersion)
             .awaitedDebtsVersion(peer.debts.awaitedVersion).firstDebtPageVersion(peer.debts.firstPageVersion)
             .lastDebtPageVersion(peer.debts.lastPageVersion).afterDebtKey(peer.debts.afterKey)
-            .dueDebtsVersion(peer.dueDebtsVersion).announcedNs(peer.announcedNs).heardNs(peer.heardNs));
+            .dueDebtsVersion(peer.dueDebtsVersion).announcedNs(peer.announcedNs).heardNs(peer.heardNs)
+            .takenSeq(peer.takenSeq).tellsExcess((short)(peer.tellsExcess ? 1 : 0)));
         final SortedKeys keys = peer.shardId == shards.ownId ? debtors.announced : peer.debts.keys;
         writer.writeRows(new SnapshotPeerDebtsEncoder(),
             (record, count) -> record.shardId(peer.shardId).debtsCount(count), keys.count(),
@@ -152,6 +153,8 @@ final class ShardRecords
         peer.dueDebtsVersion = Math.max(0, from.dueDebtsVersion());
         peer.announcedNs = Math.max(0, from.announcedNs());
         peer.heardNs = Math.max(0, from.heardNs());
+        peer.takenSeq = Math.max(0, from.takenSeq());
+        peer.tellsExcess = 1 == from.tellsExcess();
         if (from.actingVersion() >= SnapshotShardDecoder.debtChangesSinceVersion())
         {
             peer.debtChanges = from.debtChanges();

@@ -9,11 +9,14 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.id.Ids;
 import io.gavel.schema.LimitType;
+import io.gavel.venue.LimitShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LimitTableTest
 {
@@ -21,6 +24,33 @@ class LimitTableTest
     private static final long NOW = 1_700_000_000L * SECOND;
 
     private final LimitTable table = new LimitTable(new Ids(0));
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, 1", "3, 1, 2", "3, 30, 1", "5, 7, 3", "16, 1, 15", "16, 100, 1", "3, 10, 4"})
+    void shouldLetEachShardTakeOrdersButNoneThatOneEngineRefuses(final int count, final int rate, final int burst)
+    {
+        final Random random = new Random(count);
+        final List<LimitTable> shards = new ArrayList<>();
+        table.set(1, 0, LimitType.ORDER_RATE, rate, burst);
+        for (int id = 0; id < count; id++)
+        {
+            shards.add(new LimitTable(new Ids(0), () -> true));
+            shards.get(id).share(new LimitShare(id, count));
+            shards.get(id).set(1, 0, LimitType.ORDER_RATE, rate, burst);
+        }
+        int served = 0;
+        for (long now = NOW; now < NOW + 100 * SECOND; now += random.nextLong(SECOND / 100))
+        {
+            final int id = random.nextInt(count);
+            final long skewNs = id % 2 * SECOND / 10;
+            if (shards.get(id).acquire(1, now + skewNs))
+            {
+                assertTrue(table.acquire(1, now));
+                served |= 1 << id;
+            }
+        }
+        assertEquals(count, Integer.bitCount(served));
+    }
 
     @Test
     void shouldPreferTheLimitOfTheInstrument()

@@ -86,8 +86,8 @@ public final class ActivateCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        final int sharing = Feature.SHARED_LIMITS.behaviour();
-        if (shardCount > 1 && client.behaviourVersion() < sharing && version >= sharing)
+        if (shardCount > 1 && client.behaviourVersion() < Feature.STRICT_SHARES.behaviour() &&
+            version >= Feature.SHARED_LIMITS.behaviour())
         {
             new SmallLimits(shardCount).tell(client, output);
         }

@@ -51,6 +51,7 @@ class ActivateOnShardsTest
             assertSays("MAX_OPEN_ORDERS is 1", file, "limit set participant 1 MAX_OPEN_ORDERS 1 --why test");
             assertSays(warning, file, "activate 16 --why test");
             assertSays(warning, file, "limit list participant 1");
+            assertSays("only in its turn", file, "limit set participant 1 ORDER_RATE 9 --burst 1 --why test");
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Warns of limits on open orders that are too small to give each shard a share. */
+/** Warns of limits that are too small to give each shard a share. */
 public record SmallLimits(int shardCount)
 {
     private static final int QUESTIONS_MAX = 64;
@@ -46,12 +46,17 @@ public record SmallLimits(int shardCount)
 
     Optional<String> warning(final RiskLimit limit)
     {
+        final String owner = limit.scope().name().toLowerCase(Locale.ROOT) + " " + limit.ownerId();
+        if (limit.type() == LimitType.ORDER_RATE && limit.value() > 0 && limit.burst() < shardCount)
+        {
+            return Optional.of("warning: from behaviour 17, " + owner + " can place orders on a shard only in its " +
+                "turn: raise the burst of its ORDER_RATE from " + limit.burst() + " to at least " + shardCount);
+        }
         if (limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || limit.value() >= shardCount)
         {
             return Optional.empty();
         }
-        return Optional.of("warning: " + limit.scope().name().toLowerCase(Locale.ROOT) + " " + limit.ownerId() +
-            " can place no order on " +
+        return Optional.of("warning: " + owner + " can place no order on " +
             ShardCalls.named(IntStream.range((int)limit.value(), shardCount).boxed().toList()) +
             ": raise its MAX_OPEN_ORDERS from " + limit.value() + " to at least " + shardCount);
     }
