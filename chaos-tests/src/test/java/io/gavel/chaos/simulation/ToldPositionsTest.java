@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
@@ -130,9 +131,10 @@ class ToldPositionsTest extends TwoShards
 
     // He is at both limits, and sells each asset for the other. In no order does one engine let him buy both back.
     @ParameterizedTest
-    @ValueSource(ints = {16, 17})
-    void shouldNotLetTwoBuysEachPassTheOtherShardsGain(final int version)
+    @CsvSource({"16, false", "17, false", "17, true"})
+    void shouldNotLetTwoBuysEachPassTheOtherShardsGain(final int version, final boolean claims)
     {
+        claimsToHaveAsked = claims;
         activate(version);
         limitEuros();
         load.done(shards().move("CCC", 1));
