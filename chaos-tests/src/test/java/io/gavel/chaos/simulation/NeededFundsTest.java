@@ -272,6 +272,28 @@ class NeededFundsTest extends TwoShards
         assertEquals(before + 16, balanceBytes());
     }
 
+    @Test
+    void shouldLetNoProgramOfATraderStarveAnother()
+    {
+        List.of("AAA", "BBB").forEach((symbol) -> other(NewOrder.limit(symbol, SELL, 100, "1")));
+        final CompletableFuture<?>[] programs = new CompletableFuture<?>[4];
+        final List<GavelClient> clients = List.of(program(1), program(2), program(3), trader());
+        for (int i = 0; i < programs.length; i++)
+        {
+            programs[i] = buyOneByOne(clients.get(i), i % 2 == 0 ? "AAA" : "BBB", 50);
+        }
+        await(CompletableFuture.allOf(programs));
+
+        assertEquals(300, has("AAA") + has("BBB"));
+    }
+
+    private static CompletableFuture<?> buyOneByOne(final GavelClient program, final String symbol, final int count)
+    {
+        final CompletableFuture<?> answer = program.placeOrder(NewOrder.market(symbol, BUY, 1).account(1));
+
+        return count == 1 ? answer : answer.thenCompose((bought) -> buyOneByOne(program, symbol, count - 1));
+    }
+
     private long balanceBytes()
     {
         first.venue().capacity().measure(first.venue());

@@ -54,6 +54,16 @@ class ShardFundingTest extends TwoShards
     }
 
     @Test
+    void shouldNotTakeAShardThatHasNoRoomToSendForAnEmptyOne()
+    {
+        first.venue().capacity().bytes(1);
+
+        final ExecutionReport order = await(buy(1));
+        assertEquals(RejectReason.SHARD_NOT_READY, order.rejectReason());
+        assertEquals(0, order.missingShardId());
+    }
+
+    @Test
     void shouldWaitForTheShardWithTheCashWhileItHasNoLeader()
     {
         first.goDown(2 * VirtualTime.SECOND);

@@ -56,6 +56,20 @@ class ClOrdIdsOnShardsTest extends BrokerAtVenue
     }
 
     @Test
+    void shouldGiveBinanceTheTradesBehindOneFromBeforeAMove()
+    {
+        otherSide(Side.SELL, 1, "50");
+        ok(client.binance("POST", "order", "symbol=AAPLUSD" + BINANCE_ORDER));
+        final long lastId = ok(client.binance("GET", "myTrades", "symbol=AAPLUSD")).get(0).get("id").asLong();
+        move(0);
+        otherSide(Side.SELL, 1, "49");
+        ok(client.binance("POST", "order", "symbol=AAPLUSD" + BINANCE_ORDER));
+
+        assertEquals(List.of("49.00"),
+            ok(client.binance("GET", "myTrades", "symbol=AAPLUSD&fromId=" + (lastId + 1))).findValuesAsText("price"));
+    }
+
+    @Test
     void shouldGiveTheFirstAnswerToARetryAcrossAMove()
     {
         otherSide(Side.SELL, 3, "50");
