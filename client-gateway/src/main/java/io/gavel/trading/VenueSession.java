@@ -140,6 +140,7 @@ final class VenueSession implements AutoCloseable
                 Projection.Stream.of(driver.aeron(), members, credentials,
                 wantsSnapshot ? 0 : replaysAll ? Long.MAX_VALUE : settings.replayMaxBytes)).apply(from, listener);
         });
+        records.missingShards(link::missingShards);
         driver.feedsReader(records.sleeper());
         final String name = ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory);
         consumer = NamedConsumer.ofEvents(driver.aeron(), first, credentials, name, records::position);

@@ -62,7 +62,8 @@ final class AlpacaJson
     {
         return !Errors.leavesOpen(error) ? error : new ApiException(500, error.code(),
             Errors.isUnsent(error) ? error.getMessage() :
-            "the outcome is unknown: look the order up by its client_order_id before you send it again");
+            "the outcome is unknown: look the order up by its client_order_id before you send it again" +
+            (Errors.isOutage(error) ? " (" + error.getMessage() + ")" : ""));
     }
 
     static int status(final ApiException error)

@@ -2,6 +2,7 @@ package io.gavel.trading.alpaca;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.CancelOrder;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
@@ -153,7 +154,18 @@ final class Orders
 
     static CompletableFuture<Void> cancel(final Caller caller, final Parameters url)
     {
-        return caller.read(history -> open(history.order(url.text("id"))).record.orderId())
+        final String id = url.text("id");
+        // Only the records know which of the venue's orders a leg is.
+        return AlpacaId.parse(id).filter(known -> AlpacaId.Kind.ORDER == known.kind())
+            .map(known ->
+            caller.trading().cancelIfStalled(caller.participantId(), () -> CancelOrder.of(known.number()), null))
+            .orElse(CompletableFuture.completedFuture(false))
+            .thenCompose(isDone -> isDone ? CompletableFuture.completedFuture(null) : findAndCancel(caller, id));
+    }
+
+    private static CompletableFuture<Void> findAndCancel(final Caller caller, final String id)
+    {
+        return caller.read(history -> open(history.order(id)).record.orderId())
             .thenCompose(orderId -> caller.trading().cancel(caller.participantId(), OrderId.of(orderId)))
             .thenApply(cancelled -> null);
     }

@@ -1,5 +1,6 @@
 package io.gavel.trading.binance;
 
+import io.gavel.client.CancelOrder;
 import io.gavel.trading.records.OrderRecord;
 
 /**
@@ -19,6 +20,12 @@ record OrderIds(long orderId, String clOrdId)
     static long orderId(final Parameters request, final String name)
     {
         return Wire.foldOrderId(request.number(name, 1, Long.MAX_VALUE));
+    }
+
+    CancelOrder toCancel()
+    {
+        final CancelOrder cancel = 0 == orderId ? CancelOrder.ofClOrdId(clOrdId) : CancelOrder.of(orderId);
+        return null == clOrdId ? cancel : cancel.clOrdId(clOrdId);
     }
 
     /** For a request with both ids. */

@@ -229,7 +229,11 @@ final class Orders
     {
         final Listing instrument = symbols.of(request);
         request.requireAllRead();
-        return queries.find(key, instrument, ids).thenApply(order -> order.orElseThrow(Orders::unknown));
+        // The answer needs the records all the same, so it is "unknown" while they stall.
+        return trading
+            .cancelIfStalled(key.participantId(), () -> ids.toCancel().symbol(instrument.symbol()), request.deadline)
+            .thenCompose(isCancelled -> queries.find(key, instrument, ids))
+            .thenApply(order -> order.orElseThrow(Orders::unknown));
     }
 
     private CompletableFuture<OrderRecord> cancel(final Key key, final Parameters request, final OrderRecord order)

@@ -1,5 +1,6 @@
 package io.gavel.trading.dropcopy;
 
+import io.gavel.client.GavelClient;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.records.Coverage;
@@ -20,6 +21,7 @@ public final class DropCopyContext
     private int port;
     private int readersMax = 64;
     private ArchiveCredentials credentials = ArchiveCredentials.NONE;
+    private GavelClient.Context logon;
     private Path directory;
     private String consumer;
     private Retention retention = Retention.DEFAULT;
@@ -51,6 +53,21 @@ public final class DropCopyContext
     ArchiveCredentials credentials()
     {
         return credentials;
+    }
+
+    /**
+     * Has it log on, as a gateway or an operator, to tell further shards what it has read. So it goes on when one of
+     * them dies. By default it has no session.
+     */
+    public DropCopyContext logon(final GavelClient.Context session)
+    {
+        logon = session;
+        return this;
+    }
+
+    GavelClient.Context logon()
+    {
+        return logon;
     }
 
     /** Where to listen; 127.0.0.1 by default. What crosses a network should have {@link #tls}. */

@@ -1,6 +1,9 @@
 package io.gavel.trading.dropcopy;
 
 import io.aeron.Aeron;
+import io.gavel.client.GavelClient;
+import io.gavel.client.Identity;
+import io.gavel.client.ShardDesk;
 import io.gavel.events.RestorePolicy;
 import io.gavel.format.Directories;
 import io.gavel.gateway.Certificates;
@@ -16,6 +19,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.process.Startup;
 import io.gavel.process.Threads;
+import io.gavel.schema.Role;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.ShardConsumers;
 import io.gavel.trading.records.Updates;
@@ -54,7 +58,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * A running drop copy. It holds no authority: who reads is asked of the cluster, and what there is to read is in
+ * A running drop copy. It needs no authority: who reads is asked of the cluster, and what there is to read is in
  * records that it makes from the nodes' recordings.
  *
  * <p>Threads: one writes the records, and one reads them for all readers; one more talks to the archives; each logon
@@ -68,6 +72,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     /** Bytes that may wait for a reader before it gets no more. */
     static final int OUTBOUND_BYTES_MAX = 256 * 1024;
 
+    private static final System.Logger LOGGER = System.getLogger(DropCopyServer.class.getName());
+    private static final long START_SECONDS = 60;
     private static final int LOGONS_MAX = 16;
     private static final int REQUEST_BYTES_MAX = 8 * 1024;
     private static final int MESSAGE_BYTES_MAX = 4 * 1024;
@@ -78,6 +84,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final LongAdder badInput = new LongAdder();
     private final DropCopyContext context;
+    private GavelClient session;
     private FeedDriver driver;
     private AutoCloseable directoryLock;
     private AutoCloseable membersWatch;
@@ -122,16 +129,33 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         shards = new PolledShards(members);
         venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
             .credentials(context.credentials()).stopOnFailure().stopWhenPurged().onRestore(RestorePolicy.STOP),
-            this::firstPlace, shards, context.replayedEventsMax());
+            this::firstPlace, shards, context.replayedEventsMax(), null == context.logon() ? null : logOn());
         records = Records.launchReports(
             directory, context.retention(), context.coverage(), venue.listings::instrument, venue);
+        records.missingShards(venue::missingShards);
         driver.feedsReader(records.sleeper());
         final String name = ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory());
         consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(), name, records::position);
         shardConsumers = new ShardConsumers(aeron, context.credentials(), name, records);
-        shards.listener(shardConsumers::follow);
+        shards.listener(map ->
+        {
+            shardConsumers.follow(map);
+            records.stall().ifPresent(stall -> venue.logonChecks.forEach(Runnable::run));
+        });
         updates = new Updates(records, participantId -> {});
         listen();
+    }
+
+    private ShardDesk logOn() throws IOException
+    {
+        session = GavelClient.connect(context.logon().mergedShards()
+            .restoreListener(restore -> LOGGER.log(System.Logger.Level.WARNING, "a shard was restored")));
+        final Identity self = session.shard(0).self().orTimeout(START_SECONDS, TimeUnit.SECONDS).join();
+        if (Role.GATEWAY != self.role() && Role.OPERATOR != self.role())
+        {
+            throw new IOException(self.name() + " has the role " + self.role() + ", expected GATEWAY or OPERATOR");
+        }
+        return session.shards();
     }
 
     /** Where blank records begin, given the venue's newest event. New executions wait until they have caught up. */
@@ -234,7 +258,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     @Override
     public boolean isReady()
     {
-        return isLive() && venue.isLive();
+        return isLive() && venue.isLive() && records.stall().isEmpty();
     }
 
     @Override
@@ -244,6 +268,11 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         meters.gauge("gavel_stream_clients", "Open WebSockets.", connections::size);
         ServedCertificate.register(meters, context.tls());
         meters.badInput("websocket", this::badInput);
+    }
+
+    WatchedVenue venue()
+    {
+        return venue;
     }
 
     long badInput()
@@ -271,7 +300,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         }
         end(logonThreads);
         CloseHelper.quietCloseAll(
-            membersWatch, shards, shardConsumers, consumer, updates, records, driver, directoryLock);
+            membersWatch, shards, shardConsumers, consumer, updates, records, session, driver, directoryLock);
     }
 
     private static void end(final ExecutorService threads)

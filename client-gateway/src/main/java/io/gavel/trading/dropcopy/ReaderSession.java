@@ -34,6 +34,7 @@ final class ReaderSession implements Updates.Listener
     private volatile long lastId;
     // The event that it has to reach to be live; 0 until the venue's end was seen.
     private long liveSeq;
+    private volatile boolean hasCaughtUp;
 
     /** What all readers are served from, and where the readers of other participants are. */
     record Source(WatchedVenue venue, Records records, Updates updates, IntFunction<Optional<URI>> elsewhere)
@@ -65,6 +66,7 @@ final class ReaderSession implements Updates.Listener
         if (null == epochs || venue.counters().node() < 0 || source.records().epoch() < epoch ||
             venue.hasShards() && (epochs.current() < epoch || FROM_NOW == fromId && !venue.isLive()))
         {
+            endIfStalled();
             connection.later(() -> begin(participantId, fromId));
             return;
         }
@@ -91,6 +93,16 @@ final class ReaderSession implements Updates.Listener
         {
             connection.fail("LOGON_ENDED", "the participant was disabled, or has another password or role");
         }
+        else if (hasCaughtUp)
+        {
+            endIfStalled();
+        }
+    }
+
+    /** Silence would tell the reader that nothing trades. */
+    private void endIfStalled()
+    {
+        source.records().stall().ifPresent(stall -> connection.fail("SHARD_NOT_READY", stall.getMessage()));
     }
 
     @Override
@@ -115,7 +127,8 @@ final class ReaderSession implements Updates.Listener
     @Override
     public boolean onCaughtUp(final long eventSeq)
     {
-        if (!isReady() || !venue.isLive())
+        hasCaughtUp = true;
+        if (!isReady() || !venue.isLive() || source.records().stall().isPresent())
         {
             return false;
         }

@@ -1,5 +1,6 @@
 package io.gavel.trading.dropcopy;
 
+import io.gavel.client.ShardDesk;
 import io.gavel.events.EventSource;
 import io.gavel.events.Listings;
 import io.gavel.events.LostEvents;
@@ -25,6 +26,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +43,7 @@ final class WatchedVenue implements EventSource, ShardSources
     private static final int EVENT_BYTES = 48;
 
     final Listings listings = new Listings();
-    /** Each is run after an event that may have ended a logon. */
+    /** Each is run after an event that may have ended a logon, and while the records stall. */
     final Set<Runnable> logonChecks = ConcurrentHashMap.newKeySet();
 
     // The id of the newest such event, by participant.
@@ -58,6 +60,9 @@ final class WatchedVenue implements EventSource, ShardSources
 
     private final MergedFeed merged = new MergedFeed(this);
     private final PolledShards shards;
+    private final Map<Integer, FeedCounters> furtherFeeds = new ConcurrentHashMap<>();
+    // Null where the server has no session.
+    private final ShardDesk desk;
     private final long replayedBytesMax;
     private Epochs noted = Epochs.NONE;
     private volatile Epochs epochs;
@@ -67,8 +72,9 @@ final class WatchedVenue implements EventSource, ShardSources
     /** The function gives the place at which blank records begin, for the venue's newest event. */
     WatchedVenue(
         final Supplier<EventFeed.Context> feeds, final LongFunction<Checkpoint> firstPlace, final PolledShards shards,
-        final long replayedEventsMax)
+        final long replayedEventsMax, final ShardDesk desk)
     {
+        this.desk = desk;
         this.shards = shards;
         replayedBytesMax = Math.min(replayedEventsMax, Long.MAX_VALUE / EVENT_BYTES) * EVENT_BYTES;
         notes.on(new SnapshotShardsDecoder(), record -> shards.begin())
@@ -95,6 +101,22 @@ final class WatchedVenue implements EventSource, ShardSources
     public ShardMap map()
     {
         return shards.map();
+    }
+
+    @Override
+    public void onRead(final int shardId, final long eventSeq)
+    {
+        if (null != desk)
+        {
+            desk.onRead(shardId, eventSeq);
+        }
+    }
+
+    /** The further shards of which no node can be followed. */
+    List<Integer> missingShards()
+    {
+        return furtherFeeds.keySet().stream().filter(id -> FeedState.DISCONNECTED == furtherFeeds.get(id).state())
+            .toList();
     }
 
     /** Of the feed that the records follow. */
@@ -155,8 +177,10 @@ final class WatchedVenue implements EventSource, ShardSources
         final long bytesMax = wantsSnapshot ? 0 : replayedBytesMax;
         if (shardId > 0)
         {
-            return Projection.Stream.of(new EventFeed(feeds.get().members(shards.members(shardId)).from(from)
-                .beginWithPrivateSnapshot(bytesMax).nodesMax(1).listener(records)));
+            final EventFeed feed = new EventFeed(feeds.get().members(shards.members(shardId)).from(from)
+                .beginWithPrivateSnapshot(bytesMax).nodesMax(1).listener(records));
+            furtherFeeds.put(shardId, feed.counters());
+            return Projection.Stream.of(feed);
         }
         noted = Epochs.NONE;
 

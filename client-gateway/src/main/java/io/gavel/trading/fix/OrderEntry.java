@@ -13,11 +13,13 @@ import io.gavel.client.Report;
 import io.gavel.client.TradingState;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VersionMismatchException;
+import io.gavel.client.query.Futures;
 import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.fix.Reports.Refusal;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.RecordsBehindException;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.service.Listings;
@@ -276,7 +278,7 @@ final class OrderEntry
         }
         if (cause != null)
         {
-            return CompletableFuture.failedFuture(cause);
+            return CompletableFuture.failedFuture(stallOr(cause));
         }
         if (answer.isRejected())
         {
@@ -284,7 +286,9 @@ final class OrderEntry
         }
         if (answer instanceof ExecutionReport report)
         {
-            return report.isReconstructed() ? read(reader -> done(reader, request, afterSeq).orElseThrow()) :
+            // It is executed, so a stall must not refuse it.
+            return report.isReconstructed() ?
+                read(reader -> done(reader, request, afterSeq).orElseThrow(), READ_TRIES) :
                 completedFuture(new Outcome(report.eventSeq()));
         }
         return completedFuture(new Outcome(null, reports.massCancelled(request, answer.eventSeq())));
@@ -293,7 +297,8 @@ final class OrderEntry
     CompletableFuture<Outcome> refuse(final Request request, final Refusal refusal, final long afterSeq)
     {
         final boolean isOfNoOrder = refusal.eventSeq() != 0 && !ID_MAY_BE_TAKEN.contains(refusal.reason());
-        if (request.is(MsgType.ORDER_SINGLE) && isOfNoOrder && !request.isInDoubt() && !request.isPossResend())
+        if (request.is(MsgType.ORDER_SINGLE) && isOfNoOrder && !request.isInDoubt() && !request.isPossResend() ||
+            request.isMass() && lookups.stall().isPresent())
         {
             return completedFuture(new Outcome(null, reports.refused(request, refusal, null)));
         }
@@ -393,13 +398,21 @@ final class OrderEntry
     /** Asks the records, and again where they are busy or the venue elects a leader. */
     <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
     {
-        return read(question, READ_TRIES);
+        return read(question, READ_TRIES)
+            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(stallOr(Futures.cause(failure))));
+    }
+
+    /** A stall of the records is an outage, which does not end the connection. */
+    private static Throwable stallOr(final Throwable cause)
+    {
+        return cause instanceof RecordsBehindException e && e.stall().isPresent() ? e.stall().get() : cause;
     }
 
     private <T> CompletableFuture<T> read(final Function<RecordsReader, T> question, final int tries)
     {
         final CompletableFuture<T> answer = lookups.read(participantId, question);
         return tries == 1 ? answer : answer.exceptionallyComposeAsync(
-            failure -> failure.getCause() instanceof OutOfReachException ? answer : read(question, tries - 1), LATER);
+            failure -> stallOr(failure.getCause()) instanceof OutOfReachException ? answer : read(question, tries - 1),
+            LATER);
     }
 }

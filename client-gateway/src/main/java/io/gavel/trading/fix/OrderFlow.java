@@ -16,6 +16,7 @@ import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Epochs;
@@ -72,6 +73,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private final Link link;
     private final SessionStore store;
     private final Subscriptions subscriptions;
+    private final Lookups lookups;
     private final Clock clock;
     private final Reports reports;
     private final OrderEntry entry;
@@ -92,6 +94,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private int unanswered;
     private int unansweredBytes;
     private int massRequests;
+    private boolean isStalled;
     // A mass request that is unanswered. Nothing passes it, so that it means the same orders if it is repeated.
     private Request barrier;
     private Updates.Subscription subscription;
@@ -121,6 +124,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     {
         this.link = link;
         subscriptions = service.subscriptions();
+        lookups = service.lookups();
         clock = service.trading().clock();
         this.reports = reports;
         this.sharedCommands = sharedCommands;
@@ -388,6 +392,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             notice = null;
             storeEpoch();
         }
+        tellOfStall();
         while (!submitted.isEmpty() && submitted.element().outcome.isDone())
         {
             final Submitted next = submitted.remove();
@@ -410,6 +415,16 @@ final class OrderFlow implements AccountListener, AutoCloseable
             onEvent(events.remove());
             sendReplies();
         }
+    }
+
+    private void tellOfStall()
+    {
+        final Optional<OutOfReachException> stall = hasBegun() ? lookups.stall() : Optional.empty();
+        if (stall.isPresent() && !isStalled)
+        {
+            link.send(Reports.news("Reports are delayed", stall.get().getMessage() + ". Requests are still executed"));
+        }
+        isStalled = stall.isPresent();
     }
 
     /** Whether it is certain which request an event answers, if any. */
@@ -442,7 +457,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
 
     private void onOutage(final Request request, final OutOfReachException outage)
     {
-        if (outage.mayBeDone() || request.isInDoubt())
+        if (outage.mayBeDone() || request.isInDoubt() && !request.isMass())
         {
             parked.add(new Parked(new Request(request.id(), request.message(), true), outage));
             link.send(Reports.news("An answer is delayed",
@@ -464,7 +479,9 @@ final class OrderFlow implements AccountListener, AutoCloseable
 
     private void sendReplies()
     {
-        while (!replies.isEmpty() && replies.element().afterSeq <= store.get(Mark.REPORTED_SEQ))
+        // In a stall the earlier reports don't come, and an unanswered mass request would bar all later cancels.
+        final long dueSeq = isStalled && events.isEmpty() ? Long.MAX_VALUE : store.get(Mark.REPORTED_SEQ);
+        while (!replies.isEmpty() && replies.element().afterSeq <= dueSeq)
         {
             final Reply reply = replies.remove();
             final Route asker = Route.backTo(reply.request.message());

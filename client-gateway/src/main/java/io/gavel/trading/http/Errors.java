@@ -45,6 +45,20 @@ public final class Errors
 
     private static final System.Logger LOGGER = System.getLogger(Errors.class.getName());
 
+    /** Its message says which part of the venue is out of reach. */
+    private static final class Outage extends ApiException
+    {
+        private static final long serialVersionUID = 1L;
+
+        private final boolean isUnsent;
+
+        Outage(final int httpStatus, final String code, final String message, final boolean isUnsent)
+        {
+            super(httpStatus, code, message);
+            this.isUnsent = isUnsent;
+        }
+    }
+
     private Errors()
     {
     }
@@ -109,7 +123,8 @@ public final class Errors
         final ApiException error = of(failure);
         final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return error.httpStatus() != 504 ? error : new ApiException(504, error.code(),
-            (cause instanceof RecordsBehindException ? "this gateway's records are behind the venue" :
+            (cause instanceof RecordsBehindException behind ?
+            behind.stall().map(Throwable::getMessage).orElse("this gateway's records are behind the venue") :
             "the venue does not answer this gateway") + ": ask again, or ask another gateway");
     }
 
@@ -117,8 +132,14 @@ public final class Errors
     {
         if (failure instanceof OutOfReachException e)
         {
-            return e.mayBeDone() ? new ApiException(504, "NO_ANSWER_YET", e.getMessage()) :
-                unavailable(RejectReason.SHARD_NOT_READY.name(), e.getMessage());
+            return e.mayBeDone() ? new Outage(504, "NO_ANSWER_YET", e.getMessage(), false) :
+                new Outage(503, RejectReason.SHARD_NOT_READY.name(), e.getMessage(), e.isUnsent())
+                .withHeader("Retry-After", 1);
+        }
+        if (failure instanceof RecordsBehindException e && e.stall().isPresent())
+        {
+            return new Outage(504, "NO_ANSWER_YET",
+                e.stall().get().getMessage() + ". A command may be done all the same: ask another gateway", false);
         }
         if (failure instanceof BackPressureException)
         {
@@ -156,7 +177,13 @@ public final class Errors
     /** Whether the venue could not be asked, so that it may have an earlier try from another gateway. */
     public static boolean isUnsent(final ApiException error)
     {
-        return String.valueOf(error.getMessage()).endsWith(OutOfReachException.NOT_SENT);
+        return error instanceof Outage outage && outage.isUnsent;
+    }
+
+    /** Whether its message names a part of the venue that is out of reach. */
+    public static boolean isOutage(final ApiException error)
+    {
+        return error instanceof Outage;
     }
 
     static void log(final Throwable failure)

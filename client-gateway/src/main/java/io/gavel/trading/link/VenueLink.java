@@ -118,6 +118,12 @@ public final class VenueLink
             });
     }
 
+    /** The further shards that are out of reach. */
+    public List<Integer> missingShards()
+    {
+        return furtherShards(null).filter(id -> !shards.isConnected(id)).toList();
+    }
+
     private Optional<Integer> missingShard(final Listing instrument)
     {
         return furtherShards(instrument).filter(id -> !shards.isConnected(id)).findFirst();

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.client.OutOfReachException;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
@@ -20,7 +21,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Every order and execution of each account, open or closed, as the venue reported them. They are in an SQLite file,
@@ -43,6 +47,8 @@ public final class Records extends Projection<RecordsReader>
     private static final long FILE_COMMIT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SHARED_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int QUESTIONS_OF_ONE_MAX = 256;
+    // Longer than an election, and than the time between two commits.
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Database database;
     private final Schema schema;
@@ -54,6 +60,7 @@ public final class Records extends Projection<RecordsReader>
     private final LiveRows live = new LiveRows();
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
+    private volatile Supplier<List<Integer>> missingShards = List::of;
 
     private Records(final Database database, final Retention retention, final Coverage coverage, final Catalog catalog,
         final boolean keepsReportsOnly, final BiFunction<Checkpoint, EventListener, Stream> streams)
@@ -213,6 +220,23 @@ public final class Records extends Projection<RecordsReader>
         return coverage;
     }
 
+    /** Says who knows the further shards that are out of reach. Any thread may ask it. */
+    public void missingShards(final Supplier<List<Integer>> ids)
+    {
+        missingShards = ids;
+    }
+
+    /**
+     * Any thread: present while the records stand still, because their next event is on a shard that is out of reach.
+     * No question waits for an event then.
+     */
+    public Optional<OutOfReachException> stall()
+    {
+        return standstillNs() < STALL_NS ? Optional.empty() :
+            missingShards.get().stream().filter(this::needsEventsOf).findFirst()
+            .map(id -> OutOfReachException.ofUnreadEvents(id, () -> !missingShards.get().contains(id)));
+    }
+
     /**
      * Any thread: reads what an event has changed. Behind the answer to a command, its eventSeq is the one to wait for.
      *
@@ -224,12 +248,13 @@ public final class Records extends Projection<RecordsReader>
     public <T> CompletableFuture<T> askBehind(
         final long wantedSeq, final long maxWaitNs, final Function<RecordsReader, T> question)
     {
-        return ask(wantedSeq, maxWaitNs, reader ->
+        return ask(wantedSeq, stall().isPresent() ? 0 : maxWaitNs, reader ->
         {
             final RecordsReader.Extent extent = reader.extent();
             if (extent.reachedSeq() < wantedSeq || extent.epoch() < expectedEpoch())
             {
-                throw new RecordsBehindException(wantedSeq, extent.reachedSeq());
+                throw stall().map(RecordsBehindException::new)
+                    .orElseGet(() -> new RecordsBehindException(wantedSeq, extent.reachedSeq()));
             }
             return question.apply(reader);
         });
@@ -246,7 +271,7 @@ public final class Records extends Projection<RecordsReader>
             return CompletableFuture.failedFuture(new NotServedException(participantId));
         }
         final long untilNs = System.nanoTime() + maxWaitNs;
-        return neededSeq(participantId, wantedSeq, maxWaitNs)
+        return neededSeq(participantId, wantedSeq, stall().isPresent() ? 0 : maxWaitNs)
             .thenCompose(neededSeq -> askBehind(neededSeq, untilNs - System.nanoTime(), question));
     }
 

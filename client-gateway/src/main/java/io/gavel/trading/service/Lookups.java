@@ -9,6 +9,7 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
+import io.gavel.client.OutOfReachException;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
@@ -222,6 +223,12 @@ public final class Lookups
     public boolean serves(final int participantId)
     {
         return records.coverage().participants().has(participantId);
+    }
+
+    /** As {@link Records#stall()}. Reads fail meanwhile, so a cancel must not look its order up. */
+    public Optional<OutOfReachException> stall()
+    {
+        return records.stall();
     }
 
     /** The newest event that the records have. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import static io.gavel.trading.link.VenueLink.accepted;
 import static io.gavel.trading.link.VenueLink.rejected;
@@ -175,6 +176,21 @@ public final class Trading
     {
         return link.send(participantId, deadline, id::cancelBy)
             .thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    /**
+     * For a dialect that looks an order up before it cancels it. While the records {@link Lookups#stall() stall}, this
+     * leaves it to the venue to find the order, in the participant's main account. Otherwise it does nothing.
+     *
+     * @return whether it has cancelled the order.
+     */
+    public CompletableFuture<Boolean> cancelIfStalled(
+        final int participantId, final Supplier<CancelOrder> cancel, final Instant deadline)
+    {
+        return lookups.stall().isEmpty() ? completedFuture(false) :
+            lookups.mainAccountId(participantId).thenCompose(accountId ->
+            link.send(participantId, deadline, trader -> trader.cancelOrder(cancel.get().account(accountId))))
+            .thenApply(answer -> !answer.isRejected());
     }
 
     /** Gives an open order new terms. It keeps the venue's id. */

@@ -81,6 +81,7 @@ public abstract class Projection<R> implements AutoCloseable
     private volatile long position = -1;
     private volatile MergedPlace merged;
     private volatile int epoch;
+    private volatile long advancedNs = System.nanoTime();
     private final AtomicInteger venueEpoch = new AtomicInteger();
     private volatile boolean isForgotten;
     private volatile Sleeper tail;
@@ -255,6 +256,21 @@ public abstract class Projection<R> implements AutoCloseable
         final MergedPlace place = merged;
 
         return position < 0 ? -1 : null == place ? 0 : place.part(shardId).place().position();
+    }
+
+    /** Whether what is committed can't grow without a further shard's events. A blank database needs every shard. */
+    protected final boolean needsEventsOf(final int shardId)
+    {
+        final MergedPlace place = merged;
+
+        return null == place ? 0 == eventSeq :
+            place.part(shardId).place().eventSeq() < place.part(shardId).coveredSeq();
+    }
+
+    /** For how long no event was committed. */
+    protected final long standstillNs()
+    {
+        return System.nanoTime() - advancedNs;
     }
 
     /** Of the last event that is committed. */
@@ -691,6 +707,10 @@ public abstract class Projection<R> implements AutoCloseable
 
         private void onCommitted(final Checkpoint reached)
         {
+            if (eventSeq != reached.eventSeq())
+            {
+                advancedNs = System.nanoTime();
+            }
             eventSeq = reached.eventSeq();
             merged = reached.merged();
             position = reached.position();

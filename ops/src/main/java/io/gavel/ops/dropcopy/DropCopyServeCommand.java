@@ -1,5 +1,6 @@
 package io.gavel.ops.dropcopy;
 
+import io.gavel.client.GavelClient;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
@@ -26,6 +27,7 @@ public final class DropCopyServeCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;
     private static final int READERS_MAX = 4_096;
+    private static final int CONNECTION_ID_MAX = 15;
 
     @Mixin
     private GroupOptions groups;
@@ -63,6 +65,10 @@ public final class DropCopyServeCommand extends ServerCommand
         description = "What the records may take, such as 100g, or unlimited.")
     private Long recordsBytes;
 
+    @Option(names = "--log-on", paramLabel = "CONNECTION", description = "Keep a session on this connection of " +
+        "--participant, a gateway or an operator, so as to go on when a further shard dies.")
+    private Integer connectionId;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -79,13 +85,20 @@ public final class DropCopyServeCommand extends ServerCommand
         return 0;
     }
 
+    private GavelClient.Context logon() throws IOException
+    {
+        output.checkRange("--log-on", connectionId, 0, CONNECTION_ID_MAX);
+        return venue.operatorContext(output, connectionId)
+            .password(venue.password(output, venue.operatorName(output)));
+    }
+
     private DropCopyServer launch(final Members members, final Retention kept)
     {
         try
         {
             return DropCopyServer.launch(
                 new DropCopyContext().members(members).host(host).port(port).readersMax(readers)
-                    .directory(data).retention(kept)
+                    .directory(data).retention(kept).logon(connectionId == null ? null : logon())
                     .consumer(consumer.name()).coverage(groups.coverage(output))
                     .groups(groups.read(output, file -> new GroupsFile(file, "ws", any -> {})))
                     .tls(ServerOptions.tls(certificate, key, output)).credentials(venue.followerCredentials(output)));
