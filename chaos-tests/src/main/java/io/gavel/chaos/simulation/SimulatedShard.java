@@ -140,7 +140,7 @@ final class SimulatedShard
         return scene.time.nowNs() >= upAtNs;
     }
 
-    private void append(final ObjLongConsumer<Exchange> input)
+    void append(final ObjLongConsumer<Exchange> input)
     {
         final long nowNs = VirtualTime.EPOCH_NS + scene.time.nowNs();
         log.add((exchange) -> input.accept(exchange, nowNs));

@@ -56,7 +56,7 @@ class ShardFundingTest extends TwoShards
     @Test
     void shouldNotTakeAShardThatHasNoRoomToSendForAnEmptyOne()
     {
-        first.venue().capacity().bytes(1);
+        first.append((exchange, nowNs) -> exchange.venue().capacity().bytes(1));
 
         final ExecutionReport order = await(buy(1));
         assertEquals(RejectReason.SHARD_NOT_READY, order.rejectReason());
