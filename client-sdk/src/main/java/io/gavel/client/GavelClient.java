@@ -438,8 +438,8 @@ public final class GavelClient implements AutoCloseable
      */
     public CommandFuture<CommandReport> cancelOnDisconnect(final Duration grace)
     {
-        return submit(message(new SetCancelOnDisconnectEncoder())
-            .graceNs(AdminChecks.nanosOrZero(grace, GRACE_MIN, DURATION_MAX, "grace")), null);
+        return setTimer(message(new SetCancelOnDisconnectEncoder())
+            .graceNs(AdminChecks.nanosOrZero(grace, GRACE_MIN, DURATION_MAX, "grace")));
     }
 
     /**
@@ -456,7 +456,12 @@ public final class GavelClient implements AutoCloseable
      */
     public CommandFuture<CommandReport> deadMansTimer(final Duration timeout)
     {
-        return submit(message(new SetDeadMansTimerEncoder()).timeoutNs(timerNs(timeout)), null);
+        return setTimer(message(new SetDeadMansTimerEncoder()).timeoutNs(timerNs(timeout)));
+    }
+
+    private CommandFuture<CommandReport> setTimer(final MessageEncoderFlyweight message)
+    {
+        return route.setTimer(Message.bytes(message, onBehalfOf, deadlineNs, 0), onBehalfOf);
     }
 
     static long timerNs(final Duration timeout)

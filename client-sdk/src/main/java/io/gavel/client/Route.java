@@ -53,6 +53,18 @@ record Route(ClientCore core, Shards<ClientCore> router, int shardId)
             core.submit(message, instrument, future);
     }
 
+    /** The venue may get a shard, even its first, before the command arrives. */
+    CommandFuture<CommandReport> setTimer(final UnsafeBuffer message, final int onBehalfOf)
+    {
+        final CommandFuture<CommandReport> answer = core.newCommandFuture();
+        if (router != null && shardId == Shards.ANY)
+        {
+            router.watchTimer(message, onBehalfOf, answer);
+        }
+
+        return submit(message, null, onBehalfOf, answer);
+    }
+
     /** For a halt or a kill switch that goes to all shards, each of which gets its copy too. Else 0. */
     long newStopKey(final int sinceVersion)
     {

@@ -103,7 +103,9 @@ public enum AdminCommand
     TAKE_OVER_IDS(new TakeOverIdsDecoder(), ONLY_AS_COPY, OPERATOR),
     TAKE_OVER_REQUEST(new TakeOverRequestDecoder(), ONLY_AS_COPY, OPERATOR),
     SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR),
-    SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR);
+    SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR),
+    TAKE_OVER_TIMERS(new TakeOverTimersDecoder(), ONLY_AS_COPY, OPERATOR),
+    TAKE_OVER_HISTORY(new TakeOverHistoryDecoder(), ONLY_AS_COPY, OPERATOR);
 
     private static final int NO_FIELD = -1;
     private static final AdminCommand[] BY_TEMPLATE_ID =

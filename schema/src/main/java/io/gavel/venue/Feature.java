@@ -80,7 +80,7 @@ public enum Feature
     SINGLE_REUSE(16),
     /** A new shard announces no debt before it knows its own id, under which a snapshot keeps that. */
     NAMED_LENDERS(16),
-    /** A new shard gets the running dead man's timers, and the earlier changes of symbols. */
+    /** A new shard gets the connection timers, the trading date, and the earlier changes of symbols. */
     WHOLE_FILLS(17),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),

@@ -465,6 +465,26 @@
         <field name="why" id="7" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="TakeOverTimers" id="110" sinceVersion="18" description="Only as a copy: connection timers of shard 0, for a shard that is about to get its first asset">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="shardId" id="2" type="int32" description="the other shards skip it"/>
+        <field name="why" id="3" type="Why"/>
+        <group name="timers" id="4" dimensionType="groupSizeEncoding">
+            <field name="durationNs" id="5" type="int64"/>
+            <field name="deadlineNs" id="6" type="int64" description="of a dead man&apos;s timer; 0 for cancel on disconnect"/>
+            <field name="participantId" id="7" type="int32"/>
+            <field name="connectionId" id="8" type="int32" description="-1 for the timer that gateways set for a trader"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="TakeOverHistory" id="111" sinceVersion="18" description="Only as a copy: what has happened without this shard">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="actionId" id="2" type="int64" description="a corporate action that an order in the asset must know of; 0 for none"/>
+        <field name="assetId" id="3" type="int32"/>
+        <field name="tradingDate" id="4" type="int32" description="a date that has begun, in days since 1970-01-01; 0 for none"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="TakeOverIds" id="92" sinceVersion="16" description="Only as a copy: hashes of client order ids that were used today on the source of a move">
         <field name="clientSeq" id="1" type="int64"/>
         <field name="why" id="2" type="Why"/>

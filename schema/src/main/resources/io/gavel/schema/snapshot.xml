@@ -64,9 +64,9 @@
         <field name="ownerSessionId" id="3" type="int64" description="the null value where no session owns it"/>
         <field name="participantId" id="4" type="int32"/>
         <field name="connectionId" id="5" type="int32"/>
-        <field name="graceNs" id="6" type="int64" description="of cancel on disconnect; 0 for never"/>
+        <field name="graceNs" id="6" type="int64" description="of cancel on disconnect; 0 or -1 for never"/>
         <field name="graceEndNs" id="7" type="int64" description="0 where it does not run"/>
-        <field name="deadManNs" id="8" type="int64" description="0 for never"/>
+        <field name="deadManNs" id="8" type="int64" description="0 or -1 for never"/>
         <field name="deadManEndNs" id="9" type="int64" description="0 where it does not run"/>
         <field name="allShards" id="10" type="uint8" sinceVersion="10" description="1 where its client uses all shards"/>
     </sbe:message>

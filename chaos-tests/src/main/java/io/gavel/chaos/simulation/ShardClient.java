@@ -99,6 +99,11 @@ final class ShardClient
         scene.any(links).cut(scene.upToMs(20_000));
     }
 
+    void cutFromFirst(final long durationNs)
+    {
+        links.get(0).cut(durationNs);
+    }
+
     void die()
     {
         isDead = true;

@@ -38,7 +38,8 @@ record ComparedStep(Enum<?> kind, long seed)
     static List<ComparedStep> story(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
-        final List<AdminCommand> all = List.of(AdminCommand.values());
+        // No client may send the later ones. Drawing them too would give each seed another story.
+        final List<AdminCommand> all = List.of(AdminCommand.values()).subList(0, AdminCommand.SKIP_IDS.ordinal() + 1);
         final List<AdminCommand> favoured = Stream.generate(() -> any(all, random)).limit(5).toList();
         final List<ComparedStep> steps = new ArrayList<>();
         while (steps.size() < STEPS)

@@ -38,6 +38,9 @@ public interface Shards<C>
         UnsafeBuffer message, Listing instrument, int onBehalfOf, int shardId,
         CommandFuture<T> answer);
 
+    /** A timer's command is about to be sent to all shards. It is repeated if one is added before its answer. */
+    void watchTimer(UnsafeBuffer message, int onBehalfOf, CommandFuture<? extends Report> answer);
+
     /** Whether answers get their places in the one sequence. */
     boolean isMerged();
 

@@ -21,6 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,8 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     final Lanes lanes;
     // A dead man's timer would run out while its renewal waits behind an order without funds.
     final Lanes timerLanes;
+    /** By participant and kind of timer. */
+    final Map<Object, LateTimer> newestTimers = new ConcurrentHashMap<>();
     final SharedQuestion<List<Integer>> copied = new SharedQuestion<>(this::awaitCopies);
     /** By shard: its newest event. */
     final List<SharedQuestion<Long>> newestSeqs;
@@ -85,6 +88,18 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         }
     }
 
+    Lanes.Lane laneOf(final Routing routing, final int onBehalfOf)
+    {
+        return (routing.setsTimer() ? timerLanes : lanes).of(onBehalfOf);
+    }
+
+    @Override
+    public void watchTimer(
+        final UnsafeBuffer message, final int onBehalfOf, final CommandFuture<? extends Report> answer)
+    {
+        new LateTimer(this, message, onBehalfOf).watch(answer);
+    }
+
     /** A cancel on disconnect goes to the shards that there are now. */
     void onCancelOnDisconnect(final byte[] command)
     {
@@ -92,7 +107,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         cores.filled().filter(cores::isConnected).forEach((id) -> protection.told.add(cores.core(id)));
     }
 
-    /** A shard that was added since gets it before its first order. */
+    /** A shard that was added since gets it before its first order. From behaviour 17 on, shard 0 tells it too. */
     void protect(final ShardCore core)
     {
         final Protection last = protection;

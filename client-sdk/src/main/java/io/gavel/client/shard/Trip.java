@@ -83,7 +83,7 @@ final class Trip<T extends Report> implements Lanes.Step
         message.getBytes(0, bytes);
         routing = new Routing(message);
         idHash = router.merged == null ? SentIds.hash(onBehalfOf, routing.newClOrdId) : 0;
-        lane = (routing.setsTimer() ? router.timerLanes : router.lanes).of(onBehalfOf);
+        lane = router.laneOf(routing, onBehalfOf);
     }
 
     /** Sends it, behind its participant's earlier commands unless it stops trading. */

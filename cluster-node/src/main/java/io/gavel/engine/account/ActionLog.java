@@ -140,7 +140,13 @@ public final class ActionLog
         return newestByAsset.get(assetId);
     }
 
-    /** An asset's newest split or dividend on any shard; 0 for none. Every shard has the renames itself. */
+    /** The same with what other shards have told. */
+    public long newestAnywhere(final int assetId)
+    {
+        return Math.max(movedFor(assetId), newestFor(assetId));
+    }
+
+    /** An asset's newest split or dividend on any shard; 0 for none. Before behaviour 17, no rename moves. */
     public long newestToMove(final int assetId)
     {
         final List<SnapshotLoggedActionDecoder> own =

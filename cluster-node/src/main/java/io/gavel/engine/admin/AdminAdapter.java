@@ -42,6 +42,7 @@ import static io.gavel.schema.RejectReason.*;
 public final class AdminAdapter
 {
     private final CommandContext context;
+    private final Connections connections;
     private final ActionSlices actionSlices;
     private final ListingCommands listings;
     private final ActionCommands actions;
@@ -70,6 +71,7 @@ public final class AdminAdapter
         final Trading trading, final Phases phases, final Calendars calendars, final Connections connections)
     {
         final MassCancels massCancels = trading.massCancels();
+        this.connections = connections;
         context = new CommandContext(venue, events, reports);
         cluster = new ClusterCommands(context, output, new SnapshotWriter(venue, massCancels, phases.indicatives()));
         capacity = new CapacityCommands(context);
@@ -210,6 +212,9 @@ public final class AdminAdapter
             case TAKE_OVER_TRADED -> call(new Arrivals(context)::onTraded, new TakeOverTradedDecoder());
             case TAKE_OVER_IDS -> call(new Arrivals(context)::onIds, new TakeOverIdsDecoder());
             case TAKE_OVER_REQUEST -> call(new Arrivals(context)::onRequest, new TakeOverRequestDecoder());
+            case TAKE_OVER_HISTORY -> call(new Arrivals(context)::onHistory, new TakeOverHistoryDecoder());
+            case TAKE_OVER_TIMERS ->
+                call((timers) -> context.answer(0, connections.takeOver(timers)), new TakeOverTimersDecoder());
             case SET_LAST_PRICE -> call(listings::onSetLastPrice, new SetLastPriceDecoder());
         };
     }

@@ -357,7 +357,9 @@ public final class OrderEntry
         return 0 != nextId &&
             (venue.assets().actionLog().newestFor(instrument.baseAssetId()) >= nextId ||
             venue.assets().actionLog().newestFor(instrument.quoteAssetId()) >= nextId ||
-            isOfAllShards && venue.assets().actionLog().movedFor(instrument.baseAssetId()) >= nextId);
+            isOfAllShards && venue.assets().actionLog().movedFor(instrument.baseAssetId()) >= nextId ||
+            isOfAllShards && venue.behaviour().has(Feature.WHOLE_FILLS) &&
+            venue.assets().actionLog().movedFor(instrument.quoteAssetId()) >= nextId);
     }
 
     // An exit is not asked: it takes the room that its entry leaves.

@@ -45,8 +45,10 @@ public final class Connections implements ExpiryQueue.Terms
     /** Timers that one slice handles. */
     public static final int TIMEOUTS_PER_SLICE = 16;
 
+    /** In place of a connection's id, for a trader's own timer. */
+    public static final int EVERY_CONNECTION = -1;
+
     private static final int FIRST_TRADER_TIMER = 2 * Limits.PARTICIPANTS_MAX * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
-    private static final int EVERY_CONNECTION = -1;
 
     private final Venue venue;
     private final EngineOutput output;
@@ -92,11 +94,7 @@ public final class Connections implements ExpiryQueue.Terms
             replies.resumeAck(sessionId, correlationId, participantId, connectionId, null, reason);
             return;
         }
-        if (null == participant.connection(connectionId))
-        {
-            venue.capacity().onConnectionMade();
-        }
-        final Connection connection = participant.obtainConnection(connectionId);
+        final Connection connection = obtain(participant, connectionId);
         final Lineage lineage = venue.lineage();
         final boolean isSameVenue = resume.venueId() == lineage.venueId();
         if (resume.venueId() > 0 && (!isSameVenue || resume.epoch() != lineage.epoch()))
@@ -140,10 +138,24 @@ public final class Connections implements ExpiryQueue.Terms
             connectionId < 0 || connectionId >= Limits.CONNECTIONS_PER_PARTICIPANT_MAX ||
                 Session.NO_CONNECTION != session.connectionId() && connectionId != session.connectionId() ?
                 RejectReason.INVALID_CONNECTION :
-            null == participant.connection(connectionId) && !new Admission(venue).hasRoomForConnection(participant) ?
-            RejectReason.TOO_MANY :
+            !hasRoomFor(participant, connectionId) ? RejectReason.TOO_MANY :
             awaitsCatchUp(session, participant.role()) ? RejectReason.RATE_EXCEEDED :
             session.mayResume(venue.timeNs()) ? RejectReason.NONE : RejectReason.RATE_EXCEEDED;
+    }
+
+    private boolean hasRoomFor(final Participant participant, final int connectionId)
+    {
+        return null != participant.connection(connectionId) || new Admission(venue).hasRoomForConnection(participant);
+    }
+
+    private Connection obtain(final Participant participant, final int connectionId)
+    {
+        if (null == participant.connection(connectionId))
+        {
+            venue.capacity().onConnectionMade();
+        }
+
+        return participant.obtainConnection(connectionId);
     }
 
     // Every SDK then asks again after a second. So its orders wait as in an election, and are not refused.
@@ -167,7 +179,7 @@ public final class Connections implements ExpiryQueue.Terms
             final Connection connection = session.connection();
             connection.owner().set(Connection.NO_SESSION);
             final long graceNs = connection.disconnectTimer().durationNs;
-            run(id(connection, false), 0 == graceNs ? 0 : venue.timeNs() + graceNs);
+            run(id(connection, false), graceNs <= 0 ? 0 : venue.timeNs() + graceNs);
         }
     }
 
@@ -204,7 +216,7 @@ public final class Connections implements ExpiryQueue.Terms
             SetCancelOnDisconnectDecoder.TEMPLATE_ID, 0, check(graceNs, GRACE_MIN_NS), answer))
         {
             // The session that asks is there: nothing runs.
-            connection.disconnectTimer().durationNs = graceNs;
+            connection.disconnectTimer().durationNs = orCleared(graceNs);
             events.connectionTimerSet(connection.participantId(), connection.connectionId(), graceNs, false);
         }
     }
@@ -221,8 +233,8 @@ public final class Connections implements ExpiryQueue.Terms
         {
             final boolean isOfTrader = participantId != connection.participantId();
             final int id = isOfTrader ? traderTimerId(participantId) : id(connection, true);
-            final boolean isOther = timeoutNs != timer(id).durationNs;
-            timer(id).durationNs = timeoutNs;
+            final boolean isOther = timeoutNs != Math.max(0, timer(id).durationNs);
+            timer(id).durationNs = orCleared(timeoutNs);
             run(id, deadlineNs);
             if (isOther)
             {
@@ -230,6 +242,53 @@ public final class Connections implements ExpiryQueue.Terms
                     participantId, isOfTrader ? EVERY_CONNECTION : connection.connectionId(), timeoutNs, true);
             }
         }
+    }
+
+    private long orCleared(final long durationNs)
+    {
+        return 0 == durationNs && 0 != venue.shards().ownId && venue.behaviour().has(Feature.WHOLE_FILLS) ?
+            ConnectionTimer.CLEARED : durationNs;
+    }
+
+    /** Takes the timers of shard 0 that no client has set here, and emits ConnectionTimerSet. It is safe to repeat. */
+    public RejectReason takeOver(final TakeOverTimersDecoder command)
+    {
+        final TakeOverTimersDecoder.TimersDecoder rows = command.timers();
+        RejectReason reason = RejectReason.NONE;
+        while (command.shardId() == venue.shards().ownId && RejectReason.NONE == reason && rows.hasNext())
+        {
+            reason = takeOver(rows.next());
+        }
+
+        return reason;
+    }
+
+    private RejectReason takeOver(final TakeOverTimersDecoder.TimersDecoder row)
+    {
+        final Participant owner = venue.participants().get(row.participantId());
+        final int connectionId = row.connectionId();
+        final boolean isOfTrader = EVERY_CONNECTION == connectionId;
+        final boolean isDeadMan = 0 != row.deadlineNs();
+        if (null == owner || connectionId < EVERY_CONNECTION ||
+            connectionId >= Limits.CONNECTIONS_PER_PARTICIPANT_MAX ||
+            row.durationNs() < TIMEOUT_MIN_NS || row.durationNs() > DURATION_MAX_NS)
+        {
+            return RejectReason.MALFORMED_COMMAND;
+        }
+        if (!isOfTrader && !hasRoomFor(owner, connectionId))
+        {
+            return RejectReason.TOO_MANY;
+        }
+        final int id = isOfTrader ? traderTimerId(row.participantId()) : id(obtain(owner, connectionId), isDeadMan);
+        if (0 == timer(id).durationNs)
+        {
+            timer(id).durationNs = row.durationNs();
+            run(id, row.deadlineNs() > venue.timeNs() ? row.deadlineNs() : 0);
+            events.flushIfHalfFull();
+            events.connectionTimerSet(row.participantId(), connectionId, row.durationNs(), isDeadMan);
+        }
+
+        return RejectReason.NONE;
     }
 
     private static RejectReason check(final long durationNs, final long leastNs)

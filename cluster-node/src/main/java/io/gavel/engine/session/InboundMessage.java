@@ -162,6 +162,8 @@ public final class InboundMessage
                 groupEnd(form.blockLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
             case TakeOverIdsDecoder.TEMPLATE_ID ->
                 groupEnd(form.blockLength, 0, TakeOverIdsDecoder.EntriesDecoder.sbeBlockLength());
+            case TakeOverTimersDecoder.TEMPLATE_ID ->
+                groupEnd(form.blockLength, 0, TakeOverTimersDecoder.TimersDecoder.sbeBlockLength());
             case SetFeeTiersDecoder.TEMPLATE_ID ->
                 groupEnd(form.blockLength, 0, SetFeeTiersDecoder.RatesDecoder.sbeBlockLength());
             default -> form.blockLength;

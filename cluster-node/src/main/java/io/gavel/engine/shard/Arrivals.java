@@ -64,6 +64,18 @@ public record Arrivals(CommandContext context, Venue venue)
         }
     }
 
+    /** Other shards get this too, above all a new one. */
+    public void onHistory(final TakeOverHistoryDecoder history)
+    {
+        final long actionId = history.actionId();
+        final boolean isValid = 0 == actionId || 0 == actionId >>> ID_BITS && venue.assets().exists(history.assetId());
+        if (context.answer(0, isValid ? NONE : MALFORMED_COMMAND))
+        {
+            venue.assets().actionLog().onMoved(history.assetId(), actionId);
+            venue.tradingDate(Math.max(venue.tradingDate(), history.tradingDate()));
+        }
+    }
+
     public void onTraded(final TakeOverTradedDecoder traded)
     {
         final boolean isOfAccount = Scope.ACCOUNT.value() == traded.scopeRaw();

@@ -49,6 +49,7 @@ import io.gavel.schema.SetPhaseEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetSwitchEncoder;
 import io.gavel.schema.SkipIdsEncoder;
+import io.gavel.schema.TakeOverHistoryEncoder;
 import io.gavel.schema.TakeOverIdsEncoder;
 import io.gavel.schema.TakeOverRequestEncoder;
 import io.gavel.schema.TakeOverTradedEncoder;
@@ -145,6 +146,7 @@ final class CopyPages
      */
     byte[] filling(final long cursor, final Peer target)
     {
+        final boolean isWhole = target.isJoining && venue.behaviour().has(Feature.WHOLE_FILLS);
         final int participants = venue.participants().count();
         final int accounts = venue.accounts().count();
         final Ids assetIds = venue.assets().ids();
@@ -158,7 +160,7 @@ final class CopyPages
             new Section(accounts, (i) -> addAccount(skipTo(accountIds, i + 1))),
             new Section(venue.instruments().count(),
                 (i) -> instrument(venue.instruments().get(skipTo(venue.instruments().ids(), i + 1)))),
-            new Section(Markets.GROUPS, this::group),
+            new Section(Markets.GROUPS, (i) -> group(i, isWhole ? venue.timeNs() : 0)),
             new Section(1, (i) -> dayRoll()),
             new Section(1, (i) -> market()),
             new Section(2 * (participants + 1),
@@ -179,6 +181,11 @@ final class CopyPages
         {
             sections.add(new Section(shards.controls.all.count(),
                 (i) -> commands.add(Controls.current(venue, shards.controls.all.at(i)))));
+        }
+        if (isWhole)
+        {
+            sections.add(new Section(venue.assets().count(), (i) -> newestAction(assetIds.id(i + 1))));
+            sections.add(new Section(1, (i) -> begin(new TakeOverHistoryEncoder()).tradingDate(venue.tradingDate())));
         }
 
         return write(cursor, target.filledAtCopy, sections);
@@ -204,6 +211,10 @@ final class CopyPages
             addClOrdIds(sections);
         }
         addRequests(sections);
+        if (venue.behaviour().has(Feature.WHOLE_FILLS))
+        {
+            sections.add(new Section(1, (i) -> newestAction(shards.movingAssetId)));
+        }
 
         return write(cursor, CopiedCommands.TERMS_DONE, sections);
     }
@@ -357,6 +368,15 @@ final class CopyPages
         }
     }
 
+    private void newestAction(final int assetId)
+    {
+        final long actionId = venue.assets().actionLog().newestAnywhere(assetId);
+        if (0 != actionId)
+        {
+            begin(new TakeOverHistoryEncoder()).assetId(assetId).actionId(actionId);
+        }
+    }
+
     // A drop copy reader may read a later participant, so it gets its role afterwards.
     private void addParticipant(final int participantId)
     {
@@ -403,7 +423,8 @@ final class CopyPages
         }
     }
 
-    private void group(final int groupId)
+    // With its time, a page that arrives late does not undo the calendar's next change.
+    private void group(final int groupId, final long timeNs)
     {
         final Group group = venue.markets().group(groupId);
         if (null != group.calendar())
@@ -412,7 +433,7 @@ final class CopyPages
         }
         if (null != group.calendar() || TradingPhase.CONTINUOUS != group.phase())
         {
-            begin(new SetPhaseEncoder()).groupId(groupId).phase(group.phase());
+            begin(new SetPhaseEncoder()).clientSeq(-timeNs).groupId(groupId).phase(group.phase());
         }
     }
 
@@ -551,7 +572,9 @@ final class CopyPages
             .volumeLots(day.volumeLots()).turnoverHigh(day.turnoverHigh()).turnoverLow(day.turnoverLow())
             .tradeCount(day.tradeCount()).pausedUntilNs(old.pausedUntilNs)
             .lastMatchId(0 == old.lastTicks ? 0 : venue.lineage().trades().id(venue.matchId() + 1) - 1)
-            .lastActionId(venue.assets().actionLog().newestToMove(instrument.baseAssetId()));
+            .lastActionId(venue.behaviour().has(Feature.WHOLE_FILLS) ?
+            venue.assets().actionLog().newestAnywhere(instrument.baseAssetId()) :
+            venue.assets().actionLog().newestToMove(instrument.baseAssetId()));
     }
 
     private void groupAndPrices(final TradingState old, final int instrumentId)

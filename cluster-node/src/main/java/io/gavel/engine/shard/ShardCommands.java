@@ -8,6 +8,7 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.AddShardDecoder;
+import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.EndMoveEncoder;
 import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.MoveAssetEncoder;
@@ -15,6 +16,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.ShardsChangedEncoder;
+import io.gavel.schema.TakeOverHistoryEncoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.CopiedCommands;
 import io.gavel.venue.Feature;
@@ -127,11 +129,18 @@ public final class ShardCommands
         // A first filling is read from the state, which has to stand still.
         final boolean waitsForFilling =
             shards.isAnyJoining() && AdminCommand.REMOVE_SHARD != command && AdminCommand.ADD_SHARD != command;
-        // After a restore, SkipIds may come before the command.
-        final int copiesMax = 0 == venue.lineage().firstId() ? 1 : 1 + SKIPS_MAX;
 
         return 0 != shards.ownId ? RejectReason.WRONG_SHARD :
-            waitsForFilling || !shards.mayLogCopies(copiesMax) ? SHARD_NOT_READY : NONE;
+            waitsForFilling || !shards.mayLogCopies(copiesMax(command)) ? SHARD_NOT_READY : NONE;
+    }
+
+    // After a restore, SkipIds may come before the command.
+    private int copiesMax(final AdminCommand command)
+    {
+        final boolean mayLogAction = venue.behaviour().has(Feature.WHOLE_FILLS) &&
+            (AdminCommand.CHANGE_SYMBOL == command || AdminCommand.ADD_ASSET == command);
+
+        return (mayLogAction ? 2 : 1) + (0 == venue.lineage().firstId() ? 0 : SKIPS_MAX);
     }
 
     /** Keeps what a client's command has changed for the other shards, if they are to get it. */
@@ -153,6 +162,11 @@ public final class ShardCommands
         {
             final boolean isTimed = venue.hasVersionedControls() &&
                 (AdminCommand.SET_PHASE == command.adminCommand() || AdminCommand.CLOSE_DAY == command.adminCommand());
+            if (AdminCommand.CHANGE_SYMBOL == command.adminCommand())
+            {
+                // So the asset's later actions have higher ids on every shard than this one has here.
+                logAction(command.decode(new ChangeSymbolDecoder()).assetId(), venue.corporateAction().actionId - 1);
+            }
             shards.copies.add(isTimed ? Commands.withVersion(command.bytes(), venue.timeNs()) : command.bytes());
             final boolean givesSymbol = AdminCommand.ADD_ASSET == command.adminCommand() ||
                 AdminCommand.CHANGE_SYMBOL == command.adminCommand();
@@ -160,6 +174,21 @@ public final class ShardCommands
             {
                 tellMap();
             }
+            if (AdminCommand.ADD_ASSET == command.adminCommand())
+            {
+                // A shard may be younger than the rename that has freed the symbol.
+                final int assetId = venue.assets().ids().id(venue.assets().count());
+                logAction(assetId, venue.assets().actionLog().newestFor(assetId));
+            }
+        }
+    }
+
+    private void logAction(final int assetId, final long actionId)
+    {
+        if (actionId > 0 && venue.behaviour().has(Feature.WHOLE_FILLS))
+        {
+            shards.copies.add(
+                Commands.bytes(Commands.begin(new TakeOverHistoryEncoder()).assetId(assetId).actionId(actionId)));
         }
     }
 
@@ -377,19 +406,27 @@ public final class ShardCommands
         final int sourceId = shards.homeOf(assetId);
         final List<Instrument> listed = venue.instruments().listedAnywhere(assetId);
         final boolean isUnused = !context.isCopy() && 0 == sourceId && listed.isEmpty() &&
-            0 == venue.accounts().balances().rowCountIn(assetId) && 0 == shards.formerHomesOf(assetId);
+            0 == venue.accounts().balances().rowCountIn(assetId) && 0 == shards.formerHomesOf(assetId) &&
+            (!venue.behaviour().has(Feature.WHOLE_FILLS) || 0 == venue.assets().actionLog().newestToMove(assetId));
+        final List<byte[]> timers = context.isCopy() ? List.of() : TimerCopies.before(venue, targetId);
         final RejectReason reason =
             !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
             targetId < 0 || targetId >= Math.max(1, shards.count()) ? INVALID_SHARD :
             targetId == sourceId ? ALREADY_SO :
             0 != shards.moveId && !isUnused || venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
+            !timers.isEmpty() && !shards.mayLogCopies(timers.size() + copiesMax(AdminCommand.MOVE_ASSET)) ?
+            SHARD_NOT_READY :
             !listings.hasIdsFor(listed.size()) ||
                 !listed.isEmpty() &&
                 !context.hasRoomFor(Table.REFERENCE_DATA, listed.size() * Table.INSTRUMENT_BYTES) ?
                 TOO_MANY : NONE;
+        // These copies come first, as the move's id is its place among them.
+        if (NONE == reason)
+        {
+            timers.forEach(shards.copies::add);
+        }
         if (NONE == reason && !listed.isEmpty())
         {
-            // First, as the move's id is its place among the copies.
             listings.prepareIds();
         }
         if (!context.answer(isUnused ? 0 : shards.copies.cursor() + 1, reason))
