@@ -51,6 +51,8 @@ public final class Updates implements AutoCloseable
     // An answer waits for the one that its participant got between one and two such strides earlier.
     private static final int LIVE_STRIDE_ANSWERS = 50;
     private static final int STRIDE_ANSWERS = 250;
+    // News for more participants than this has piled up, because the senders leave the thread too little time.
+    private static final int CROWD_PARTICIPANTS = 128;
     private static final long HOLD_MS_MAX = 100;
 
     private final Records records;
@@ -72,6 +74,8 @@ public final class Updates implements AutoCloseable
     private Extent extent;
     // Invariant: a subscriber that is not behind has got all its updates up to this event.
     private volatile long tailSeq;
+    // While the thread hands out the news of a crowd: their last event. Else 0.
+    private volatile long crowdSeq;
 
     /** An answer that waits for the tail to reach an event. */
     private record Held(long untilSeq, CompletableFuture<Void> released)
@@ -208,14 +212,15 @@ public final class Updates implements AutoCloseable
     /**
      * Any thread: completes once the streams lack at most about a hundred of a participant's answers, and after 100 ms
      * at the latest. A sender whose answers wait for this keeps to the pace of streams and database, which would else
-     * fall behind without bound. A quiet one does not wait.
+     * fall behind without bound. A quiet one waits only while news has piled up for many participants.
      *
      * @param eventSeq of his newest answer.
      */
     public CompletableFuture<Void> near(final int participantId, final long eventSeq)
     {
         final int stride = live.isOpen() ? LIVE_STRIDE_ANSWERS : STRIDE_ANSWERS;
-        return hold(paces.computeIfAbsent(participantId, id -> new Pace()).awaitedSeq(eventSeq, stride));
+        final long ownSeq = paces.computeIfAbsent(participantId, id -> new Pace()).awaitedSeq(eventSeq, stride);
+        return hold(Math.max(ownSeq, crowdSeq));
     }
 
     /**
@@ -366,7 +371,9 @@ public final class Updates implements AutoCloseable
                 news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(reader.update(row));
             }
         }
+        crowdSeq = news.size() > CROWD_PARTICIPANTS ? endSeq : 0;
         news.forEach((participantId, updates) -> subscribers.get(participantId).forEach(each -> each.onNews(updates)));
+        crowdSeq = 0;
         // The live rows may have been ahead of the database.
         tailSeq = Math.max(tailSeq, endSeq);
         return rows.size();

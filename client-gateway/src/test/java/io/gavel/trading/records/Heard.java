@@ -15,10 +15,12 @@ final class Heard implements Updates.Listener
     final List<List<Update>> calls = new CopyOnWriteArrayList<>();
     final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     volatile int callsMax = Integer.MAX_VALUE;
+    volatile Runnable duringCall = () -> {};
 
     @Override
     public void onUpdates(final List<Update> updates)
     {
+        duringCall.run();
         calls.add(updates);
     }
 

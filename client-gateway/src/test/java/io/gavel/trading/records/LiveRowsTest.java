@@ -110,6 +110,29 @@ class LiveRowsTest
     }
 
     @Test
+    void shouldHoldAnswersWhileNewsHasPiledUpForManyParticipantsButNotForABusyOne()
+    {
+        try (Records records = launch("a"); Updates updates = new Updates(records, id -> {}))
+        {
+            IntStream.range(0, 200).forEach(id -> orders.reject(id, id, 1, ""));
+            commit(records);
+            final List<Heard> crowd = IntStream.range(0, 200).mapToObj(id -> listen(updates, id, 0)).toList();
+            Awaitility.await().until(() -> crowd.stream().noneMatch(each -> each.calls.isEmpty()));
+            final List<Boolean> waited = new CopyOnWriteArrayList<>();
+            crowd.get(0).duringCall = () -> waited.add(!updates.near(500, 1).isDone());
+
+            IntStream.range(0, 200).forEach(id -> orders.reject(id, id, 1, ""));
+            happen();
+            crowd.get(0).expect(List.of(1L, 201L));
+            IntStream.range(0, 200).forEach(i -> orders.reject(Math.min(i, 1), Math.min(i, 1), 1, ""));
+            happen();
+            crowd.get(0).expect(List.of(1L, 201L, 401L));
+
+            assertEquals(List.of(true, false), waited);
+        }
+    }
+
+    @Test
     void shouldHaveAReadWaitOnlyForTheCommitOfItsOwnParticipantsRows()
     {
         try (Records records = launch("a"))
