@@ -74,6 +74,8 @@ public enum Feature
     SHARED_LIMITS(16),
     /** Shards take turns with a small burst, and refuse an order whose limit needs news that is on its way. */
     STRICT_SHARES(17),
+    /** Whatever ends many orders at once also ends those that wait for funds. */
+    OVERTAKEN_ORDERS(17),
     /** The map names the shards of a symbol's former bearers, which may have done a command that is repeated. */
     PLACED_NAMESAKES(17),
     /** An order that reuses a client order id is accepted once, also where the id is not known as used. */

@@ -1,6 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
@@ -8,13 +9,17 @@ import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.engine.capacity.Table;
+import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
+import io.gavel.schema.TimeInForce;
+import io.gavel.schema.TradingPhase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
@@ -214,6 +219,59 @@ class NeededFundsTest extends TwoShards
         assertEquals(cause.endsWith("sells") ? NONE : CANCEL_UNDER_WAY, await(waiting).rejectReason());
         assertEquals(cause.startsWith("mass") ? NONE : CANCEL_UNDER_WAY, await(behind).rejectReason());
         expect(NONE, NewOrder.limit("BBB", BUY, 90, "100"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"split, GTC, 0", "suspension, GTC, 0", "tick, GTC, 0", "close, DAY, 0", "close, GTC, 1",
+        "CLOSING_AUCTION, AT_THE_CLOSE, 0", "CLOSING_AUCTION, DAY, 1", "OPENING_AUCTION, AT_THE_OPEN, 0",
+        "OPENING_AUCTION, AT_THE_CLOSE, 1"})
+    void shouldEndAWaitingOrderAsARestingOne(final String cause, final TimeInForce time, final int left)
+    {
+        if (cause.endsWith("AUCTION"))
+        {
+            load.done(load.admin().day().setPhase(0, TradingPhase.valueOf(cause)));
+            settle();
+        }
+        faults.killCourier(0);
+        final CompletableFuture<ExecutionReport> waiting = send(NewOrder.limit("BBB", BUY, 1, "10").timeInForce(time));
+        scene.pass(100 * VirtualTime.MILLISECOND);
+        switch (cause)
+        {
+            case "split" -> load.done(load.admin().corporateActions().split("BBB", 2, 1, Payment.NONE, 0));
+            case "tick" -> load.done(load.admin().instruments().setTickAndLot("BBB", valueOf(1), valueOf(1)));
+            case "close" -> load.done(load.admin().closeDay());
+            case "suspension" -> List.of(AccountStatus.SUSPENDED, AccountStatus.VERIFIED)
+                .forEach((status) -> load.done(load.admin().risk().setAccountStatus(1, status)));
+            default -> List.of(TradingPhase.CONTINUOUS, TradingPhase.OPENING_AUCTION)
+                .forEach((phase) -> load.done(load.admin().day().setPhase(0, phase)));
+        }
+        second.restart();
+        faults.startCourier(0);
+        final RejectReason reason = await(waiting).rejectReason();
+        settle();
+
+        assertEquals(left, second.venue().orders().openCount(), cause + " " + reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59, 40", "70, 29"}) // Fees take the hundredth lot.
+    void shouldTakeFromStopsOnTwoShardsOnlyWhatSpareCashLacks(final int lots, final int leftForStops)
+    {
+        load.done(add(newCluster()));
+        settle();
+        load.done(shards().move("AAA", 2));
+        settle();
+        await(trader().listings());
+        await(load.trader(3).listings());
+        List.of("AAA", "BBB").forEach((symbol) -> other(NewOrder.limit(symbol, BUY, 1, "1")));
+        expect(NONE, NewOrder.stop("AAA", BUY, 20, valueOf(100)));
+        expect(NONE, NewOrder.stop("BBB", BUY, 20, valueOf(100)));
+        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        await(trader().listings());
+        expect(NONE, NewOrder.limit("EUR", BUY, lots, "100"));
+        faults.killCourier(0);
+
+        assertEquals(leftForStops, boughtWhenPriceIs("AAA", "100") + boughtWhenPriceIs("BBB", "100"));
     }
 
     @Test

@@ -63,8 +63,10 @@ final class Funding
         private final IntFunction<CompletableFuture<?>> executed;
         // By shard: its totals as they were last read. A shard that has none is left out.
         private volatile Map<Integer, List<FundsPage.Row>> seen = Map.of();
-        // Whether it takes the cash of stops too, as nothing else is left and that would do.
-        private volatile boolean insists;
+        // Whether the shards have enough together, so that each sends what it can spare.
+        private volatile boolean pools;
+        // By shard: the cash of its stops, once nothing else is left and that would do.
+        private volatile Map<Integer, Long> takeableMinor = Map.of();
         /** A shard that the last round found silent or unable to send, or whose funds are in transit; else -1. */
         volatile int missingId = -1;
 
@@ -86,18 +88,22 @@ final class Funding
          */
         CompletableFuture<Boolean> gather(final Need need, final long wantedMinor, final long leastMinor)
         {
-            final int mode = insists ? FundsCodes.SEND_ANY :
-                leastMinor == 0 ? FundsCodes.SEND_SPARE : FundsCodes.SEND_SPARE_IF_ENOUGH;
+            final int mode = pools || leastMinor == 0 ? FundsCodes.SEND_SPARE : FundsCodes.SEND_SPARE_IF_ENOUGH;
+            final boolean insists = leastMinor > 0 && !takeableMinor.isEmpty();
             final long amountMinor = insists && leastMinor > 1 ? leastMinor : wantedMinor;
             final CompletableFuture<Boolean> goesOn = new CompletableFuture<>();
             final Map<Integer, CompletableFuture<FundsPage>> questions = new TreeMap<>();
+            long leftMinor = insists ? amountMinor : 0;
             for (int id = 0; id < links.count(); id++)
             {
                 if (id != need.shardId && isWorthAsking(id))
                 {
                     final int sourceId = id;
+                    final long takenMinor = Math.min(leftMinor, takeableMinor.getOrDefault(id, 0L));
+                    leftMinor -= takenMinor;
                     questions.put(id, executed.apply(id).thenCompose((done) -> ask(need, sourceId,
-                        ShardQueries.send(need.accountId, need.assetId, need.shardId, amountMinor, mode))));
+                        ShardQueries.send(need.accountId, need.assetId, need.shardId,
+                        takenMinor > 0 ? takenMinor : amountMinor, takenMinor > 0 ? FundsCodes.SEND_ANY : mode))));
                 }
             }
             missingId = IntStream.range(0, links.count())
@@ -169,16 +175,26 @@ final class Funding
             return Futures.all(answers).thenCompose((told) -> totals.isEmpty() ? completedFuture(false) :
                 credit(need, totals.keySet().iterator().next(), FundsTotal.ZERO, timeUp).thenCompose((own) ->
                 {
-                    final long keptMinor = totals.values().stream().mapToLong(FundsPage::nextCursor).sum();
-                    insists = leastMinor > 0 && keptMinor >= leastMinor;
+                    planNextRound(totals, leastMinor);
                     totals.put(need.shardId, own);
                     final Map<Integer, List<FundsPage.Row>> before = seen;
                     seen = totals.entrySet().stream().filter((each) -> !each.getValue().rows().isEmpty())
                         .collect(Collectors.toMap(Map.Entry::getKey, (each) -> each.getValue().rows()));
 
                     return awaitTransit(need, totals, timeUp)
-                        .thenApply((wasInTransit) -> wasInTransit || insists || !before.equals(seen));
+                        .thenApply((wasInTransit) -> wasInTransit || pools || !before.equals(seen));
                 })).exceptionallyCompose((failure) -> links.after(RETRY).thenApply((over) -> true));
+        }
+
+        // Spare cash goes before that of stops. A single shard keeps to that order by itself.
+        private void planNextRound(final Map<Integer, FundsPage> totals, final long leastMinor)
+        {
+            final Map<Integer, Long> keptMinor = totals.keySet().stream()
+                .filter((id) -> totals.get(id).nextCursor() > 0)
+                .collect(Collectors.toMap((id) -> id, (id) -> totals.get(id).nextCursor()));
+            final boolean isEnough = leastMinor > 0 && keptMinor.values().stream().reduce(0L, Long::sum) >= leastMinor;
+            takeableMinor = isEnough && (pools || keptMinor.size() == 1) ? keptMinor : Map.of();
+            pools = isEnough;
         }
 
         private CompletableFuture<Void> leaveOutIfRefused(final int sourceId, final Throwable failure)

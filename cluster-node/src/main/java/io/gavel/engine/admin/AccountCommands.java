@@ -100,9 +100,9 @@ final class AccountCommands
         final Accounts accounts = venue.accounts();
         accounts.status(accountId, status);
         events.accountStatusChanged(accountId, accounts.participantId(accountId), status);
-        if (AccountStatus.VERIFIED != status && accounts.openOrders(accountId) > 0)
+        if (AccountStatus.VERIFIED != status)
         {
-            massCancels.begin(
+            massCancels.beginOrRemember(accounts.openOrders(accountId) > 0,
                 new MassCancel().account(accountId).because(ExecType.CANCELED, CancelReason.ACCOUNT_STATUS));
         }
     }

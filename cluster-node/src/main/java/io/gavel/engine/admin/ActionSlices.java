@@ -63,11 +63,8 @@ final class ActionSlices
         for (final Instrument instrument : venue.instruments().listedOfBase(action.terms.assetId()))
         {
             phases.enter(instrument, TradingPhase.HALTED, PhaseReason.OPERATOR, 0);
-            if (ListingCommands.hasOrders(instrument))
-            {
-                trading.massCancels().begin(new MassCancel().instrument(instrument.instrumentId())
-                    .because(ExecType.CANCELED, CancelReason.CORPORATE_ACTION));
-            }
+            trading.massCancels().beginOrRemember(ListingCommands.hasOrders(instrument), new MassCancel()
+                .instrument(instrument.instrumentId()).because(ExecType.CANCELED, CancelReason.CORPORATE_ACTION));
         }
         // An entry may have expired on the way. Its exit has the old prices, and must meet the action.
         trading.orderEntry.placeExits();

@@ -238,10 +238,15 @@ final class ParticipantCommands
     // Nobody would watch them. What a gateway has entered stays: those orders are its traders'.
     private void cancelOrders(final Participant participant)
     {
+        final MassCancel orders = new MassCancel().participant(participant.participantId())
+            .because(ExecType.CANCELED, CancelReason.KILL_SWITCH);
         if (participant.openOrders() > 0)
         {
-            massCancels.beginOrExtend(new MassCancel().participant(participant.participantId())
-                .because(ExecType.CANCELED, CancelReason.KILL_SWITCH));
+            massCancels.beginOrExtend(orders);
+        }
+        else
+        {
+            massCancels.endWaiting(orders);
         }
     }
 

@@ -84,8 +84,12 @@ public final class Phases implements Trading.Pauses
         }
         if (isChange)
         {
-            trading.cancelLeftovers(instrument, phase);
+            final boolean isAuctionOver = trading.cancelLeftovers(instrument, phase);
             change(instrument, phase, reason, TradingPhase.HALTED == phase ? 0 : untilNs);
+            if (isAuctionOver)
+            {
+                trading.massCancels().onAuctionOver(instrument.instrumentId(), before, phase);
+            }
         }
         if (isUncrossing || isDayToTell)
         {

@@ -5,6 +5,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
 
 /** One cancelling of many orders: which, why, and how far it has come. What is not said lets every order through. */
 public final class MassCancel
@@ -75,6 +76,19 @@ public final class MassCancel
     boolean isDayEnd()
     {
         return CancelReason.DAY_ENDED == reason;
+    }
+
+    /** Whether it means a waiting order of this kind. The end of an auction leaves those that may rest. */
+    boolean meansKind(final OrderForm form)
+    {
+        final boolean isForClose = TimeInForce.AT_THE_CLOSE == form.timeInForce;
+
+        return switch (reason)
+        {
+            case AUCTION_ENDED -> isForClose;
+            case MARKET_REMAINDER -> !isForClose && !form.isStop() && (form.isMarket() || form.isForAuction());
+            default -> true;
+        };
     }
 
     boolean isLike(final MassCancel other)

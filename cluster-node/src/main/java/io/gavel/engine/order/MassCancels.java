@@ -9,7 +9,7 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.Side;
+import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Feature;
 import io.gavel.venue.FundsCodes;
 import java.util.ArrayList;
@@ -113,6 +113,43 @@ public final class MassCancels
         start();
     }
 
+    /** As {@link #begin}, but without the search through all orders if none that fits is open. */
+    public void beginOrRemember(final boolean hasOpenOrders, final MassCancel massCancel)
+    {
+        if (hasOpenOrders)
+        {
+            begin(massCancel);
+        }
+        else
+        {
+            endWaiting(massCancel);
+        }
+    }
+
+    /** As {@link #remember}, for the causes that older behaviours overlook. */
+    public void endWaiting(final MassCancel massCancel)
+    {
+        if (venue.behaviour().has(Feature.OVERTAKEN_ORDERS))
+        {
+            remember(massCancel);
+        }
+    }
+
+    /** Ends the waiting orders that were only for an auction. A halt may have interrupted any auction. */
+    public void onAuctionOver(final int instrumentId, final TradingPhase before, final TradingPhase next)
+    {
+        if (TradingPhase.CLOSING_AUCTION == next)
+        {
+            return;
+        }
+        endWaiting(new MassCancel().instrument(instrumentId).because(ExecType.CANCELED, CancelReason.MARKET_REMAINDER));
+        if (TradingPhase.CLOSING_AUCTION == before || TradingPhase.HALTED == before)
+        {
+            endWaiting(
+                new MassCancel().instrument(instrumentId).because(ExecType.CANCELED, CancelReason.AUCTION_ENDED));
+        }
+    }
+
     /** Has it cancel the orders that wait for funds at their senders, when they come again. */
     public void remember(final MassCancel massCancel)
     {
@@ -127,7 +164,7 @@ public final class MassCancels
     }
 
     /** Whether a new order was cancelled while it waited, or so many others were that this is no longer known. */
-    boolean hasOvertaken(final InboundMessage order, final OrderRows rows, final int handle, final Side side)
+    boolean hasOvertaken(final InboundMessage order, final OrderRows rows, final int handle, final OrderForm form)
     {
         final long sinceSeq = order.waitsSinceSeq();
         for (int i = recent.size() - 1; sinceSeq > 0 && i >= 0 && recent.get(i).untilSeq > sinceSeq; i--)
@@ -135,13 +172,17 @@ public final class MassCancels
             final MassCancel each = recent.get(i);
             // A first try may have waited behind its sender's own mass cancel.
             final boolean isLater = FundsCodes.FIRST_TRY != order.attempt() || CancelReason.MASS_CANCEL != each.reason;
-            if (0 == i && RECENT_MAX == recent.size() || isLater &&
-                each.matches(venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), side))
+            if (0 == i && RECENT_MAX == recent.size() || isLater && each.meansKind(form) && each.matches(
+                venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), form.side))
             {
                 return true;
             }
         }
-        return false;
+        // A first try names the last event before it, and a later try its own first rejection.
+        final long entrySeq = FundsCodes.FIRST_TRY == order.attempt() ? sinceSeq + 1 : sinceSeq;
+
+        return sinceSeq > 0 && entrySeq <= rows.instrument.trading().dayEndSeq &&
+            OrderFlags.endsWithDay(form.timeInForce) && venue.behaviour().has(Feature.OVERTAKEN_ORDERS);
     }
 
     /**

@@ -143,7 +143,7 @@ public final class OrderEntry
             (NONE == own || lacksFunds || RejectReason.POSITION_LIMIT == own))
         {
             noteNeeds(slot);
-            reason = Orders.NIL == slot && massCancels.hasOvertaken(command, rows, connection.handle(), form.side) ?
+            reason = Orders.NIL == slot && massCancels.hasOvertaken(command, rows, connection.handle(), form) ?
                 RejectReason.CANCEL_UNDER_WAY : needs.decide(own, command.attempt(), rows, slot);
         }
         if (RejectReason.NEEDS_FUNDS == reason)

@@ -140,6 +140,11 @@ final class OrderFlags
         return isAmong(FOR_THE_DAY, flags);
     }
 
+    static boolean endsWithDay(final TimeInForce timeInForce)
+    {
+        return 0 != (FOR_THE_DAY & bit(timeInForce));
+    }
+
     static boolean isFillOrKill(final int flags)
     {
         return isAmong(FILL_OR_KILL, flags);

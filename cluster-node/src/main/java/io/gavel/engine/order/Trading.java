@@ -232,9 +232,9 @@ public final class Trading
 
     /**
      * Cancels what was good for an auction only that is over, and did not trade: buys, best price first, then sells.
-     * Orders at the close that still wait for it stay.
+     * Orders at the close that still wait for it stay. Gives whether an auction may have ended.
      */
-    public void cancelLeftovers(final Instrument instrument, final TradingPhase nextPhase)
+    public boolean cancelLeftovers(final Instrument instrument, final TradingPhase nextPhase)
     {
         final TradingPhase before = instrument.trading().phase();
         // Books are long: one is gone through only where it may have such orders, and their auction may be over.
@@ -243,7 +243,7 @@ public final class Trading
             TradingPhase.PRE_OPEN == before && TradingPhase.OPENING_AUCTION == nextPhase;
         if (!mayHaveSome || isGoingOn)
         {
-            return;
+            return false;
         }
         for (final Side side : Orders.SIDES)
         {
@@ -258,6 +258,7 @@ public final class Trading
                 }
             }
         }
+        return true;
     }
 
     private boolean isOver(final int slot, final TradingPhase nextPhase)
