@@ -61,6 +61,11 @@ final class Lanes
 
     final class Lane
     {
+        /** By an instrument's pair of assets: completes once its newest resumption is sent. */
+        final Map<Object, CompletableFuture<?>> resumed = new ConcurrentHashMap<>();
+        /** Completes once all restrictions that were sent so far are answered. */
+        volatile CompletableFuture<?> restricted = completedFuture(null);
+
         private final Queue<Step> waiting = new ArrayDeque<>();
         // By the ids of the orders whose last answer has not come.
         private final Map<Object, CompletableFuture<?>> unanswered = new ConcurrentHashMap<>();

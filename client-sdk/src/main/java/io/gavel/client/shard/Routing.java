@@ -64,6 +64,8 @@ public final class Routing
     boolean restricts;
     boolean limitsOpenOrders;
     boolean closesDay;
+    boolean haltsInstrument;
+    boolean resumesInstrument;
 
     private final DirectBuffer message;
     private final MessageHeaderDecoder header;
@@ -154,6 +156,8 @@ public final class Routing
         restricts = reach == Reach.COPIED && RESTRICTIONS.contains(command);
         limitsOpenOrders = command == AdminCommand.SET_LIMIT &&
             read(new SetLimitDecoder()).limitTypeRaw() == LimitType.MAX_OPEN_ORDERS.value();
+        haltsInstrument = command == AdminCommand.HALT && instrumentId != 0;
+        resumesInstrument = command == AdminCommand.RESUME_TRADING && instrumentId != 0;
         closesDay = command == AdminCommand.CLOSE_DAY;
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :

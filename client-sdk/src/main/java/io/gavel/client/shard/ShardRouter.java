@@ -239,6 +239,16 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
             .mapToObj((id) -> new Deliveries(cores).catchUp(id, first.value())).toList())).thenApply((done) -> true));
     }
 
+    /** Gives whether a shard gets shard 0's changes in time, from this client or from a courier. */
+    CompletableFuture<Boolean> bringCopies(final int shardId)
+    {
+        carried.ask();
+
+        // A gateway counts the shard as away until the caller's command has ended, so this asks regardless.
+        return holdsSoon(cores.ask(0, ShardQueries.awaitCopies(0)).thenCompose((first) -> cores
+            .ask(shardId, ShardQueries.awaitCopies(first.value())).thenApply((own) -> own.value() >= first.value())));
+    }
+
     /** Fails a shard's answer that does not come in time. */
     <T> CompletableFuture<T> soon(final int shardId, final CompletableFuture<T> answer)
     {

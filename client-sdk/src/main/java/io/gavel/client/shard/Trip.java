@@ -93,6 +93,12 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             start();
         }
+        else if (routing.haltsInstrument || routing.resumesInstrument)
+        {
+            final Listing listed = listed();
+            new HaltStep(this, lane, listed == null ? List.of() :
+                List.of(listed.base().assetId(), listed.quote().assetId())).begin(routing.haltsInstrument);
+        }
         else
         {
             lane.add(this);
@@ -136,6 +142,10 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             transferred = lane.earlier(Lanes.TRANSFER);
         }
+        if (routing.restricts)
+        {
+            lane.restricted = CompletableFuture.allOf(lane.restricted, answer).exceptionally((itsFailure) -> null);
+        }
         lane.awaits(routing.newId(), answer);
         lane.awaits(routing.replacedId(), answer);
         try
@@ -148,7 +158,8 @@ final class Trip<T extends Report> implements Lanes.Step
             waitFor(shardId);
             send(shardId, FIRST_TRY).whenComplete((report, failure) ->
             {
-                if (failure != null || router.merged == null && report.rejectReason() != RejectReason.NEEDS_FUNDS)
+                if (failure != null || router.merged == null && report.rejectReason() != RejectReason.NEEDS_FUNDS &&
+                    !lacksListing(shardId, report))
                 {
                     end(report, failure);
                 }
@@ -246,9 +257,14 @@ final class Trip<T extends Report> implements Lanes.Step
         lane.onAnswer(routing.replacedId(), answer);
     }
 
+    private Listing listed()
+    {
+        return instrument != null ? instrument : cores.core(0).cache().get(routing.instrumentId);
+    }
+
     private CompletableFuture<Integer> shardOf(final Placement placement)
     {
-        final Listing listed = instrument != null ? instrument : cores.core(0).cache().get(routing.instrumentId);
+        final Listing listed = listed();
         final Placement.Home home = placement.home(routing.assetId);
 
         return switch (routing.reach)
@@ -353,6 +369,13 @@ final class Trip<T extends Report> implements Lanes.Step
     // Why the command must not go, for a reason that its own shard can't see; else NONE.
     private CompletableFuture<RejectReason> checkOtherShards(final int shardId)
     {
+        if (shardId > 0 && (routing.reach == Reach.BY_ASSET || routing.reach == Reach.BY_TRADE) &&
+            !lane.restricted.isDone())
+        {
+            // It would overtake the copy, and might pay into an account that is closed.
+            return router.holdsSoon(lane.restricted.thenApply((done) -> true)).thenCompose(
+                (isDone) -> isDone ? checkOtherShards(shardId) : completedFuture(RejectReason.SHARD_NOT_READY));
+        }
         if (routing.mayPayOut && onBehalfOf == Message.ONESELF)
         {
             return router.clearPayout(shardId, routing.requestKey)
@@ -367,14 +390,38 @@ final class Trip<T extends Report> implements Lanes.Step
             return completedFuture(RejectReason.NONE);
         }
 
-        return router.reads.account(onBehalfOf, routing.closedAccountId)
+        return CompletableFuture.allOf(cores.filled().filter((id) -> id > 0)
+            .mapToObj((id) -> cores.presence(id).untilAway(lane.executed(id), false)).toArray(CompletableFuture[]::new))
+            .thenCompose((done) -> router.reads.account(onBehalfOf, routing.closedAccountId))
             .thenApply((account) -> account.balances().isEmpty() ? RejectReason.NONE : RejectReason.ACCOUNT_NOT_EMPTY)
             .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof QueryRejectedException ?
             completedFuture(RejectReason.NONE) : failedFuture(failure));
     }
 
+    // Shard 0 has listed the instrument, as for a move, and staff's command has overtaken the copy.
+    private boolean lacksListing(final int shardId, final T report)
+    {
+        return report.rejectReason() == RejectReason.UNKNOWN_INSTRUMENT && report instanceof AdminReport &&
+            shardId > 0 && givenShardId == ANY && cores.core(0).cache().get(routing.instrumentId) != null;
+    }
+
+    // Only a halt is sent again: any other command might then undo a later one.
+    private CompletableFuture<T> afterMissedListing(final int shardId)
+    {
+        final T refused = refusal(RejectReason.ACTION_UNDER_WAY,
+            "shard " + shardId + " has not heard of the instrument yet");
+
+        return !routing.haltsInstrument ? completedFuture(refused) :
+            router.bringCopies(shardId).thenCompose((has) -> send(shardId, FIRST_TRY))
+            .thenCompose((next) -> lacksListing(shardId, next) ? completedFuture(refused) : placed(shardId, next));
+    }
+
     private CompletableFuture<T> afterFirstTry(final int shardId, final T first)
     {
+        if (lacksListing(shardId, first))
+        {
+            return afterMissedListing(shardId);
+        }
         if (routing.restricts && (!first.isRejected() || first.rejectReason() == RejectReason.ALREADY_SO))
         {
             router.carried.ask();

@@ -1,0 +1,101 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.NewOrder;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.chaos.simulation.VirtualTime.SECOND;
+import static io.gavel.schema.RejectReason.INSTRUMENT_HALTED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Staff's commands overtake no change that they depend on, and a halt waits for nothing else. */
+class ShardCommandOrderTest extends TwoShards
+{
+    private RejectReason sell()
+    {
+        return await(trader().placeOrder(NewOrder.limit("AAA", Side.SELL, 1, "9").account(1))).rejectReason();
+    }
+
+    private CompletableFuture<AdminReport> resume()
+    {
+        return load.admin().day().resumeTrading("AAA", Duration.ZERO);
+    }
+
+    private void withdrawFromAMissingShard()
+    {
+        await(trader().placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "0.05").account(1)));
+        second.goDown(60 * SECOND);
+        load.admin().withdraw(1, "USD", new BigDecimal("1000000000"));
+        scene.pass(SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 30})
+    void shouldHaltAnInstrumentWhoseNewShardHasNotHeardOfTheMove(final int secondsDown)
+    {
+        faults.killCourier(0);
+        second.goDown(secondsDown * SECOND);
+        shards().move("AAA", 1);
+        scene.pass(SECOND);
+        load.done(load.admin().day().halt("AAA"));
+        faults.startCourier(0);
+        settle();
+        scene.pass(5 * SECOND);
+
+        assertEquals(INSTRUMENT_HALTED, sell());
+    }
+
+    @Test
+    void shouldRefuseOtherChangesAsInAnyMove()
+    {
+        faults.killCourier(0);
+        load.done(shards().move("AAA", 1));
+
+        assertEquals(RejectReason.ACTION_UNDER_WAY, await(resume()).rejectReason());
+    }
+
+    @Test
+    void shouldHaltWhileAnEarlierCommandWaitsForFunds()
+    {
+        withdrawFromAMissingShard();
+        load.admin().day().resumeTrading("BBB", Duration.ZERO);
+        load.admin().day().halt("AAA");
+        scene.pass(SECOND);
+
+        assertEquals(INSTRUMENT_HALTED, sell());
+    }
+
+    @Test
+    void shouldKeepAHaltBehindAnEarlierResume()
+    {
+        load.done(load.admin().day().halt("AAA"));
+        withdrawFromAMissingShard();
+        final CompletableFuture<AdminReport> resumed = resume();
+        load.done(load.admin().day().halt("AAA"));
+        load.done(resumed);
+
+        assertEquals(INSTRUMENT_HALTED, sell());
+    }
+
+    @Test
+    void shouldKeepADepositBehindTheCloseOfItsAccount()
+    {
+        final int ownerId = await(trader().account(1)).participantId();
+        final long accountId = await(load.admin().addAccount(ownerId)).resultId();
+        final CompletableFuture<AdminReport> closed =
+            load.admin().risk().setAccountStatus(accountId, AccountStatus.CLOSED);
+        final CompletableFuture<AdminReport> deposited = load.admin().deposit(accountId, "BBB", BigDecimal.ONE);
+        load.done(closed);
+
+        assertEquals(RejectReason.ACCOUNT_CLOSED, await(deposited).rejectReason());
+    }
+}
