@@ -84,6 +84,8 @@ public enum Feature
     NAMED_LENDERS(16),
     /** A new shard gets the connection timers, the trading date, and the earlier changes of symbols. */
     WHOLE_FILLS(17),
+    /** An idle customer is a row, and the capacity bounds how many there are. */
+    MANY_CUSTOMERS(18),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */
