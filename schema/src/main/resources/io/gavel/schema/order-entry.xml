@@ -630,7 +630,7 @@
     <sbe:message name="EventsRead" id="99" sinceVersion="17" description="Keeps a merge behind the gateways that read this shard&apos;s events; for gateways and operators; answered by ShardResult">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="readSeq" id="2" type="int64" description="the asker has read the events up to this one; 0 says nothing"/>
-        <field name="awaitedSeq" id="3" type="int64" description="the answer waits until all readers have this event, or a second has passed"/>
+        <field name="awaitedSeq" id="3" type="int64" description="the answer waits until all readers have this event, or a second has passed; with -1, until a merge needs a later event of the asker, which it names"/>
     </sbe:message>
 
     <sbe:message name="TotalsQuery" id="43" sinceVersion="10" description="For operators and risk officers; answered by TotalsReply">

@@ -118,6 +118,20 @@ class ShardAwayTest extends TwoShards
     }
 
     @Test
+    void shouldNotTellTheShardOfEachEventThatAGatewayReads()
+    {
+        final long readSeq = readAll(load.gateway());
+        final int entries = second.logLength();
+        for (int i = 1; i <= 200; i++)
+        {
+            load.gateway().api().shards().onRead(1, readSeq + i);
+            scene.pass(SECOND / 400);
+        }
+
+        assertTrue(second.logLength() - entries < 50, second.logLength() - entries + " entries");
+    }
+
+    @Test
     void shouldWaitOnlyOnceForAGatewayThatStandsStill()
     {
         readAll(load.gateway());

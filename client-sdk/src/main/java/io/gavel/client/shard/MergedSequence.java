@@ -5,6 +5,7 @@ import io.gavel.client.Identity;
 import io.gavel.client.VersionMismatchException;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
+import io.gavel.client.query.Progress;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
@@ -28,6 +29,7 @@ public final class MergedSequence
     private static final Duration COVER_WAIT = Duration.ofMillis(250);
     private static final int COVER_WAITS_MAX = 16;
     private static final Duration TELL_PAUSE = Duration.ofMillis(1);
+    private static final long UNTIL_DUE = -1;
     private static final int ATTEMPTS = 64;
 
     private final ShardLinks links;
@@ -47,6 +49,8 @@ public final class MergedSequence
         private final AtomicLong omissions = new AtomicLong();
         private volatile long readSeq;
         private volatile long awaitedSeq;
+        // The event that a merge waits for this reader to have. Earlier ones are not worth a message.
+        private volatile long dueSeq;
 
         Merging(final int shardId)
         {
@@ -76,21 +80,52 @@ public final class MergedSequence
 
         private CompletableFuture<Identity> awaitReaders(final Identity self)
         {
-            return self.eventSeq() == awaitedSeq ? completedFuture(self) :
-                eventsRead(0, self.eventSeq()).thenRun(() -> awaitedSeq = self.eventSeq()).thenApply((read) -> self);
+            final long seq = self.eventSeq();
+            final long ownSeq = readSeq >= seq && readSeq != Long.MAX_VALUE ? seq : 0;
+
+            return seq == awaitedSeq ? completedFuture(self) :
+                eventsRead(ownSeq, seq).thenRun(() -> awaitedSeq = seq).thenApply((read) -> self);
         }
 
         private CompletableFuture<Void> tell()
         {
-            return eventsRead(readSeq, 0).thenCompose((told) -> links.after(TELL_PAUSE));
+            final long seq = readSeq;
+            if (seq < dueSeq)
+            {
+                return completedFuture(null);
+            }
+
+            // A reader without room for more events claims to have all, and must be free to take that back.
+            return eventsRead(seq, seq == Long.MAX_VALUE ? 0 : UNTIL_DUE).thenCompose((due) ->
+            {
+                dueSeq = due;
+                if (due == 0)
+                {
+                    return links.after(TELL_PAUSE);
+                }
+                telling.ask();
+
+                return completedFuture(null);
+            });
+        }
+
+        void onRead(final long eventSeq)
+        {
+            if (eventSeq < readSeq)
+            {
+                // A restore may have lost the event that was due.
+                dueSeq = 0;
+            }
+            readSeq = eventSeq;
+            telling.ask();
         }
 
         // Before behaviour 16, a shard knows no readers.
-        private CompletableFuture<?> eventsRead(final long ownSeq, final long wantedSeq)
+        private CompletableFuture<Long> eventsRead(final long ownSeq, final long wantedSeq)
         {
-            return links.ask(shardId, ShardQueries.eventsRead(ownSeq, wantedSeq)).exceptionallyCompose((failure) ->
-                Futures.cause(failure) instanceof VersionMismatchException ? completedFuture(null) :
-                failedFuture(failure));
+            return links.ask(shardId, ShardQueries.eventsRead(ownSeq, wantedSeq)).thenApply(Progress::value)
+                .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof VersionMismatchException ?
+                completedFuture(0L) : failedFuture(failure));
         }
 
         CompletableFuture<?> coverOrOmit()
@@ -121,8 +156,7 @@ public final class MergedSequence
     /** If this does not reach the shard, the next call does, or the shard stops waiting for this reader. */
     void onRead(final int shardId, final long eventSeq)
     {
-        shard(shardId).readSeq = eventSeq;
-        shard(shardId).telling.ask();
+        shard(shardId).onRead(eventSeq);
     }
 
     long omissions(final int shardId)

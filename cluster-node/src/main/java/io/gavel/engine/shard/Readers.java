@@ -19,6 +19,7 @@ final class Readers
     }
 
     private final List<Reader> readers = new ArrayList<>();
+    private long awaitedSeq;
 
     void onRead(final long sessionId, final long readSeq, final long newestSeq)
     {
@@ -27,6 +28,41 @@ final class Readers
         {
             readers.add(new Reader(sessionId, readSeq));
         }
+    }
+
+    /** A merge waits for an event. The reader that asks for it may have told of later ones already. */
+    void onAwaited(final long sessionId, final long readSeq, final long eventSeq, final long newestSeq)
+    {
+        awaitedSeq = Math.max(awaitedSeq, eventSeq);
+        if (readSeq > readSeqOf(sessionId))
+        {
+            onRead(sessionId, readSeq, newestSeq);
+        }
+    }
+
+    /** Whether a reader has to speak again: a merge waits for it, or it is not counted. */
+    boolean isDue(final long sessionId)
+    {
+        return readSeqOf(sessionId) < Math.max(1, awaitedSeq);
+    }
+
+    /** The event that a merge waits for this reader to have; else 0. */
+    long dueSeq(final long sessionId)
+    {
+        return readSeqOf(sessionId) > 0 && isDue(sessionId) ? awaitedSeq : 0;
+    }
+
+    private long readSeqOf(final long sessionId)
+    {
+        for (int i = 0; i < readers.size(); i++)
+        {
+            if (readers.get(i).sessionId == sessionId)
+            {
+                return readers.get(i).readSeq;
+            }
+        }
+
+        return 0;
     }
 
     boolean haveRead(final long eventSeq)

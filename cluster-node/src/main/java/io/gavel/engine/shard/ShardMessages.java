@@ -645,9 +645,20 @@ public final class ShardMessages
     {
         final long awaitedSeq = Math.min(read.awaitedSeq(), venue.eventSeq());
         final long untilNs = venue.timeNs() + Readers.WAIT_NS_MAX;
-        if (read.readSeq() > 0)
+        final long sessionId = asker.sessionId();
+        if (awaitedSeq > 0)
         {
-            readers.onRead(asker.sessionId(), read.readSeq(), venue.eventSeq());
+            readers.onAwaited(sessionId, read.readSeq(), awaitedSeq, venue.eventSeq());
+        }
+        else if (read.readSeq() > 0)
+        {
+            readers.onRead(sessionId, read.readSeq(), venue.eventSeq());
+        }
+        if (awaitedSeq < 0)
+        {
+            await(() -> readers.isDue(sessionId), (to) -> replies.result(to, readers.dueSeq(sessionId), NONE));
+
+            return;
         }
         await(() -> readers.haveRead(awaitedSeq) || venue.timeNs() >= untilNs, (to) ->
         {
