@@ -112,13 +112,13 @@ final class ServiceOutput implements EngineOutput
     @Override
     public void onCredential(final ParticipantCredential credential)
     {
-        if (null == events)
-        {
-            early.add(credential);
-        }
-        else
+        if (null != events)
         {
             learn(credential);
+        }
+        else if (credential.hasPassword())
+        {
+            early.add(credential);
         }
     }
 

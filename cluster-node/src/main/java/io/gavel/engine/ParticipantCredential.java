@@ -1,5 +1,7 @@
 package io.gavel.engine;
 
+import java.util.Arrays;
+
 /**
  * What the door needs to check a password without knowing it (RFC 5802).
  *
@@ -11,4 +13,9 @@ package io.gavel.engine;
 public record ParticipantCredential(
     int participantId, String name, int iterations, byte[] salt, byte[] storedKey, byte[] serverKey)
 {
+    /** False for a customer who has only API keys: no password has a stored key of zeros. */
+    public boolean hasPassword()
+    {
+        return 0 == iterations || !Arrays.equals(storedKey, new byte[storedKey.length]);
+    }
 }

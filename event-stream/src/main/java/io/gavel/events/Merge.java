@@ -3,6 +3,7 @@ package io.gavel.events;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.MergedPlace;
+import io.gavel.gateway.feed.PackedRecords;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.EventsMergedDecoder;
@@ -222,7 +223,7 @@ final class Merge implements AutoCloseable
     // The restores of the one sequence, and then each shard's records without its own.
     private VenueSnapshot joinSnapshots()
     {
-        final List<DirectBuffer> records = new ArrayList<>();
+        final List<DirectBuffer> records = new PackedRecords();
         for (final Epochs.Restore restore : map.merged().restores())
         {
             records.add(new UnsafeBuffer(new byte[BODY + SnapshotEpochEncoder.BLOCK_LENGTH]));

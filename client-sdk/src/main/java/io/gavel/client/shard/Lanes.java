@@ -5,6 +5,8 @@ import io.gavel.client.query.Futures;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.venue.ShardMap;
 
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -30,7 +32,9 @@ final class Lanes
 
     private static final int WAITING_MAX = 1_024;
 
-    private final Map<Integer, Lane> lanes = new ConcurrentHashMap<>();
+    // A lane matters only while a command refers to it. So a gateway keeps nothing for its idle customers.
+    private final Map<Integer, LaneReference> lanes = new ConcurrentHashMap<>();
+    private final ReferenceQueue<Lane> unused = new ReferenceQueue<>();
     private final ShardLinks links;
     private final Duration waitMax;
 
@@ -56,7 +60,43 @@ final class Lanes
 
     Lane of(final int participantId)
     {
-        return lanes.computeIfAbsent(participantId, (id) -> new Lane());
+        final Lane lane = find(participantId);
+
+        return lane != null ? lane : open(participantId);
+    }
+
+    private Lane find(final int participantId)
+    {
+        final LaneReference reference = lanes.get(participantId);
+
+        return reference == null ? null : reference.get();
+    }
+
+    private synchronized Lane open(final int participantId)
+    {
+        while (unused.poll() instanceof LaneReference gone)
+        {
+            lanes.remove(gone.participantId, gone);
+        }
+        Lane lane = find(participantId);
+        if (lane == null)
+        {
+            lane = new Lane();
+            lanes.put(participantId, new LaneReference(participantId, lane));
+        }
+
+        return lane;
+    }
+
+    private final class LaneReference extends WeakReference<Lane>
+    {
+        private final int participantId;
+
+        LaneReference(final int participantId, final Lane lane)
+        {
+            super(lane, unused);
+            this.participantId = participantId;
+        }
     }
 
     final class Lane

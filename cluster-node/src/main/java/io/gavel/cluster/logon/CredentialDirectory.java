@@ -47,14 +47,14 @@ public final class CredentialDirectory
     }
 
     /**
-     * A participant is checked by this from now on.
+     * A participant is checked by this from now on. One without a password takes no memory here.
      *
      * @param credential with 0 iterations for the first operator, while it has the configured password.
      * @param role       null where it may not log on.
      */
     public void put(final ParticipantCredential credential, final Role role)
     {
-        if (null == role)
+        if (null == role || !credential.hasPassword())
         {
             byName.remove(credential.name());
             byId.remove(credential.participantId());

@@ -53,7 +53,7 @@ final class SnapshotRecords implements FragmentHandler
 
     private final boolean isPrivate;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final List<DirectBuffer> records = new ArrayList<>();
+    private final List<DirectBuffer> records;
     private Checkpoint place;
     private long venueId;
     private int epoch;
@@ -69,6 +69,7 @@ final class SnapshotRecords implements FragmentHandler
     SnapshotRecords(final boolean isPrivate)
     {
         this.isPrivate = isPrivate;
+        records = isPrivate ? new PackedRecords() : new ArrayList<>();
     }
 
     @Override
