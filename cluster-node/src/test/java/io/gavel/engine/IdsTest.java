@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -69,5 +70,22 @@ class IdsTest
     void shouldHaveABlockThatNoTableOutgrows()
     {
         assertTrue(Ids.BLOCK >= Math.max(Limits.ACCOUNTS_MAX, Math.max(Limits.PARTICIPANTS_MAX, Limits.ASSETS_MAX)));
+    }
+
+    @Test
+    void shouldSkipAllIdsThatATableOfTenMillionMayHaveLost()
+    {
+        final Ids ids = new Ids(1);
+        IntStream.range(0, 10_000_000).forEach((i) -> ids.add());
+
+        for (long restores = 1; restores <= 62; restores++)
+        {
+            final long firstId = restores * Ids.BLOCK + restores;
+            final int id = ids.nextIn(firstId, true);
+            assertTrue(id > ids.next() - 10_000_000 + (1 << 25) - 2);
+            ids.skipTo(id);
+            assertEquals(ids.add() + 1, ids.nextIn(firstId, true));
+        }
+        assertTrue(ids.canSkipTo(ids.nextIn(254L * Ids.BLOCK + 254, true)));
     }
 }

@@ -33,7 +33,7 @@ final class NewIds
         }
         return ids == venue.instruments().ids() ?
             Math.max(ids.next(), venue.instruments().count() + venue.lineage().skippedInstrumentIds() + 1) :
-            ids.nextIn(venue.lineage().firstId());
+            ids.nextIn(venue.lineage().firstId(), venue.behaviour().has(Feature.MANY_CUSTOMERS));
     }
 
     /** Makes the table give out {@link #next}. It is called when the command is accepted, before the row is added. */

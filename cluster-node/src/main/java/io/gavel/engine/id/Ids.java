@@ -13,10 +13,12 @@ public final class Ids
 {
     /** The index of an id that was skipped. */
     public static final int SKIPPED = -1;
-    /** Two skips lead at least this far apart. No table has more rows, so the ids behind them can't meet. */
+    /** Two skips lead at least this far apart. A table of over half as many rows skips further. */
     public static final int BLOCK = 1 << 22;
 
     private static final int SKIP_ID_MAX = Integer.MAX_VALUE - BLOCK;
+    // No table has more rows than so many blocks.
+    private static final int BLOCKS_PER_LARGE_SKIP = 8;
 
     private final int firstIndex;
     private final int runDistanceMin;
@@ -133,18 +135,29 @@ public final class Ids
      */
     public int nextIn(final long epochFirstId)
     {
+        return nextIn(epochFirstId, false);
+    }
+
+    /** The same where a table may outgrow a block, so that the lost ids may lie in the epoch's own. */
+    public int nextIn(final long epochFirstId, final boolean mayBeLarge)
+    {
         final int runId = runIds[skipCount()];
         if (0 == epochFirstId || runId >= epochFirstId && 0 == (runId - epochFirstId) % BLOCK)
         {
             return next();
         }
+        final boolean isLarge = mayBeLarge && nextIndex > BLOCK / 2;
+        final long farId = epochFirstId + epochFirstId / BLOCK * BLOCK * (BLOCKS_PER_LARGE_SKIP - 1);
+        final int idMax = isLarge ? Integer.MAX_VALUE - BLOCKS_PER_LARGE_SKIP * BLOCK : SKIP_ID_MAX;
+
         // Another shard may have brought back the beginning of a lost epoch's run. Its whole block is left out.
-        long id = epochFirstId;
-        while (id < runId + BLOCK)
+        long id = isLarge && farId <= idMax ? farId : epochFirstId;
+        while (id < (long)(isLarge ? next() : runId) + BLOCK)
         {
             id += BLOCK;
         }
-        return id <= SKIP_ID_MAX ? (int)id : next();
+
+        return id <= idMax ? (int)id : next();
     }
 
     public boolean canSkipTo(final int id)
