@@ -241,7 +241,7 @@ public final class ShardDesk
             .collect(Collectors.toMap(AssetTotal::assetId, (each) -> each, AssetTotal::plus, TreeMap::new)).values()));
     }
 
-    /** The debts that restores have left on a shard. It reads every total of funds that the shard has. */
+    /** The debts that restores have left on a shard. Before behaviour 18, it reads all totals of funds there. */
     public CompletableFuture<List<Debt>> debts(final int shardId)
     {
         return debts(shardId, false);
@@ -263,7 +263,7 @@ public final class ShardDesk
         {
             final long[] cursor = {0};
             last = last.thenCompose(
-                (before) -> Futures.repeat(() -> cores.ask(shardId, ShardQueries.rows(id, cursor[0]))
+                (before) -> Futures.repeat(() -> cores.ask(shardId, ShardQueries.debtRows(id, cursor[0]))
                 .thenApply((page) ->
                 {
                     page.rows().stream().filter((row) -> row.debtMinor() > 0)

@@ -3,21 +3,37 @@ package io.gavel.engine;
 import io.gavel.engine.snapshot.StateHash;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
 /**
  * The newest changes of reference data, as the commands that made them. Shard 0 decides their order, and every shard
  * keeps those that it has executed. So any shard that is restored can get its lost ones back.
  */
 public final class CopyLog
 {
-    /** So many are kept. Shard 0 takes no more changes while a shard lacks as many. */
+    /** So many are kept before the backlog, which is what some shard still lacks. */
     public static final int COMMANDS_MAX = 32_768;
 
-    private byte[][] ring = {};
-    // By the same index: the digest before each command.
-    private long[] digests = {};
-    private long digest;
-    private int kept;
+    private static final int PAGE_ENTRIES = 512;
+    // What a command counts beside its own bytes.
+    private static final int ENTRY_BYTES = 72;
+
+    /** The cursor at which the backlog begins. Who raises it has to call {@link #trim()}. */
+    LongSupplier backlogCursor = () -> Long.MAX_VALUE;
+
+    // An entry is never overwritten, so a frozen log shares the pages.
+    private final List<Entry[]> pages = new ArrayList<>();
+    private long firstPageCursor;
+    private long firstCursor;
     private long cursor;
+    private long digest;
+    private long bytes;
+
+    private record Entry(byte[] command, long digestBefore, long bytesBefore)
+    {
+    }
 
     /** How many changes there have been; below 0, how far the first filling is. */
     public long cursor()
@@ -28,36 +44,79 @@ public final class CopyLog
     /** Begins anew, with no command kept, behind changes that have a digest. */
     public void begin(final long at, final long digestThere)
     {
+        pages.clear();
+        firstPageCursor = at;
+        firstCursor = at;
         cursor = at;
         digest = digestThere;
-        kept = 0;
     }
 
     /** Of all changes before a cursor, which is equal on two shards only if the changes are. 0 where it is not kept. */
     public long digest(final long at)
     {
-        return at == cursor ? digest : at < firstCursor() || at > cursor ? 0 : digests[(int)(at % COMMANDS_MAX)];
+        return at == cursor ? digest : at < firstCursor || at > cursor ? 0 : entry(at).digestBefore;
     }
 
     /** The cursor before the oldest command that is kept. */
     public long firstCursor()
     {
-        return cursor - kept;
+        return firstCursor;
     }
 
     public void add(final byte[] command)
     {
-        ring = 0 == ring.length ? new byte[COMMANDS_MAX][] : ring;
-        digests = 0 == digests.length ? new long[COMMANDS_MAX] : digests;
-        digests[(int)(cursor % COMMANDS_MAX)] = digest;
+        final int place = (int)((cursor - firstPageCursor) % PAGE_ENTRIES);
+        if (0 == place)
+        {
+            pages.add(new Entry[PAGE_ENTRIES]);
+        }
+        pages.get(pages.size() - 1)[place] = new Entry(command, digest, bytes);
         digest = StateHash.hash(new UnsafeBuffer(command), 0, command.length, digest);
-        ring[(int)(cursor++ % COMMANDS_MAX)] = command;
-        kept = Math.min(COMMANDS_MAX, kept + 1);
+        bytes += ENTRY_BYTES + command.length;
+        cursor++;
+        trim();
+    }
+
+    /** Drops the commands that no shard needs any more. */
+    public void trim()
+    {
+        if (cursor - firstCursor > COMMANDS_MAX)
+        {
+            firstCursor = Math.max(firstCursor, Math.min(cursor, backlogCursor.getAsLong()) - COMMANDS_MAX);
+            final int dropped = (int)((firstCursor - firstPageCursor) / PAGE_ENTRIES);
+            pages.subList(0, dropped).clear();
+            firstPageCursor += (long)dropped * PAGE_ENTRIES;
+        }
+    }
+
+    /** What counts against the capacity: the commands behind the first {@link #COMMANDS_MAX} that are kept. */
+    public long backlogBytes()
+    {
+        return cursor - firstCursor > COMMANDS_MAX ? bytes - entry(firstCursor + COMMANDS_MAX).bytesBefore : 0;
     }
 
     /** The command behind a cursor. */
     public byte[] after(final long at)
     {
-        return ring[(int)(at % COMMANDS_MAX)];
+        return entry(at).command;
+    }
+
+    /** The commands as they are now, which another thread may read while this log changes. */
+    public CopyLog freeze()
+    {
+        final CopyLog frozen = new CopyLog();
+        frozen.pages.addAll(pages);
+        frozen.firstPageCursor = firstPageCursor;
+        frozen.firstCursor = firstCursor;
+        frozen.cursor = cursor;
+
+        return frozen;
+    }
+
+    private Entry entry(final long at)
+    {
+        final int index = (int)(at - firstPageCursor);
+
+        return pages.get(index / PAGE_ENTRIES)[index % PAGE_ENTRIES];
     }
 }

@@ -73,6 +73,7 @@ public final class Shards
     public long dayCountedSeq;
 
     Runnable afterCountChange = () -> {};
+    Backlog backlog;
 
     private final List<Peer> peers = new ArrayList<>();
     // By asset: its shard, and above that a bit for each former one.
@@ -139,6 +140,7 @@ public final class Shards
     public void removeNewest()
     {
         peers.subList(2 == count() ? 0 : count() - 1, count()).clear();
+        copies.trim();
         if (!isSharded())
         {
             copies.begin(0, 0);
@@ -218,9 +220,7 @@ public final class Shards
 
     public boolean mayLogCopies(final int more)
     {
-        final long cursor = copies.cursor() + more;
-        return 0 == ownId && isReady() &&
-            0 == Ints.all(1, count(), (id) -> cursor - get(id).confirmedCopies > CopyLog.COMMANDS_MAX).length;
+        return 0 == ownId && isReady() && backlog.hasRoomFor(more);
     }
 
     /** Shard 0 logs the changes of controls as soon as it can. */

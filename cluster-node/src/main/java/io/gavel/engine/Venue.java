@@ -76,6 +76,8 @@ public record Venue(
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
         behaviour.afterSchemaChange(venue::shareLimits);
         counts.shards.afterCountChange = venue::shareLimits;
+        counts.shards.backlog = new Backlog(venue);
+        counts.shards.copies.backlogCursor = counts.shards.backlog::cursor;
 
         return venue;
     }

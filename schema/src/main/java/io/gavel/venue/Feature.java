@@ -86,6 +86,8 @@ public enum Feature
     WHOLE_FILLS(17),
     /** An idle customer is a row, and the capacity bounds how many there are. */
     MANY_CUSTOMERS(18),
+    /** The capacity bounds the changes that a shard may lack, and sign-ups don't set a move back. */
+    LONG_BACKLOGS(18),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */

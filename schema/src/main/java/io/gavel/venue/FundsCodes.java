@@ -21,6 +21,8 @@ public final class FundsCodes
     public static final long POSITION = -1;
     /** In place of a shard, a FundsQuery names this for the balances whose stops lack cash. */
     public static final int SHORT_STOPS = -1;
+    /** The field {@code all} of a FundsQuery for the rows with a debt. Before behaviour 18, it gets every row. */
+    public static final short DEBT_ROWS = 2;
 
     private FundsCodes()
     {

@@ -596,7 +596,7 @@
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="cursor" id="2" type="int64" description="a sendSeq, for the totals that were raised after it; or a row, from 0"/>
         <field name="shardId" id="3" type="int32" description="from version 16 on, -1 asks for the balances whose stops lack cash, with the lack as debtMinor"/>
-        <field name="all" id="4" type="uint8" description="1 where the cursor is a row"/>
+        <field name="all" id="4" type="uint8" description="1 where the cursor is a row; from version 19 on, 2 asks only for rows with a debt"/>
         <field name="waits" id="5" type="uint8" description="1 waits for news, or until it is asked again"/>
     </sbe:message>
 

@@ -273,6 +273,7 @@ class ShardProtocolTest extends TwoShards
     @Test
     void shouldTakeNoMoreChangesThanItCanKeepButStillKill()
     {
+        first.append((exchange, nowNs) -> exchange.venue().capacity().bytes(32 << 20));
         faults.killCourier(0);
         while (first.venue().shards().mayLogCopy())
         {

@@ -33,6 +33,7 @@ import io.gavel.schema.TotalsReplyDecoder;
 import io.gavel.schema.VolumeQueryEncoder;
 import io.gavel.schema.VolumeReplyDecoder;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.FundsCodes;
 import io.gavel.venue.FundsTotal;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
@@ -304,6 +305,13 @@ public final class ShardQueries
     {
         return funds("the query for the totals with shard " + shardId,
             (id) -> message(new FundsQueryEncoder()).correlationId(id).shardId(shardId).cursor(cursor).all(flag(true)));
+    }
+
+    /** The same, but from behaviour 18 on only the rows with a debt. */
+    public static Query<?, ?, FundsPage> debtRows(final int shardId, final long cursor)
+    {
+        return funds("the query for the debts with shard " + shardId, (id) -> message(new FundsQueryEncoder())
+            .correlationId(id).shardId(shardId).cursor(cursor).all(FundsCodes.DEBT_ROWS));
     }
 
     private static Query<?, ?,

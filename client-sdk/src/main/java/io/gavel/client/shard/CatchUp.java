@@ -1,5 +1,6 @@
 package io.gavel.client.shard;
 
+import io.gavel.client.GavelException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.Progress;
@@ -25,7 +26,7 @@ record CatchUp(ShardLinks links, int targetId)
         // A source may die halfway. The next attempt then goes on without it.
         return ShardReads.unlessRefused(step(waits ? 0 : -1)).thenCompose((absence) ->
             absence.isEmpty() || absence.get().value() == 0 ? completedFuture(absence.isPresent()) :
-            anyOf(end(absence.get().value()), links.after(ShardRouter.WAIT_MAX)).thenApply((over) -> true));
+            end(absence.get().value()).thenApply((over) -> true));
     }
 
     private CompletableFuture<Progress> step(final long value)
@@ -33,30 +34,44 @@ record CatchUp(ShardLinks links, int targetId)
         return links.ask(targetId, ShardQueries.step(ShardStepType.CATCH_UP, targetId, value));
     }
 
-    private CompletableFuture<Progress> end(final long absence)
+    private CompletableFuture<?> end(final long absence)
     {
+        final CompletableFuture<Void> timeUp = links.after(ShardRouter.WAIT_MAX);
         final IntStream sources = IntStream.range(0, links.count()).filter((id) -> id != targetId);
 
-        return Futures.all(sources.mapToObj(this::bringFrom).toList()).thenCompose((done) -> step(absence));
+        return anyOf(timeUp,
+            Futures.all(sources.mapToObj((id) -> bringFrom(id, timeUp)).toList()).thenCompose((done) -> step(absence)));
     }
 
     // Copies go first, as a stop may name a new account. They go again, as one may confirm a stop meanwhile.
-    private CompletableFuture<Void> bringFrom(final int sourceId)
+    private CompletableFuture<Void> bringFrom(final int sourceId, final CompletableFuture<Void> timeUp)
     {
         return anyOf(links.ask(sourceId, ShardQueries.status()), links.after(ANSWER_WAIT))
             .handle((first, outOfReach) -> first instanceof ShardStatus)
-            .thenCompose((isThere) -> !isThere ? completedFuture(null) : copy(sourceId)
+            .thenCompose((isThere) -> !isThere ? completedFuture(null) : copy(sourceId, timeUp)
             .thenCompose((done) -> new Deliveries(links).controls(sourceId, targetId, Duration.ZERO))
-            .thenCompose((done) -> copy(sourceId)));
+            .thenCompose((done) -> copy(sourceId, timeUp)));
     }
 
-    private CompletableFuture<Void> copy(final int sourceId)
+    private CompletableFuture<Void> copy(final int sourceId, final CompletableFuture<Void> timeUp)
     {
         return links.ask(sourceId, ShardQueries.status()).thenCompose((source) ->
             targetId == 0 || sourceId != 0 && source.isRestored() ? completedFuture(null) :
             Futures.repeat(() -> links.ask(targetId, ShardQueries.status()).thenCompose((target) ->
             target.copyCursor() >= source.copyCursor() ? completedFuture(false) :
             new Deliveries(links).copies(sourceId, targetId, target, 0, target.copyCursor(), false)
-            .thenApply((progress) -> Deliveries.copied(progress, targetId) < source.copyCursor()))));
+            .thenApply((progress) -> Deliveries.copied(progress, targetId) < source.copyCursor())
+                    .thenApply((hasMore) -> goesOn(hasMore, timeUp)))));
+    }
+
+    // The next attempt has begun by then. With a long backlog, ever more of them would bring the same pages.
+    private boolean goesOn(final boolean hasMore, final CompletableFuture<Void> timeUp)
+    {
+        if (hasMore && timeUp.isDone())
+        {
+            throw new GavelException("shard " + targetId + " still lacks changes");
+        }
+
+        return hasMore;
     }
 }

@@ -132,10 +132,16 @@ public final class Deliveries
     /** Brings a shard the changes that shard 0 has, up to a count or to one that it can't take now. */
     CompletableFuture<Void> catchUp(final int targetId, final long count)
     {
+        return catchUp(targetId, count, new CompletableFuture<>());
+    }
+
+    /** The same, but it leaves the rest of a long backlog to a courier. */
+    CompletableFuture<Void> catchUp(final int targetId, final long count, final CompletableFuture<Void> timeUp)
+    {
         return Futures.repeat(() -> links.ask(targetId, ShardQueries.status()).thenCompose((target) ->
             target.copyCursor() >= count || target.sentSeqs().isEmpty() ? completedFuture(false) :
             copies(0, targetId, target, 0, target.copyCursor(), false)
-            .thenApply((progress) -> progress.value() > target.copyCursor())));
+            .thenApply((progress) -> progress.value() > target.copyCursor() && !timeUp.isDone())));
     }
 
     /** Tells the target who has more open orders on the source than his share. Shards refuse before behaviour 16. */

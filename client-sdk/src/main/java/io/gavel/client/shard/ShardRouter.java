@@ -236,7 +236,8 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     {
         return holdsSoon(cores.ask(0, ShardQueries.awaitCopies(0)).thenCompose((first) ->
             Futures.all(cores.filled().filter((id) -> id > 0 && cores.isConnected(id))
-            .mapToObj((id) -> new Deliveries(cores).catchUp(id, first.value())).toList())).thenApply((done) -> true));
+            .mapToObj((id) -> new Deliveries(cores).catchUp(id, first.value(), cores.after(WAIT_MAX))).toList()))
+            .thenApply((done) -> true));
     }
 
     /** Gives whether a shard gets shard 0's changes in time, from this client or from a courier. */

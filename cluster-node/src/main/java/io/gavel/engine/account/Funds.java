@@ -3,6 +3,7 @@ package io.gavel.engine.account;
 import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.MarkedRows;
 import io.gavel.venue.FundsTotal;
 import io.gavel.venue.ShardMap;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -29,6 +30,7 @@ public final class Funds extends RowTable
     // By asset. Sums of the lower 64 bits are exact, as the differences are small.
     private final Long2LongCounterMap netSent = new Long2LongCounterMap(0);
     private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
+    private final MarkedRows debtRows = new MarkedRows();
     private final Ids assetIds;
     private IntConsumer debtListener = (row) -> {};
 
@@ -154,8 +156,15 @@ public final class Funds extends RowTable
         set(row, DEBT, debtMinor(row) + deltaMinor);
         if (0 != deltaMinor)
         {
+            debtRows.set(row, 0 != debtMinor(row));
             debtListener.accept(row);
         }
+    }
+
+    /** The first row from one on that has a debt; or {@link MarkedRows#END}. */
+    public int nextDebt(final int from)
+    {
+        return debtRows.next(from);
     }
 
     private void put(final int row, final int cell, final FundsTotal total)

@@ -1,6 +1,7 @@
 package io.gavel.engine.fee;
 
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.PagedInts;
 import java.util.Arrays;
 import java.util.List;
 
@@ -17,8 +18,8 @@ public final class FeeTiers
     // By tier less 1: its least volume, and its rates as FeeSchedule orders them.
     private long[] thresholds = {};
     private int[][] rates = {};
-    // By the participant's index; null below the first tier.
-    private int[][] ratesOf = {};
+    // By the participant's index: its tier plus 1, or 0 until that is needed. So a roll visits nobody.
+    private PagedInts ranks = new PagedInts();
     private TradedVolumes volumes = new TradedVolumes(0);
 
     /**
@@ -127,8 +128,19 @@ public final class FeeTiers
     /** Null below the first tier. */
     int[] ratesOf(final int participantId)
     {
+        return 0 == rates.length || !participantIds.has(participantId) ? null : rankedRatesOf(participantId);
+    }
+
+    private int[] rankedRatesOf(final int participantId)
+    {
         final int index = participantIds.index(participantId);
-        return index >= 0 && index < ratesOf.length ? ratesOf[index] : null;
+        if (0 == ranks.get(index))
+        {
+            ranks.set(index, tierOf(participantId) + 1);
+        }
+        final int tier = ranks.get(index) - 1;
+
+        return 0 == tier ? null : rates[tier - 1];
     }
 
     /** Counts a trade that was paid in an asset. One between the accounts of a participant does not count. */
@@ -180,7 +192,7 @@ public final class FeeTiers
             for (int i = sums.length - 1; i >= 0; i--)
             {
                 source.sums.set(from + i, sums[i]);
-                rank(from + i);
+                ranks.set(from + i, 0);
             }
             source.nextParticipantId = isLast ? TradedVolumes.NO_MORE : from + sums.length;
             source.wholeRollNs = isLast ? rollNs : source.wholeRollNs;
@@ -192,22 +204,6 @@ public final class FeeTiers
     /** Gives each participant the rates of its volume. */
     public void rankAll()
     {
-        int end = volumes.own.sums.end();
-        for (final TradedVolumes.Source other : volumes.others)
-        {
-            end = Math.max(end, other.sums.end());
-        }
-        ratesOf = new int[end][];
-        for (int id = 0; id < end; id++)
-        {
-            rank(id);
-        }
-    }
-
-    private void rank(final int index)
-    {
-        final int tier = tierOf(participantIds.id(index));
-        ratesOf = index < ratesOf.length ? ratesOf : Arrays.copyOf(ratesOf, index + 1);
-        ratesOf[index] = 0 == tier ? null : rates[tier - 1];
+        ranks = new PagedInts();
     }
 }

@@ -94,8 +94,7 @@ public final class TradedVolumes
         {
             uncountedTrades = days.remove(0).lastTrade;
         }
-        own.sums = new Volumes();
-        days.forEach((day) -> own.sums.addAll(day.volumes));
+        own.sums = Volumes.sumOf(days);
         own.rollNs = Math.max(nowNs, own.rollNs + 1);
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.row.MarkedRows;
 import io.gavel.schema.Side;
 
 import java.util.Arrays;
@@ -23,6 +24,7 @@ public final class StopFunds
     private int[] firstOfBalance = {};
     private int[] next = {};
     private int[] previous = {};
+    private final MarkedRows balances = new MarkedRows();
     private boolean isKept;
 
     /** An order that is not plain has become open, or has ended. */
@@ -53,6 +55,7 @@ public final class StopFunds
         if (END == before)
         {
             firstOfBalance[balance] = after;
+            balances.set(balance, END != after);
         }
         else
         {
@@ -91,6 +94,17 @@ public final class StopFunds
             (0 == orders.stopLossLimitTicks(slot) ? orders.stopLossTicks(slot) : 0) :
             orders.isMarket(slot) || orders.isOneCancelsOther(slot) && 0 == orders.stopLimitTicks(slot) ?
             orders.stopTicks(slot) : 0;
+    }
+
+    /** The first row of the ledger from one on that has such orders; or {@link MarkedRows#END}. */
+    public int nextBalance(final Venue venue, final int from)
+    {
+        if (!isKept)
+        {
+            beginKeeping(venue);
+        }
+
+        return balances.next(from);
     }
 
     /** What the orders of a row of the ledger need, but for one. The sum does not depend on the order of the walk. */

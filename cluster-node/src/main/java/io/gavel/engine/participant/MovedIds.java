@@ -4,7 +4,6 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.SaltedHash;
 import org.agrona.collections.LongArrayList;
 
-import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /**
@@ -16,6 +15,7 @@ public record MovedIds(IdBlocks blocks, IdTable table)
 {
     // Ids may go from the singles to the bitmaps between two pages, and then to a bitmap in an earlier bucket.
     private static final int[] READING_ORDER = {0, 1, 1};
+    private static final int PARTS_PER_PARTICIPANT = 1 + 2 * READING_ORDER.length;
 
     /** @param reusedOrderId the order with which the id counts together, or 0. */
     public boolean contains(final int participantId, final ClOrdId id, final long reusedOrderId, final int shardCount)
@@ -57,25 +57,39 @@ public record MovedIds(IdBlocks blocks, IdTable table)
         }
     }
 
-    /** Tells all ids that this shard knows: each table's count of buckets, and the keys and bits of a bucket. */
-    public void forEachTable(
-        final Participants participants, final int ownId, final BiConsumer<Integer, IntFunction<long[]>> visitor)
+    /** A table's count of buckets, and the keys and bits of each. */
+    public record Part(int buckets, IntFunction<long[]> entries)
     {
-        visitor.accept(table.bucketCount(), (bucket) -> entries(table, bucket));
-        for (int index = 0; index < participants.count(); index++)
+    }
+
+    /** In how many parts this shard tells all ids that it knows. */
+    public static int partCount(final Participants participants)
+    {
+        return 1 + participants.count() * PARTS_PER_PARTICIPANT;
+    }
+
+    /** The moved ids come first, and then each participant's salt and tables. */
+    public Part part(final Participants participants, final int ownId, final int number)
+    {
+        if (0 == number)
         {
-            final Participant each = participants.at(index);
-            visitor.accept(Long.signum(each.usedIds().bytes()),
-                (only) -> new long[]{saltKey(each.participantId(), ownId), each.hashSalt()});
-            for (int generation = 0; generation < 2; generation++)
-            {
-                for (final int number : READING_ORDER)
-                {
-                    final IdTable own = each.usedIds().generation(generation).table(number);
-                    visitor.accept(own.bucketCount(), (bucket) -> entries(own, bucket));
-                }
-            }
+            return partOf(table);
         }
+        final Participant owner = participants.at((number - 1) / PARTS_PER_PARTICIPANT);
+        final int place = (number - 1) % PARTS_PER_PARTICIPANT - 1;
+        if (place < 0)
+        {
+            return new Part(Long.signum(owner.usedIds().bytes()),
+                (only) -> new long[]{saltKey(owner.participantId(), ownId), owner.hashSalt()});
+        }
+        final IdSet generation = owner.usedIds().generation(place / READING_ORDER.length);
+
+        return partOf(generation.table(READING_ORDER[place % READING_ORDER.length]));
+    }
+
+    private static Part partOf(final IdTable from)
+    {
+        return new Part(from.bucketCount(), (bucket) -> entries(from, bucket));
     }
 
     // The lowest bits of a single id are its place in a bitmap.

@@ -4,6 +4,7 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.MarkedRows;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.LimitShare;
 import io.gavel.venue.ShardMap;
@@ -50,8 +51,8 @@ public final class LimitTable
     private Owner[] owners = new Owner[64];
     private int rowCount;
     private LimitShare share = LimitShare.WHOLE;
-    // These spare searches: whether an owner may be above his share here, and the indexes of those who are elsewhere.
-    private boolean mayHaveExcess;
+    // These spare searches: the indexes of those who may be above their share here, and of those who are elsewhere.
+    private final MarkedRows uncounted = new MarkedRows();
     private final SortedKeys held = new SortedKeys();
     private final long[] merged = new long[TYPES.length];
 
@@ -203,22 +204,22 @@ public final class LimitTable
             owner.each = whole.clone();
             owner.each[MAX_OPEN_ORDERS] = 0 == owner.excessShards ? share.of(whole[MAX_OPEN_ORDERS]) : 0;
         }
-        mayHaveExcess |= limitsOpen;
+        uncounted.set(index, limitsOpen);
         held.set(index, 0 != owner.excessShards);
     }
 
     /** The first index from one on whose owner has more open orders than his share; else -1. */
     int nextExcess(final int from, final IntUnaryOperator openOrders)
     {
-        for (int index = from; mayHaveExcess && index < owners.length; index++)
+        for (int index = uncounted.next(from); MarkedRows.END != index; index = uncounted.next(index))
         {
             final long limit = null == owners[index] ? NONE : owners[index].get(0)[MAX_OPEN_ORDERS];
             if (NONE != limit && openOrders.applyAsInt(ownerIds.id(index)) > share.of(limit))
             {
                 return index;
             }
+            uncounted.set(index, false);
         }
-        mayHaveExcess &= from > 0;
         return -1;
     }
 

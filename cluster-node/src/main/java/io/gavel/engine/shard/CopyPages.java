@@ -18,6 +18,7 @@ import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.participant.ApiKeys;
+import io.gavel.engine.participant.MovedIds;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
@@ -65,6 +66,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -73,7 +75,11 @@ import java.util.function.Predicate;
  */
 final class CopyPages
 {
+    // From the top, a cursor has the sign, the lower bits of its section, the upper ones, and its item.
     private static final int SECTION_SHIFT = 40;
+    private static final int LOWER_BITS = Long.SIZE - 1 - SECTION_SHIFT;
+    private static final int ITEM_BITS = 31;
+    private static final int ID_SECTIONS_MAX = 1 << 30;
     private static final int ITEMS_PER_PAGE_MAX = 65_536;
     private static final byte[] NO_COMMAND = {};
 
@@ -83,6 +89,15 @@ final class CopyPages
      */
     private record Section(int count, IntConsumer item)
     {
+    }
+
+    /** Sections that are made only when a page comes to them. They take the first of a span of numbers. */
+    private record Series(int count, int span, IntFunction<Section> section)
+    {
+        static Series of(final List<Section> sections)
+        {
+            return new Series(sections.size(), sections.size(), sections::get);
+        }
     }
 
     private final Venue venue;
@@ -188,7 +203,7 @@ final class CopyPages
             sections.add(new Section(1, (i) -> begin(new TakeOverHistoryEncoder()).tradingDate(venue.tradingDate())));
         }
 
-        return write(cursor, target.filledAtCopy, sections);
+        return write(cursor, target.filledAtCopy, Series.of(sections));
     }
 
     /** What the successors of the moving asset's instruments take over from those that this shard had. */
@@ -205,18 +220,13 @@ final class CopyPages
             sections.add(new Section(1, (i) -> trading(venue.instruments().get(oldId).trading(), next.instrumentId())));
         }
         // A delisted instrument may be listed again on the target.
-        if (venue.behaviour().has(Feature.MOVED_REQUESTS) &&
-            null != venue.instruments().firstOfBase(shards.movingAssetId))
-        {
-            addClOrdIds(sections);
-        }
-        addRequests(sections);
-        if (venue.behaviour().has(Feature.WHOLE_FILLS))
-        {
-            sections.add(new Section(1, (i) -> newestAction(shards.movingAssetId)));
-        }
+        final boolean movesIds = venue.behaviour().has(Feature.MOVED_REQUESTS) &&
+            null != venue.instruments().firstOfBase(shards.movingAssetId);
+        final List<Section> action = !venue.behaviour().has(Feature.WHOLE_FILLS) ? List.of() :
+            List.of(new Section(1, (i) -> newestAction(shards.movingAssetId)));
 
-        return write(cursor, CopiedCommands.TERMS_DONE, sections);
+        return write(cursor, CopiedCommands.TERMS_DONE,
+            Series.of(sections), movesIds ? clOrdIds() : Series.of(List.of()), requests(), Series.of(action));
     }
 
     /** The ids of the instruments that a whole move has taken from this shard. */
@@ -238,66 +248,100 @@ final class CopyPages
             sections.add(new Section(venue.participants().count(),
                 (i) -> limitsAndUse(Scope.PARTICIPANT, venue.participants().ids().id(i), old)));
         }
-        addClOrdIds(sections);
-        addRequests(sections);
 
-        return write(cursor, CopiedCommands.TERMS_DONE, sections);
+        return write(cursor, CopiedCommands.TERMS_DONE, Series.of(sections), clOrdIds(), requests());
     }
 
-    private void addClOrdIds(final List<Section> sections)
+    // Without a fixed span, each sign-up renumbers the later sections, which then begin again.
+    private Series clOrdIds()
     {
-        venue.participants().movedIds().forEachTable(venue.participants(), shards.ownId, (buckets, entries) ->
-            sections.add(new Section(buckets, (i) -> clOrdIds(entries.apply(i)))));
+        final int count = MovedIds.partCount(venue.participants());
+
+        return new Series(count, venue.behaviour().has(Feature.LONG_BACKLOGS) ? ID_SECTIONS_MAX : count, (number) ->
+        {
+            final MovedIds.Part part = venue.participants().movedIds().part(venue.participants(), shards.ownId, number);
+
+            return new Section(part.buckets(), (i) -> clOrdIds(part.entries().apply(i)));
+        });
+    }
+
+    private Series requests()
+    {
+        final int count = venue.participants().count() - RequestKeys.OF_MOVES;
+
+        return new Series(count, count, (i) -> requestsOf(venue.participants().ids().id(RequestKeys.OF_MOVES + i)));
     }
 
     // The newest come first, so that a key which is added between two pages makes none be left out.
-    private void addRequests(final List<Section> sections)
+    private Section requestsOf(final int ownerId)
     {
-        for (int index = RequestKeys.OF_MOVES; index < venue.participants().count(); index++)
+        final RequestKeys keys = venue.requestKeys(ownerId);
+        final boolean moves = RequestKeys.OF_STOPS != ownerId && venue.behaviour().has(Feature.MOVED_REQUESTS);
+
+        return new Section(moves ? keys.count() : 0, (i) ->
         {
-            final int ownerId = venue.participants().ids().id(index);
-            final RequestKeys keys = venue.requestKeys(ownerId);
-            final boolean moves = RequestKeys.OF_STOPS != ownerId && venue.behaviour().has(Feature.MOVED_REQUESTS);
-            sections.add(new Section(moves ? keys.count() : 0, (i) ->
-            {
-                final long key = keys.keyAt(keys.count() - 1 - i);
-                begin(new TakeOverRequestEncoder()).movedKey(RequestKeys.movedKey(ownerId, key, keys.digest(key)))
-                    .digest(keys.digest(key)).resultId(keys.resultId(key));
-            }));
-        }
+            final long key = keys.keyAt(keys.count() - 1 - i);
+            begin(new TakeOverRequestEncoder()).movedKey(RequestKeys.movedKey(ownerId, key, keys.digest(key)))
+                .digest(keys.digest(key)).resultId(keys.resultId(key));
+        });
     }
 
-    private byte[] write(final long from, final long endCursor, final List<Section> sections)
+    private byte[] write(final long from, final long endCursor, final Series... all)
     {
         length = 0;
         long cursor = from;
         for (int looked = 0; looked < ITEMS_PER_PAGE_MAX && cursor < 0; looked++)
         {
-            final long place = cursor - CopiedCommands.FIRST_CURSOR;
-            final int section = (int)(place >>> SECTION_SHIFT);
-            final long item = place & (1L << SECTION_SHIFT) - 1;
-            if (section >= sections.size())
-            {
-                cursor = endCursor;
-            }
-            else if (item >= sections.get(section).count)
-            {
-                cursor += (1L << SECTION_SHIFT) - item;
-            }
-            else if (put(sections.get(section), (int)item, cursor))
-            {
-                cursor++;
-            }
-            else
+            final long next = step(cursor, endCursor, all);
+            if (next == cursor)
             {
                 break;
             }
+            cursor = next;
         }
-
         // This may give the page a new array.
         length = CopiedCommands.put(page, length, cursor, NO_COMMAND);
 
         return Arrays.copyOf(page.byteArray(), length);
+    }
+
+    /** Puts the item of a cursor on the page, and gives the next cursor: the same one if the page is full. */
+    private long step(final long cursor, final long endCursor, final Series[] all)
+    {
+        final long number = sectionOf(cursor);
+        final int item = (int)cursor & Integer.MAX_VALUE;
+        long first = 0;
+        for (final Series series : all)
+        {
+            if (number < first + series.count)
+            {
+                final Section section = series.section.apply((int)(number - first));
+
+                return item >= section.count ? cursorOf(number + 1) : put(section, item, cursor) ? cursor + 1 : cursor;
+            }
+            first += series.span;
+            if (number < first)
+            {
+                return cursorOf(first);
+            }
+        }
+
+        return endCursor;
+    }
+
+    private static long sectionOf(final long cursor)
+    {
+        final long place = cursor - CopiedCommands.FIRST_CURSOR;
+        final long upper = (place & (1L << SECTION_SHIFT) - 1) >>> ITEM_BITS;
+
+        return upper << LOWER_BITS | place >>> SECTION_SHIFT;
+    }
+
+    private static long cursorOf(final long section)
+    {
+        final long upper = section >>> LOWER_BITS;
+
+        return CopiedCommands.FIRST_CURSOR | section << SECTION_SHIFT | upper << ITEM_BITS;
     }
 
     private boolean put(final Section section, final int item, final long cursor)

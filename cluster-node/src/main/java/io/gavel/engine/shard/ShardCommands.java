@@ -1,18 +1,25 @@
 package io.gavel.engine.shard;
 
+import io.gavel.engine.Backlog;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.AddApiKeyDecoder;
+import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.EndMoveEncoder;
 import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReportIdentityCheckDecoder;
+import io.gavel.schema.Role;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.ShardsChangedEncoder;
@@ -129,9 +136,36 @@ public final class ShardCommands
         // A first filling is read from the state, which has to stand still.
         final boolean waitsForFilling =
             shards.isAnyJoining() && AdminCommand.REMOVE_SHARD != command && AdminCommand.ADD_SHARD != command;
+        final boolean hasRoom = shards.mayLogCopies(copiesMax(command)) &&
+            (mayUseStaffsRoom(command) || new Backlog(venue).hasRoomForCustomers());
 
-        return 0 != shards.ownId ? RejectReason.WRONG_SHARD :
-            waitsForFilling || !shards.mayLogCopies(copiesMax(command)) ? SHARD_NOT_READY : NONE;
+        return 0 != shards.ownId ? RejectReason.WRONG_SHARD : waitsForFilling || !hasRoom ? SHARD_NOT_READY : NONE;
+    }
+
+    // An operator's program may add customers too.
+    private boolean mayUseStaffsRoom(final AdminCommand command)
+    {
+        final InboundMessage message = context.message();
+        final Role sender = venue.participants().get(context.participantId()).role();
+
+        return switch (command)
+        {
+            case REVOKE_API_KEY -> true;
+            case ONBOARD_TRADER, ADD_ACCOUNT, RESEAL_API_KEY -> false;
+            case ADD_PARTICIPANT -> Role.TRADER.value() != message.decode(new AddParticipantDecoder()).roleRaw();
+            case ADD_API_KEY ->
+                Role.OPERATOR == sender && !isTrader(message.decode(new AddApiKeyDecoder()).participantId());
+            case REPORT_IDENTITY_CHECK ->
+                AccountStatus.SUSPENDED.value() == message.decode(new ReportIdentityCheckDecoder()).statusRaw();
+            default -> Role.TRADER != sender;
+        };
+    }
+
+    private boolean isTrader(final int participantId)
+    {
+        final Participant participant = venue.participants().get(participantId);
+
+        return null != participant && Role.TRADER == participant.role();
     }
 
     // After a restore, SkipIds may come before the command.
@@ -506,6 +540,7 @@ public final class ShardCommands
         if (cursor >= peer.filledAtCopy && cursor <= shards.copies.cursor())
         {
             peer.confirmedCopies = Math.max(peer.confirmedCopies, cursor);
+            shards.copies.trim();
             if (peer.isJoining && shards.mayLogCopy())
             {
                 endOnAllShards();

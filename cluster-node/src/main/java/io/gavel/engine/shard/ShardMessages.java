@@ -539,7 +539,11 @@ public final class ShardMessages
         final Peer other = shards.get(query.shardId());
         final long cursor = query.cursor();
         final boolean waits = 0 != query.waits();
-        if (0 != query.all())
+        if (FundsCodes.DEBT_ROWS == query.all() && venue.behaviour().has(Feature.MANY_CUSTOMERS))
+        {
+            replies.debtRows(asker, other.shardId, cursor);
+        }
+        else if (0 != query.all())
         {
             replies.rows(asker, other.shardId, cursor);
         }

@@ -23,6 +23,7 @@ import io.gavel.schema.VolumeReplyEncoder;
 import io.gavel.venue.Feature;
 import io.gavel.venue.FundsCodes;
 import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.IntArrayList;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.nio.ByteOrder;
@@ -189,14 +190,30 @@ final class ShardReplies
         funds(asker, beginFunds(next, next < funds.rowCount()), page);
     }
 
+    /** The same, of the rows that have a debt. */
+    void debtRows(final Asker asker, final int shardId, final long fromRow)
+    {
+        final IntArrayList page = new IntArrayList();
+        int row = funds.nextDebt((int)Math.max(0, Math.min(fromRow, funds.rowCount())));
+        for (int seen = 0; page.size() < ROWS_MAX && row < funds.rowCount() && seen < SCANNED_MAX; seen++)
+        {
+            if (funds.shardId(row) == shardId)
+            {
+                page.addInt(row);
+            }
+            row = funds.nextDebt(row + 1);
+        }
+        funds(asker, beginFunds(row, row < funds.rowCount()), page.toIntArray());
+    }
+
     /** Of some balances with stops, those that lack cash for them. The cursor is 0 again behind the last. */
     void shortStops(final Asker asker, final int fromBalance)
     {
         final Ledger ledger = venue.accounts().balances();
         final FundsReplyEncoder reply = beginFunds(0, false);
         final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(ROWS_MAX);
-        int row = fromBalance;
-        for (int found = 0; found < ROWS_MAX && row < ledger.rowCount() && row - fromBalance < SCANNED_MAX; row++)
+        int row = nextForStops(fromBalance);
+        for (int found = 0, seen = 0; found < ROWS_MAX && row < ledger.rowCount() && seen < SCANNED_MAX; seen++)
         {
             final long neededMinor = shards.stopFunds.neededMinor(venue, row, Orders.NIL);
             final long lackMinor = neededMinor - ledger.available(row);
@@ -205,9 +222,15 @@ final class ShardReplies
             {
                 rows.next().accountId(ledger.accountId(row)).assetId(ledger.asset(row)).debtMinor(lackMinor);
             }
+            row = nextForStops(row + 1);
         }
         rows.resetCountToIndex();
         send(asker, reply.nextCursor(row < ledger.rowCount() ? row : 0));
+    }
+
+    private int nextForStops(final int from)
+    {
+        return venue.behaviour().has(Feature.MANY_CUSTOMERS) ? shards.stopFunds.nextBalance(venue, from) : from;
     }
 
     private FundsReplyEncoder beginFunds(final long nextCursor, final boolean hasMore)

@@ -1,5 +1,6 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.CopyLog;
 import io.gavel.engine.Peer;
 import io.gavel.engine.PeerDebts;
 import io.gavel.engine.Runs;
@@ -83,11 +84,21 @@ final class ShardRecords
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
             .formerShards(shards.formerHomesOf(placed[i])).netSentAtHome(shards.netSentAtHome.get(placed[i])));
-        for (long at = shards.copies.firstCursor(); at < shards.copies.cursor(); at++)
+    }
+
+    /** Freezes the changes that are kept, and gives what writes them. */
+    Runnable copies(final RecordWriter writer)
+    {
+        final CopyLog copies = shards.isSharded() ? shards.copies.freeze() : new CopyLog();
+
+        return () ->
         {
-            final byte[] command = shards.copies.after(at);
-            writer.send(writer.begin(new SnapshotCopyEncoder()).putCommand(command, 0, command.length));
-        }
+            for (long at = copies.firstCursor(); at < copies.cursor(); at++)
+            {
+                final byte[] command = copies.after(at);
+                writer.send(writer.begin(new SnapshotCopyEncoder()).putCommand(command, 0, command.length));
+            }
+        };
     }
 
     private void write(final RecordWriter writer, final Peer peer)

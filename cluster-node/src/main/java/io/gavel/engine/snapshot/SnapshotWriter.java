@@ -130,6 +130,7 @@ public final class SnapshotWriter extends RecordWriter
         }
         writeAssets();
         new ShardRecords(venue).write(this);
+        sections.accept(new ShardRecords(venue).copies(tables));
         writeParticipants();
         sections.accept(() -> tables.writeUsedIds());
         writeClOrdIds();
@@ -173,7 +174,7 @@ public final class SnapshotWriter extends RecordWriter
         sections.accept(() -> tables.writeActionLog());
         new FundingRecords(venue).write(this);
         sections.accept(() -> tables.writePayments());
-        new TierRecords(venue).write(this);
+        new TierRecords(venue).write(this, tables, sections);
         writeNextIds();
         writeIdentityChecks();
         // A frozen snapshot must not be kept from the collector.

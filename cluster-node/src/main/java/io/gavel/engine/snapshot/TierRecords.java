@@ -6,6 +6,7 @@ import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.fee.Volumes;
+import io.gavel.engine.id.Ids;
 import io.gavel.schema.SnapshotFeeTiersDecoder;
 import io.gavel.schema.SnapshotFeeTiersEncoder;
 import io.gavel.schema.SnapshotVolumeDayDecoder;
@@ -17,6 +18,7 @@ import io.gavel.schema.SnapshotVolumesEncoder;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Writes and loads the fee tiers, and the volumes that count for them. */
 final class TierRecords
@@ -34,7 +36,8 @@ final class TierRecords
         tiers = venue.fees().tiers();
     }
 
-    void write(final RecordWriter writer)
+    /** The volumes are frozen, and handed on as sections of the second writer. */
+    void write(final RecordWriter writer, final RecordWriter tables, final Consumer<Runnable> sections)
     {
         if (0 == tiers.assetId())
         {
@@ -48,11 +51,11 @@ final class TierRecords
             .makerRate(FeeSchedule.paid(row.maker())).takerRate(row.taker()).auctionRate(row.auction())
             .makerRebateRate(FeeSchedule.earned(row.maker())));
         writer.send(head);
-        write(writer, volumes.today);
+        sections.accept(section(tables, volumes.today));
         for (final TradedVolumes.Day day : volumes.days)
         {
             writer.send(writer.begin(new SnapshotVolumeDayEncoder()).lastTrade(day.lastTrade()).date(day.date()));
-            write(writer, day.volumes());
+            sections.accept(section(tables, day.volumes()));
         }
         for (int shardId = OWN; shardId < volumes.others.length; shardId++)
         {
@@ -61,7 +64,7 @@ final class TierRecords
             {
                 writer.send(writer.begin(new SnapshotVolumeSourceEncoder()).rollNs(source.rollNs)
                     .wholeRollNs(source.wholeRollNs).shardId(shardId).nextParticipantId(source.nextParticipantId));
-                write(writer, source.sums);
+                sections.accept(section(tables, source.sums));
             }
         }
     }
@@ -71,12 +74,18 @@ final class TierRecords
         return OWN == shardId ? tiers.volumes().own : tiers.volumes().others[shardId];
     }
 
-    private void write(final RecordWriter writer, final Volumes volumes)
+    private Runnable section(final RecordWriter writer, final Volumes live)
     {
-        final int[] indexes = Ints.all(0, volumes.end(), (index) -> volumes.get(index) > 0);
-        writer.writeRows(new SnapshotVolumesEncoder(), SnapshotVolumesEncoder::rowsCount, indexes.length,
-            (rows, i) -> rows.next().volumeMinor(volumes.get(indexes[i]))
-                .participantId(venue.participants().ids().id(indexes[i])));
+        final Volumes volumes = live.freeze();
+        final Ids ids = new Ids(0);
+        venue.participants().ids().copyTo(ids);
+
+        return () ->
+        {
+            final int[] indexes = Ints.all(0, volumes.end(), (index) -> volumes.get(index) > 0);
+            writer.writeRows(new SnapshotVolumesEncoder(), SnapshotVolumesEncoder::rowsCount, indexes.length,
+                (rows, i) -> rows.next().volumeMinor(volumes.get(indexes[i])).participantId(ids.id(indexes[i])));
+        };
     }
 
     void load(final SnapshotFeeTiersDecoder from)

@@ -1,0 +1,73 @@
+package io.gavel.engine;
+
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.capacity.Table;
+import io.gavel.venue.Feature;
+
+/**
+ * Bounds the changes that shard 0 keeps for a shard that lacks them. Customers may fill only half of that room, so
+ * staff can still restrict them. Before behaviour 18, all share {@link CopyLog#COMMANDS_MAX} changes.
+ */
+public record Backlog(Venue venue)
+{
+    // Each half is this part of the capacity, but holds at least COMMANDS_MAX changes.
+    private static final int CAPACITY_DIVISOR = 8;
+    // So many may be on their way on a full venue too.
+    private static final int IN_FLIGHT_MAX = 1_024;
+    private static final long DEFAULT_CAPACITY_BYTES = 1L << 30;
+
+    /** The cursor at which it begins, as far as the log has to keep it beside its newest commands. */
+    long cursor()
+    {
+        return mayBeLong() ? confirmedCursor() : Long.MAX_VALUE;
+    }
+
+    boolean hasRoomFor(final int more)
+    {
+        return mayBeLong() ? fits(more, 2) : count() + more <= CopyLog.COMMANDS_MAX;
+    }
+
+    /** Whether a sign-up, or a customer's own change, leaves staff their room. */
+    public boolean hasRoomForCustomers()
+    {
+        return !mayBeLong() || count() < IN_FLIGHT_MAX || fits(1, 1) && !isVenueFull();
+    }
+
+    private boolean isVenueFull()
+    {
+        final Capacity capacity = venue.capacity();
+
+        return 0 != capacity.bytes() && (capacity.usedBytes() >= capacity.bytes() ||
+            capacity.liveBytes(Table.REFERENCE_DATA) >= capacity.shareBytes(Table.REFERENCE_DATA));
+    }
+
+    private boolean fits(final int more, final long halves)
+    {
+        final long capacityBytes = 0 == venue.capacity().bytes() ? DEFAULT_CAPACITY_BYTES : venue.capacity().bytes();
+
+        return count() + more <= halves * CopyLog.COMMANDS_MAX ||
+            venue.shards().copies.backlogBytes() < capacityBytes / CAPACITY_DIVISOR * halves;
+    }
+
+    private boolean mayBeLong()
+    {
+        return 0 == venue.shards().ownId && venue.behaviour().has(Feature.LONG_BACKLOGS);
+    }
+
+    private long count()
+    {
+        return venue.shards().copies.cursor() - confirmedCursor();
+    }
+
+    private long confirmedCursor()
+    {
+        final Shards shards = venue.shards();
+        long cursor = shards.copies.cursor();
+        for (int id = 1; id < shards.count(); id++)
+        {
+            cursor = Math.min(cursor, shards.get(id).confirmedCopies);
+        }
+
+        return cursor;
+    }
+}
