@@ -43,6 +43,14 @@ public final class Limits
     /** The first operator included. */
     public static final int PARTICIPANTS_MAX = 65_536;
 
+    /** From behaviour 18: in place of the bounds on participants, on accounts, and on balances and limits. */
+    public static final int CUSTOMERS_MAX = 32_000_000;
+    public static final int CUSTOMER_ACCOUNTS_MAX = 1 << 25;
+    public static final int CUSTOMER_ROWS_MAX = 1 << 27;
+
+    /** From behaviour 18: the last participants, which traders can't take. */
+    public static final int STAFF_RESERVE = 1_024;
+
     /** Connections of a participant, each with its own client sequence. */
     public static final int CONNECTIONS_PER_PARTICIPANT_MAX = 16;
 

@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import java.util.Arrays;
+import org.agrona.collections.IntArrayList;
 
 /**
  * Rows of figures, each found by two ids: whose it is, and of what. They are numbered from 0 as they are made. Where
@@ -11,10 +12,12 @@ public abstract class RowTable
     /** No row. */
     public static final int NIL = -1;
 
-    /** Rows that there may be. */
+    /** Rows that there may be, until the bound is raised. */
     public static final int ROWS_MAX = Limits.BALANCES_MAX;
 
     private static final int ROWS_INITIAL = 64;
+    // A larger table takes four steps to double, so that at most a fifth of it is spare.
+    private static final int ROWS_DOUBLED_MAX = 1 << 16;
     // Each row that a search passes over is a place in memory to wait for, after a wrong guess of the processor.
     private static final int BUCKETS_PER_ROW = 2;
     // Odd, so that no two keys become one. The venue gives out the ids: nobody chooses keys that meet.
@@ -26,7 +29,9 @@ public abstract class RowTable
     private int[] buckets = new int[BUCKETS_PER_ROW * ROWS_INITIAL];
     private int[] nextInBucket = new int[ROWS_INITIAL];
     private final int rowShift;
-    private final int rowsMax;
+    // Their cells are 0, and they are in no bucket. The table grows only when there are none.
+    private final IntArrayList freeRows = new IntArrayList();
+    private int rowsMax;
     private int rowCount;
     private int keptFree;
 
@@ -39,12 +44,10 @@ public abstract class RowTable
         Arrays.fill(buckets, NIL);
     }
 
-    /** Copies the rows, for a snapshot to read. */
+    /** Copies the rows, for a snapshot to read by their numbers. */
     protected final void copyRowsTo(final RowTable copy, final ArrayCopier copier)
     {
         copy.cells = copier.copy(cells, rowCount << rowShift, copy.cells);
-        copy.buckets = copier.copy(buckets, copy.buckets);
-        copy.nextInBucket = copier.copy(nextInBucket, rowCount, copy.nextInBucket);
         copy.rowCount = rowCount;
     }
 
@@ -92,8 +95,13 @@ public abstract class RowTable
 
     private void grow()
     {
-        cells = Arrays.copyOf(cells, cells.length * 2);
-        nextInBucket = new int[nextInBucket.length * 2];
+        final int rows = rowCount + (rowCount < ROWS_DOUBLED_MAX ? rowCount : Integer.highestOneBit(rowCount) / 4);
+        cells = Arrays.copyOf(cells, rows << rowShift);
+        nextInBucket = Arrays.copyOf(nextInBucket, rows);
+        if (buckets.length >= BUCKETS_PER_ROW * rows)
+        {
+            return;
+        }
         buckets = new int[buckets.length * 2];
         Arrays.fill(buckets, NIL);
         for (int row = 0; row < rowCount; row++)
@@ -110,6 +118,19 @@ public abstract class RowTable
         {
             throw new InvariantViolation("expected fewer than " + rowsMax + " rows, actual " + rowCount);
         }
+        clear(row);
+        return row;
+    }
+
+    /** Takes a row out. The next one that is made gets its number. */
+    protected final void remove(final int row)
+    {
+        clear(row);
+        freeRows.addInt(row);
+    }
+
+    private void clear(final int row)
+    {
         final int bucket = bucket(cells[row << rowShift]);
         int before = buckets[bucket];
         while (row != before && row != nextInBucket[before])
@@ -122,13 +143,12 @@ public abstract class RowTable
         }
         nextInBucket[before] = nextInBucket[row];
         Arrays.fill(cells, row << rowShift, row + 1 << rowShift, 0);
-        return row;
     }
 
     /** Whether so many rows more would fit. */
     public final boolean roomFor(final int rows)
     {
-        return rows <= rowsMax - keptFree - rowCount;
+        return rows <= rowsMax - keptFree - usedRows();
     }
 
     /** Has so many rows count as taken, until it is called again. */
@@ -145,16 +165,21 @@ public abstract class RowTable
         {
             return found;
         }
+        final int row = freeRows.isEmpty() ? addOrReuse() : freeRows.popInt();
+        cells[row << rowShift] = key(owner, item);
+        link(row);
+        onRow(row);
+        return row;
+    }
+
+    private int addOrReuse()
+    {
         final boolean isNew = roomFor(1) && (rowCount < nextInBucket.length || !hasManyIdleRows());
         if (isNew && rowCount == nextInBucket.length)
         {
             grow();
         }
-        final int row = isNew ? rowCount++ : reuse();
-        cells[row << rowShift] = key(owner, item);
-        link(row);
-        onRow(row);
-        return row;
+        return isNew ? rowCount++ : reuse();
     }
 
     /** A row that says nothing, and may be used for another owner where there is no room; {@link #NIL} without one. */
@@ -174,6 +199,22 @@ public abstract class RowTable
     {
     }
 
+    public final int rowsMax()
+    {
+        return rowsMax;
+    }
+
+    final void rowsMax(final int rows)
+    {
+        rowsMax = rows;
+    }
+
+    public final int usedRows()
+    {
+        return rowCount - freeRows.size();
+    }
+
+    /** All rows have numbers below this. It counts the removed ones, which differ from node to node. */
     public final int rowCount()
     {
         return rowCount;

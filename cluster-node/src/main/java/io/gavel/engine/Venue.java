@@ -18,6 +18,7 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Sessions;
 import io.gavel.engine.trade.TradeHistory;
+import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.LimitShare;
 
@@ -75,6 +76,7 @@ public record Venue(
             new Exposures(), new Exposures(), killSwitches, new FeeSchedule(participants.ids()),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
         behaviour.afterSchemaChange(venue::shareLimits);
+        behaviour.afterSchemaChange(venue::raiseBounds);
         counts.shards.afterCountChange = venue::shareLimits;
         counts.shards.backlog = new Backlog(venue);
         counts.shards.copies.backlogCursor = counts.shards.backlog::cursor;
@@ -88,6 +90,34 @@ public record Venue(
             new LimitShare(shards().ownId, shards().count()) : LimitShare.WHOLE;
         accountLimits.share(share);
         participantLimits.share(share);
+    }
+
+    private void raiseBounds()
+    {
+        if (behaviour.has(Feature.MANY_CUSTOMERS))
+        {
+            List.of(accounts.balances(), accounts.funds(), accountExposures, participantExposures)
+                .forEach((table) -> table.rowsMax(Limits.CUSTOMER_ROWS_MAX));
+            accountLimits.rowsMax(Limits.CUSTOMER_ROWS_MAX);
+            participantLimits.rowsMax(Limits.CUSTOMER_ROWS_MAX);
+        }
+    }
+
+    public int participantsMax()
+    {
+        return behaviour.has(Feature.MANY_CUSTOMERS) ? Limits.CUSTOMERS_MAX : Limits.PARTICIPANTS_MAX;
+    }
+
+    public int accountsMax()
+    {
+        return behaviour.has(Feature.MANY_CUSTOMERS) ? Limits.CUSTOMER_ACCOUNTS_MAX : Limits.ACCOUNTS_MAX;
+    }
+
+    /** Whether the bound on participants allows another one of a role. */
+    public boolean mayAdd(final Role role)
+    {
+        final boolean keepsReserve = Role.TRADER == role && behaviour.has(Feature.MANY_CUSTOMERS);
+        return participants.count() < participantsMax() - (keepsReserve ? Limits.STAFF_RESERVE : 0);
     }
 
     /** The ids that skip after a restore, by the kind that SkipIds names. */
@@ -138,6 +168,12 @@ public record Venue(
         return RequestKeys.OF_OPERATORS == participantId ? requestKeys :
             RequestKeys.OF_MOVES == participantId ? shards().movedKeys :
             RequestKeys.OF_STOPS == participantId ? shards().stopKeys : participants.get(participantId).requestKeys();
+    }
+
+    /** The same, for who adds a key now. */
+    public RequestKeys obtainRequestKeys(final int participantId)
+    {
+        return participantId < 0 ? requestKeys(participantId) : participants.get(participantId).obtainRequestKeys();
     }
 
     /** The number of the day, which the day's limits count by: from 1. */

@@ -196,7 +196,7 @@ final class FullVenue
         }
     }
 
-    private static long heapBytes()
+    static long heapBytes()
     {
         // The serial collector leaves some garbage in place, but for every fourth time.
         for (int i = 0; i < 4; i++)

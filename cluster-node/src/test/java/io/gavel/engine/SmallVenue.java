@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
+import java.util.function.ObjIntConsumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -36,6 +37,7 @@ final class SmallVenue implements EngineOutput
     long businessHash;
     // Null where nobody listens.
     Consumer<ExecutionReportDecoder> reports;
+    ObjIntConsumer<DirectBuffer> replies;
 
     private final Random random = new Random(1);
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
@@ -70,6 +72,15 @@ final class SmallVenue implements EngineOutput
                     reports.accept(report.wrapAndApplyHeader(event, at, new MessageHeaderDecoder()));
                 }
             });
+        }
+    }
+
+    @Override
+    public void onSessionMessage(final long sessionId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (null != replies)
+        {
+            replies.accept(buffer, offset);
         }
     }
 

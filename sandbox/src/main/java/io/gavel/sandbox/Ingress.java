@@ -140,7 +140,7 @@ final class Ingress
         final boolean mayReuse = command.limit() - command.offset() >=
             NewOrderSingleDecoder.reusedOrderIdEncodingOffset() + Long.BYTES && command.reusedOrderId() != 0;
         return !id.isEmpty() && (venue.orders().find(owner.participantId(), id) != OrderPool.NIL ||
-            !mayReuse && owner.usedIds().contains(id.key(owner.hashSalt())));
+            !mayReuse && owner.hasUsedId(id.key(owner.hashSalt())));
     }
 
     private boolean isFromGateways()

@@ -14,7 +14,7 @@ public final class Accounts
     private final Ids assetIds;
     private final Ledger balances;
     private final Funds funds;
-    private final IdentityChecks identityChecks = new IdentityChecks();
+    private final IdentityChecks identityChecks = new IdentityChecks(ids);
     private final Debtors debtors;
     private int[] participantIds = new int[1024];
     private AccountStatus[] statuses = new AccountStatus[1024];
@@ -29,12 +29,13 @@ public final class Accounts
         balances = new Ledger(this, assetIds);
     }
 
-    /** Opens an account; whether there are {@link Limits#ACCOUNTS_MAX} must have been asked. */
+    /** Opens an account; whether there is room must have been asked. */
     public int add(final int participantId, final AccountStatus status)
     {
-        if (count >= Limits.ACCOUNTS_MAX)
+        if (count >= Limits.CUSTOMER_ACCOUNTS_MAX)
         {
-            throw new InvariantViolation("accounts: expected fewer than " + Limits.ACCOUNTS_MAX + ", actual " + count);
+            throw new InvariantViolation(
+                "accounts: expected fewer than " + Limits.CUSTOMER_ACCOUNTS_MAX + ", actual " + count);
         }
         final int index = ++count;
         if (index >= participantIds.length)

@@ -290,9 +290,24 @@ public final class Ledger extends RowTable
         {
             count(row, accounts.participantId(accountId));
         }
+        link(index, before, row);
+    }
+
+    /** Takes out an empty row that nothing refers to. It follows another of its account, or {@link #NIL}. */
+    public void free(final int row, final int before)
+    {
+        require(0 == balance(row), row, 0, 0);
+        link(accounts.ids().index(accountId(row)), before, next(row));
+        rowsByParticipant.decrementAndGet(accounts.participantId(accountId(row)));
+        rowsByAsset.decrementAndGet(asset(row));
+        remove(row);
+    }
+
+    private void link(final int accountIndex, final int before, final int row)
+    {
         if (NIL == before)
         {
-            firstOfAccount[index] = row;
+            firstOfAccount[accountIndex] = row;
         }
         else
         {

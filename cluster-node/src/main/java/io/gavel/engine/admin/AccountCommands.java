@@ -1,14 +1,15 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
+import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 
@@ -42,7 +43,7 @@ final class AccountCommands
         final RejectReason reason =
             !context.hasRoomFor(Table.REFERENCE_DATA, Table.ACCOUNT_BYTES) ? TOO_MANY :
             null == owner ? UNKNOWN_PARTICIPANT :
-            accounts.count() >= Limits.ACCOUNTS_MAX ? TOO_MANY :
+            accounts.count() >= venue.accountsMax() ? TOO_MANY :
             AccountStatus.NULL_VAL == status ||
                 !context.isCopy() && AccountStatus.PENDING != status && AccountStatus.VERIFIED != status ?
                 INVALID_STATUS : NONE;
@@ -57,7 +58,7 @@ final class AccountCommands
     {
         newIds.prepare(venue.accounts().ids());
         final int accountId = venue.accounts().add(owner.participantId(), status);
-        owner.accountIds().addInt(accountId);
+        owner.addAccount(accountId);
         events.begin(new AccountAddedEncoder()).accountId(accountId).participantId(owner.participantId());
         if (AccountStatus.VERIFIED != status)
         {
@@ -92,6 +93,11 @@ final class AccountCommands
     {
         venue.accounts().identityChecks().onDecision(accountId);
         changeStatus(accountId, status);
+        if (AccountStatus.CLOSED == status && venue.behaviour().has(Feature.MANY_CUSTOMERS))
+        {
+            venue.accounts().identityChecks().forget(accountId);
+            EmptyBalances.free(venue, accountId, Ledger.NIL);
+        }
     }
 
     /** Emits AccountStatusChanged, and what is cancelled where the account may trade no more. */

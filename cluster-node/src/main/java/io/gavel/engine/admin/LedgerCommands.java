@@ -30,7 +30,7 @@ final class LedgerCommands
     private final Venue venue;
     private final Ledger ledger;
     // The deposit, withdrawal or transfer that is being checked.
-    private RequestKeys requestKeys;
+    private int keyOwnerId;
     private long requestKey;
     private long digest;
     // The trade that is being taken back, wholly or in part: the buyer's row of the money, the seller's, and that of
@@ -132,7 +132,8 @@ final class LedgerCommands
     // The operators' keys are few enough not to be counted.
     private boolean addsRequestKey()
     {
-        return requestKey > 0 && context.isOfTrader() && requestKeys.count() < RequestKeys.TRADER_KEYS_MAX;
+        return requestKey > 0 && context.isOfTrader() &&
+            venue.requestKeys(keyOwnerId).count() < RequestKeys.TRADER_KEYS_MAX;
     }
 
     private RejectReason check(final long accountId, final int assetId)
@@ -191,10 +192,9 @@ final class LedgerCommands
         requestKey = Long.MIN_VALUE == key || context.isCopy() ? 0 : key;
         digest = SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(
             amount, SaltedHash.mix(account, templateId))));
-        final int ownerId = context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS;
-        requestKeys = venue.requestKeys(ownerId);
-        return requestKey > 0 && (repeatAnswer(requestKeys, requestKey) ||
-            repeatAnswer(venue.shards().movedKeys, RequestKeys.movedKey(ownerId, requestKey, digest)));
+        keyOwnerId = context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS;
+        return requestKey > 0 && (repeatAnswer(venue.requestKeys(keyOwnerId), requestKey) ||
+            repeatAnswer(venue.shards().movedKeys, RequestKeys.movedKey(keyOwnerId, requestKey, digest)));
     }
 
     private boolean repeatAnswer(final RequestKeys keys, final long key)
@@ -216,7 +216,7 @@ final class LedgerCommands
         }
         if (requestKey > 0)
         {
-            requestKeys.add(requestKey, digest, resultId);
+            venue.obtainRequestKeys(keyOwnerId).add(requestKey, digest, resultId);
         }
     }
 
@@ -329,6 +329,8 @@ final class LedgerCommands
         final long baseLots = trade.accountId(Side.BUY) == trade.accountId(Side.SELL) ? trade.lots() :
             ledger.available(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId())) / instrument.lotSize();
         return isClosed(trade.accountId(Side.BUY)) || isClosed(trade.accountId(Side.SELL)) ? ACCOUNT_CLOSED :
+            // Either side may have lost its empty balance of the shares.
+            venue.behaviour().has(Feature.MANY_CUSTOMERS) && !ledger.roomFor(2) ? TOO_MANY :
             newMinor < 0 || newMinor > Ledger.TOTAL_MAX ? NOTIONAL_OVERFLOW :
             -moves[0] > ledger.available(rows[0]) ?
                 context.lacks(trade.accountId(Side.BUY), quoteAssetId, -moves[0] - ledger.available(rows[0])) :
@@ -355,8 +357,8 @@ final class LedgerCommands
         if (trade.accountId(Side.BUY) != trade.accountId(Side.SELL))
         {
             final long baseMinor = backLots * instrument.lotSize();
-            ledger.debit(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId()), baseMinor, 0);
-            ledger.credit(ledger.find(trade.accountId(Side.SELL), instrument.baseAssetId()), baseMinor);
+            ledger.debit(ledger.obtain(trade.accountId(Side.BUY), instrument.baseAssetId()), baseMinor, 0);
+            ledger.credit(ledger.obtain(trade.accountId(Side.SELL), instrument.baseAssetId()), baseMinor);
         }
         if (trade.day() == venue.day() &&
             venue.lineage().trades().seq(trade.matchId()) > instrument.trading().uncountedTrades)

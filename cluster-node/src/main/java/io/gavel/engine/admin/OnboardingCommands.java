@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
@@ -73,8 +72,8 @@ final class OnboardingCommands
         }
         final RejectReason form =
             keys.checkNew(key, command.buffer(), command.offset() + OnboardTraderDecoder.keyIdEncodingOffset());
-        final boolean hasRoom = participants.count() < Limits.PARTICIPANTS_MAX &&
-            venue.accounts().count() < Limits.ACCOUNTS_MAX && participants.apiKeys().hasRoomFor(key.participantId());
+        final boolean hasRoom = venue.mayAdd(Role.TRADER) &&
+            venue.accounts().count() < venue.accountsMax() && participants.apiKeys().hasRoomFor(key.participantId());
         final RejectReason reason = NONE != form ? form :
             keys.hasExpired(key) ? RejectReason.INVALID_EXPIRE_TIME : hasRoom ? NONE : RejectReason.TOO_MANY;
         if (context.answer(RowTable.key(participantId, newIds.next(venue.accounts().ids())), reason))
@@ -86,7 +85,7 @@ final class OnboardingCommands
             command.getSalt(credential.salt(), 0, Participants.SALT_LENGTH);
             command.getServerKey(credential.serverKey(), 0, Participants.KEY_LENGTH);
             final Participant trader = access.add(credential, Role.TRADER, Participant.NOBODY);
-            trader.access().isOnboarded = true;
+            trader.access(trader.access().onboarded());
             accountCommands.addAccount(trader, AccountStatus.PENDING);
             keys.add(key);
         }
@@ -109,7 +108,7 @@ final class OnboardingCommands
 
     private static boolean isOnboarded(final Participant participant)
     {
-        return null != participant && participant.access().isOnboarded && Role.TRADER == participant.role();
+        return null != participant && participant.isOnboarded() && Role.TRADER == participant.role();
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
@@ -60,7 +59,7 @@ final class ParticipantCommands
             DUPLICATE_NAME :
             !isIterations(command.iterations()) ? INVALID_CREDENTIAL :
             NONE != checkRole(role, command.ofParticipantId()) ? checkRole(role, command.ofParticipantId()) :
-            participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
+            venue.mayAdd(role) ? NONE : TOO_MANY;
         final int participantId = newIds.next(participants.ids());
         if (context.answer(participantId, reason))
         {
@@ -102,8 +101,9 @@ final class ParticipantCommands
             isIterations(command.iterations()) ? NONE : INVALID_CREDENTIAL;
         if (context.answer(0, reason))
         {
-            participant.access().credential = credential(id, participant.credential().name(), command.iterations(),
+            final ParticipantCredential credential = credential(id, participant.name(), command.iterations(),
                 command.buffer(), command.offset() + SetPasswordDecoder.saltEncodingOffset());
+            participant.access(participant.access().withCredential(credential));
             context.events.begin(new PasswordSetEncoder()).participantId(id);
             endOtherSessions(participant);
         }
@@ -151,8 +151,7 @@ final class ParticipantCommands
             isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
         if (context.answer(0, reason))
         {
-            participant.access().role = role;
-            participant.access().ofParticipantId = ofParticipantId;
+            participant.access(participant.access().withRole(role, ofParticipantId));
             context.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
                 .role(Roles.forOldDecoders(role)).ofParticipantId(ofParticipantId).exactRole(role);
             endOtherSessions(participant);
@@ -189,7 +188,7 @@ final class ParticipantCommands
 
     private boolean hasActingOperatorBeside(final int participantId)
     {
-        for (final int id : participants.ids().all())
+        for (final int id : participants.staffIds())
         {
             if (id != participantId && isEnabledOperator(id) && !isKilled(id))
             {
@@ -217,11 +216,12 @@ final class ParticipantCommands
     // Its drop copy readers are locked out with it.
     private void setDisabled(final Participant participant, final boolean isDisabled)
     {
-        participant.access().isDisabled = isDisabled;
-        for (final int id : participants.ids().all())
+        participant.access(participant.access().withDisabled(isDisabled));
+        output.onCredential(participant.credential());
+        for (final int id : participants.staffIds())
         {
             final Participant each = participants.get(id);
-            if (each == participant || each.ofParticipantId() == participant.participantId())
+            if (each != participant && each.ofParticipantId() == participant.participantId())
             {
                 output.onCredential(each.credential());
             }

@@ -86,7 +86,7 @@ final class SwitchCommands
             0 != accountId && !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
             Side.NULL_VAL == side && CommandContext.NULL_RAW != command.sideRaw() ? INVALID_SIDE :
             !massCancels.canBegin(MassCancel.ANY) ? CANCEL_UNDER_WAY : NONE;
-        if (context.answer(massCancels.mayTakeLonger() ? 1 : 0, reason))
+        if (context.answer(massCancels.mayTakeLonger(participantId, accountId) ? 1 : 0, reason))
         {
             massCancels.begin(new MassCancel()
                 .participant(participantId).account(0 == accountId ? MassCancel.ANY : (int)accountId)
@@ -114,7 +114,9 @@ final class SwitchCommands
                 RejectReason.ALREADY_SO) :
             isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id) ? RejectReason.LAST_OPERATOR :
             NONE;
-        if (context.answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
+        final boolean mayTakeLonger = isEngaged && massCancels.mayTakeLonger(
+            Scope.PARTICIPANT == scope ? id : MassCancel.ANY, Scope.ACCOUNT == scope ? id : MassCancel.ANY);
+        if (context.answer(mayTakeLonger ? 1 : 0, reason))
         {
             set(scope, id, after);
         }

@@ -129,7 +129,7 @@ public final class Admission
             case EXPOSURES -> Math.min(capacity.liveBytes(table), 2 * balances * Table.EXPOSURE_BYTES);
             case BALANCES -> balances * Table.BALANCE_BYTES;
             case CL_ORD_IDS -> idBytes(participant);
-            case CONNECTIONS -> (long)Capacity.connectionCount(participant) * Table.CONNECTION_BYTES;
+            case CONNECTIONS -> (long)participant.connectionCount() * Table.CONNECTION_BYTES;
             case REFERENCE_DATA -> (long)participant.requestKeys().count() * Table.REQUEST_KEY_BYTES;
         };
     }
@@ -137,7 +137,7 @@ public final class Admission
     // Who has just been given a window must be able to go on, as only new ids push the old ones out.
     private long idBytes(final Participant participant)
     {
-        final long bytes = participant.usedIds().bytes() + participant.clOrdIds().bytes();
+        final long bytes = participant.usedIdBytes() + participant.clOrdIds().bytes();
         final long window = venue.participantLimits().limit(participant.participantId(), 0, LimitType.CL_ORD_ID_WINDOW);
         return window > 0 && window < bytes ? Math.min(bytes, 2 * window * UsedIds.ID_BYTES_MAX) : bytes;
     }

@@ -3,9 +3,9 @@ package io.gavel.engine.capacity;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.book.OrderPool;
-import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Participants;
 import io.gavel.schema.SnapshotCapacityDecoder;
 import io.gavel.schema.SnapshotCapacityEncoder;
 import io.gavel.venue.Feature;
@@ -24,7 +24,7 @@ public final class Capacity
     // Whatever a command on orders adds to the tables comes with an event. No event stands for more than this.
     private static final int EVENT_BYTES_MAX = Table.ORDER_BYTES + OrderPool.LEVEL_BYTES_MAX +
         2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES) +
-        4 * Table.STOP_LINK_BYTES + 2 * Table.FUNDS_BYTES;
+        4 * Table.STOP_LINK_BYTES + 2 * Table.FUNDS_BYTES + Table.CUSTOMER_EXTRA_BYTES;
 
     private final long[] shareBytes = new long[TABLES.length];
     private final long[] liveBytes = new long[TABLES.length];
@@ -92,23 +92,12 @@ public final class Capacity
         connections = 0;
         requestKeys = 0;
         olderIdBytes = 0;
-        for (int index = 0; index < venue.participants().count(); index++)
+        for (final Participant participant : venue.participants().active())
         {
-            final Participant participant = venue.participants().at(index);
-            connections += connectionCount(participant);
+            connections += participant.connectionCount();
             requestKeys += participant.requestKeys().count();
             olderIdBytes += participant.clOrdIds().bytes();
         }
-    }
-
-    static int connectionCount(final Participant participant)
-    {
-        int count = 0;
-        for (final Connection connection : participant.connections())
-        {
-            count += null == connection ? 0 : 1;
-        }
-        return count;
     }
 
     public void onConnectionMade()
@@ -170,17 +159,28 @@ public final class Capacity
         final long liveExposures = venue.accountExposures().liveRows() + venue.participantExposures().liveRows();
         final long peakExposures = venue.accountExposures().peakRows() + venue.participantExposures().peakRows();
         note(Table.EXPOSURES, liveExposures * Table.EXPOSURE_BYTES, peakExposures * Table.EXPOSURE_BYTES);
-        note(Table.CL_ORD_IDS, olderIdBytes + venue.participants().idBlocks().bytes(),
-            olderIdBytes + venue.participants().idBlocks().peakBytes());
+        final long busy = venue.behaviour().has(Feature.MANY_CUSTOMERS) ? venue.participants().dayIds().busyCount() : 0;
+        final long otherIdBytes = olderIdBytes + busy * Table.CUSTOMER_EXTRA_BYTES;
+        note(Table.CL_ORD_IDS, otherIdBytes + venue.participants().idBlocks().bytes(),
+            otherIdBytes + venue.participants().idBlocks().peakBytes());
         final long debts = venue.behaviour().has(Feature.SHARED_DEBTS) ? venue.accounts().debtors().count() : 0;
         final long stopLinks = venue.shards().isSharded() && venue.behaviour().has(Feature.COUNTED_STOPS) ?
-            venue.accounts().balances().rowCount() + 2L * venue.pool().slotCount() : 0;
-        note(Table.BALANCES, (long)venue.accounts().balances().rowCount() * Table.BALANCE_BYTES +
+            venue.accounts().balances().usedRows() + 2L * venue.pool().slotCount() : 0;
+        note(Table.BALANCES, (long)venue.accounts().balances().usedRows() * Table.BALANCE_BYTES +
             (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES + debts * Table.DEBT_BYTES +
             stopLinks * Table.STOP_LINK_BYTES, 0);
         note(Table.CONNECTIONS, connections * Table.CONNECTION_BYTES, 0);
         note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
         isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));
+    }
+
+    private static long participantBytes(final Venue venue)
+    {
+        final Participants all = venue.participants();
+        final long asMembers = (long)all.count() * Table.PARTICIPANT_BYTES;
+        final long saved = (long)(all.count() - all.passwordCount()) * (Table.PARTICIPANT_BYTES - Table.CUSTOMER_BYTES);
+        final long extra = (long)(all.requestKeyOwners() + venue.fees().ownerCount()) * Table.CUSTOMER_EXTRA_BYTES;
+        return venue.behaviour().has(Feature.MANY_CUSTOMERS) ? asMembers - Math.max(0, saved - extra) : asMembers;
     }
 
     private long referenceBytes(final Venue venue)
@@ -190,7 +190,7 @@ public final class Capacity
             (long)venue.assets().actionLog().count() * Table.ACTION_BYTES +
             (long)venue.assets().actionLog().oldSymbolCount() * Table.OLD_SYMBOL_BYTES +
             (long)venue.instruments().count() * Table.INSTRUMENT_BYTES +
-            (long)venue.participants().count() * Table.PARTICIPANT_BYTES +
+            participantBytes(venue) +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
             (long)venue.shards().movedKeys.count() * Table.REQUEST_KEY_BYTES +
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +

@@ -33,6 +33,10 @@ public enum Table
     public static final int ASSET_BYTES = 128;
     public static final int INSTRUMENT_BYTES = 2_048;
     public static final int PARTICIPANT_BYTES = 2_560;
+    /** From behaviour 18: a participant without a password. */
+    public static final int CUSTOMER_BYTES = 512;
+    /** From behaviour 18, for each that a participant has: own fee rates, request keys, tables of client order ids. */
+    public static final int CUSTOMER_EXTRA_BYTES = 800;
     public static final int ACCOUNT_BYTES = 48;
     public static final int IDENTITY_CHECK_BYTES = 112;
     public static final int CONTROL_BYTES = 320;

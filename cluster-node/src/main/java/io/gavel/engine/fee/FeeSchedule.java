@@ -40,7 +40,9 @@ public final class FeeSchedule
     private final int[] highest = new int[CLASSES];
     private final FeeTiers tiers;
     private final Ids participantIds;
+    // By the participant's index; null without any rate. A change replaces the array, which a snapshot may share.
     private int[][] own = new int[16][];
+    private int ownerCount;
     private int accountId = NO_ACCOUNT;
 
     public FeeSchedule(final Ids participantIds)
@@ -110,11 +112,14 @@ public final class FeeSchedule
         {
             own = Arrays.copyOf(own, Math.max(index + 1, own.length * 2));
         }
-        if (participantId >= 0 && null == own[index])
+        final int[] rates = participantId < 0 ? common : null == own[index] ? noRates() : own[index].clone();
+        put(rates, feeClass, maker, taker, auction);
+        if (participantId >= 0)
         {
-            own[index] = noRates();
+            ownerCount -= null == own[index] ? 0 : 1;
+            own[index] = Arrays.equals(rates, noRates()) ? null : rates;
+            ownerCount += null == own[index] ? 0 : 1;
         }
-        put(participantId < 0 ? common : own[index], feeClass, maker, taker, auction);
         highest[feeClass] = highestOf(-1, feeClass);
     }
 
@@ -123,8 +128,29 @@ public final class FeeSchedule
     {
         if (isSet(participantId, feeClass))
         {
-            put(ownRates(participantId), feeClass, NONE, NONE, NONE);
+            set(participantId, feeClass, NONE, NONE, NONE);
         }
+    }
+
+    public boolean hasOwnRates(final int participantId)
+    {
+        return null != ownRates(participantId);
+    }
+
+    /** How many participants have rates of their own. */
+    public int ownerCount()
+    {
+        return ownerCount;
+    }
+
+    /** The common and the own rates as they are now, for a snapshot to read. */
+    public FeeSchedule freezeRates()
+    {
+        final FeeSchedule frozen = new FeeSchedule(new Ids(0));
+        participantIds.copyTo(frozen.participantIds);
+        System.arraycopy(common, 0, frozen.common, 0, common.length);
+        frozen.own = own.clone();
+        return frozen;
     }
 
     static int[] noRates()

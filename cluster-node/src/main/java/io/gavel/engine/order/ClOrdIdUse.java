@@ -69,12 +69,12 @@ public final class ClOrdIdUse
     {
         if (hasUsedIds())
         {
-            participant.usedIds().add(
+            participant.useId(
                 key, venue.participantLimits().limit(participant.participantId(), 0, LimitType.CL_ORD_ID_WINDOW));
         }
         else
         {
-            participant.clOrdIds().add(hash);
+            participant.activate().clOrdIds().add(hash);
         }
     }
 
@@ -82,10 +82,10 @@ public final class ClOrdIdUse
     void usePair(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
     {
         key = SaltedHash.mix(reusedOrderId, clOrdId.key(participant.hashSalt()));
-        if (venue.behaviour().has(Feature.SINGLE_REUSE) && !participant.usedIds().contains(key))
+        if (venue.behaviour().has(Feature.SINGLE_REUSE) && !participant.hasUsedId(key))
         {
             // Without a window, so that the id and its pair are forgotten together.
-            participant.usedIds().add(key, 0);
+            participant.useId(key, 0);
         }
         if (venue.shards().isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS))
         {
@@ -95,7 +95,7 @@ public final class ClOrdIdUse
 
     private boolean isUsed(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
     {
-        return participant.clOrdIds().contains(hash) || participant.usedIds().contains(key) ||
+        return participant.clOrdIds().contains(hash) || participant.hasUsedId(key) ||
             venue.participants().movedIds()
                 .contains(participant.participantId(), clOrdId, reusedOrderId, venue.shards().count());
     }

@@ -17,7 +17,8 @@ import java.util.List;
 
 /**
  * Cancels many orders without holding trading up: in slices, by ascending order slot, the first within the command that
- * asks for it and each other one by a timer. Those that are asked for meanwhile wait their turn.
+ * asks for it and each other one by a timer. Those that are asked for meanwhile wait their turn. A
+ * customer's orders are found without a search, and end at once.
  */
 public final class MassCancels
 {
@@ -98,19 +99,39 @@ public final class MassCancels
         begin(massCancel);
     }
 
-    /** Whether what would be begun now may need more than its first slice. */
-    public boolean mayTakeLonger()
+    /** Whether what would be begun now may need more than its first slice. Either id may be nobody's. */
+    public boolean mayTakeLonger(final int participantId, final long accountId)
     {
-        return !queue.isEmpty() || venue.pool().slotCount() > SLOTS_PER_SLICE ||
+        final boolean isSearchLong = !queue.isEmpty() || venue.pool().slotCount() > SLOTS_PER_SLICE ||
             venue.orders().openCount() > CANCELS_PER_SLICE;
+        return isSearchLong && null == CustomerOrders.slotsOf(venue, participantId, accountId);
     }
 
     /** Cancels the orders that fit, of those accepted up to now. Emits for each its report and OrderDeleted. */
     public void begin(final MassCancel massCancel)
     {
-        queue.add(massCancel.from(venue.eventSeq(), 0));
-        remember(massCancel);
-        start();
+        remember(massCancel.from(venue.eventSeq(), 0));
+        final int[] slots = CustomerOrders.slotsOf(venue, massCancel.participantId, massCancel.accountId);
+        if (null == slots)
+        {
+            queue.add(massCancel);
+            start();
+            return;
+        }
+        for (final int slot : slots)
+        {
+            cancelIfMeant(massCancel, slot);
+        }
+    }
+
+    private boolean cancelIfMeant(final MassCancel massCancel, final int slot)
+    {
+        final boolean isMeant = venue.isOpen(slot) && venue.orders().isListed(slot) && massCancel.matches(slot, venue);
+        if (isMeant)
+        {
+            openOrders.end(slot, massCancel.execType, massCancel.reason);
+        }
+        return isMeant;
     }
 
     /** As {@link #begin}, but without the search through all orders if none that fits is open. */
@@ -223,12 +244,7 @@ public final class MassCancels
             slots -= Math.max(1, end - next.cursor);
             for (; next.cursor < end && cancels > 0; next.cursor++)
             {
-                if (venue.isOpen(next.cursor) && venue.orders().isListed(next.cursor) &&
-                    next.matches(next.cursor, venue))
-                {
-                    openOrders.end(next.cursor, next.execType, next.reason);
-                    cancels--;
-                }
+                cancels -= cancelIfMeant(next, next.cursor) ? 1 : 0;
             }
             if (next.cursor >= venue.pool().slotCount())
             {

@@ -5,6 +5,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.OrdStatus;
@@ -66,7 +67,7 @@ public final class Order
     void takeRecord(final int ofSlot)
     {
         slot = ofSlot;
-        final int instrumentAndOwner = read();
+        final long instrumentAndOwner = read();
         instrument = venue.instruments().get(Orders.instrumentIdOf(instrumentAndOwner));
         owner = venue.participants().at(Orders.ownerIndexOf(instrumentAndOwner));
     }
@@ -114,9 +115,9 @@ public final class Order
         read();
     }
 
-    private int read()
+    private long read()
     {
-        final int instrumentAndOwner = orders.read(slot, this);
+        final long instrumentAndOwner = orders.read(slot, this);
         isPlain = OrderFlags.isPlain(flags);
         return instrumentAndOwner;
     }
@@ -187,6 +188,10 @@ public final class Order
     {
         owner.addOpenOrders(delta);
         venue.accounts().addOpenOrders(accountId, delta);
+        if (Connection.participantIndex(connection) != owner.index())
+        {
+            orders.ofCustomers.onListed(owner.index(), slot, delta > 0);
+        }
         if (!isPlain)
         {
             venue.shards().stopFunds.onListed(orders, slot, delta > 0);

@@ -838,7 +838,8 @@ public final class OrderEntry
         final Answer answer)
     {
         final RejectReason reason = check(command, participantId);
-        answer.set(NONE == reason && massCancels.mayTakeLonger() ? 1 : 0, venue.eventSeq() + 1, reason);
+        final boolean mayTakeLonger = NONE == reason && massCancels.mayTakeLonger(participantId, command.accountId());
+        answer.set(mayTakeLonger ? 1 : 0, venue.eventSeq() + 1, reason);
         reports.command(connection, participantId, command.clientSeq(), MassCancelRequestDecoder.TEMPLATE_ID,
             answer.resultId, reason);
         if (NONE == reason)

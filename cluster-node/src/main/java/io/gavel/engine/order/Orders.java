@@ -57,9 +57,11 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private static final int PRICE = 2;
     private static final int ORDER_QTY = 4;
     private static final int CUM_QTY = 5;
-    private static final int CONNECTION = 6;
-    // The instrument's id less 1, and above it the owner's index: 16 bits each.
-    private static final int INSTRUMENT_AND_OWNER = 7;
+    // A long. From its lowest bits up: the instrument's id less 1, the owner's index, and the fee rate.
+    private static final int IDS_AND_FEE = 6;
+    private static final int OWNER_SHIFT = 16;
+    private static final int FEE_SHIFT = 44;
+    private static final long IDS_MASK = (1L << FEE_SHIFT) - 1;
     // Rows of the ledger and of the exposures.
     private static final int QUOTE_ROW = 8;
     private static final int BASE_ROW = 9;
@@ -67,7 +69,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private static final int PARTICIPANT_EXPOSURE = 11;
     /** The first word of the id, which is all of most. */
     private static final int CL_ORD_ID = 12;
-    private static final int FEE_RATE = 14;
+    private static final int CONNECTION = 14;
     private static final int NEXT_IN_BUCKET = 15;
     private static final int ENTRY_SEQ = 16;
     private static final int ENTRY_TIME = 18;
@@ -98,6 +100,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private static final int SLOT_BITS = Integer.numberOfTrailingZeros(Limits.ORDERS_MAX);
     private static final int SLOT_MASK = Limits.ORDERS_MAX - 1;
 
+    final CustomerOrders ofCustomers = new CustomerOrders();
     private final Ids participantIds;
     private int[][] chunks = new int[1][];
     // The other words of the ids, by chunk: null where none of its orders had a second one.
@@ -132,7 +135,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         record[at + FLAGS] = flags & ~(LISTED | HAS_RARE_TERMS);
         record[at + CUM_QTY] = 0;
         record[at + CONNECTION] = connection;
-        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(instrumentId, participantIds.index(participantId));
+        putLong(record, at + IDS_AND_FEE, instrumentAndOwner(instrumentId, participantIds.index(participantId)));
         name(slot, record, clOrdId);
     }
 
@@ -147,19 +150,23 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         record[at + ORDER_QTY] = order.orderQty;
         record[at + CUM_QTY] = 0;
         record[at + CONNECTION] = order.connection;
-        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(order.instrumentId(), order.owner.index());
+        putFeeRate(record, at, instrumentAndOwner(order.instrumentId(), order.owner.index()), order.feeRate);
         record[at + QUOTE_ROW] = order.quoteRow;
         record[at + BASE_ROW] = order.baseRow;
         record[at + ACCOUNT_EXPOSURE] = order.accountExposure;
         record[at + PARTICIPANT_EXPOSURE] = order.participantExposure;
-        record[at + FEE_RATE] = order.feeRate;
         putLong(record, at + ENTRY_SEQ, entrySeq);
         name(order.slot, record, clOrdId);
     }
 
-    private static int instrumentAndOwner(final int instrumentId, final int ownerIndex)
+    private static long instrumentAndOwner(final int instrumentId, final int ownerIndex)
     {
-        return ownerIndex << Character.SIZE | instrumentId - 1;
+        return (long)ownerIndex << OWNER_SHIFT | instrumentId - 1;
+    }
+
+    private static void putFeeRate(final int[] record, final int at, final long instrumentAndOwner, final int feeRate)
+    {
+        putLong(record, at + IDS_AND_FEE, (long)feeRate << FEE_SHIFT | instrumentAndOwner & IDS_MASK);
     }
 
     private int[] obtainChunk(final int slot)
@@ -173,23 +180,24 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     }
 
     /** Fills in what an order has of its record, and gives its instrument and its owner as one number. */
-    int read(final int slot, final Order order)
+    long read(final int slot, final Order order)
     {
         final int[] record = chunk(slot);
         final int at = at(slot);
         // The last field first: the compiler then checks the bounds of two fields, and not of each.
-        order.feeRate = record[at + FEE_RATE];
+        order.connection = record[at + CONNECTION];
         order.flags = record[at + FLAGS];
         order.priceTicks = getLong(record, at + PRICE);
         order.orderQty = record[at + ORDER_QTY];
         order.cumQty = record[at + CUM_QTY];
-        order.connection = record[at + CONNECTION];
         order.quoteRow = record[at + QUOTE_ROW];
         order.baseRow = record[at + BASE_ROW];
         order.accountExposure = record[at + ACCOUNT_EXPOSURE];
         order.participantExposure = record[at + PARTICIPANT_EXPOSURE];
         order.clOrdIdWord = getLong(record, at + CL_ORD_ID);
-        return record[at + INSTRUMENT_AND_OWNER];
+        final long idsAndFee = getLong(record, at + IDS_AND_FEE);
+        order.feeRate = (int)(idsAndFee >> FEE_SHIFT);
+        return idsAndFee;
     }
 
     /** Copies the records, for a snapshot to read by slot. */
@@ -262,7 +270,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     {
         final int[] record = chunk(slot);
         final int at = at(slot);
-        record[at + FEE_RATE] = feeRate;
+        putFeeRate(record, at, getLong(record, at + IDS_AND_FEE), feeRate);
         putLong(record, at + PRICE, priceTicks);
         record[at + ORDER_QTY] = orderQty;
     }
@@ -272,7 +280,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     {
         final int[] record = chunk(slot);
         final int at = at(slot);
-        record[at + FEE_RATE] = feeRate;
+        putFeeRate(record, at, getLong(record, at + IDS_AND_FEE), feeRate);
         record[at + QUOTE_ROW] = rows.quote;
         record[at + BASE_ROW] = rows.base;
         record[at + ACCOUNT_EXPOSURE] = rows.accountExposure;
@@ -554,20 +562,20 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     @Override
     public int participantId(final int slot)
     {
-        return participantIds.id(ownerIndexOf(get(slot, INSTRUMENT_AND_OWNER)));
+        return participantIds.id(ownerIndexOf(getLong(slot, IDS_AND_FEE)));
     }
 
-    static int ownerIndexOf(final int instrumentAndOwner)
+    static int ownerIndexOf(final long instrumentAndOwner)
     {
-        return instrumentAndOwner >>> Character.SIZE;
+        return (int)((instrumentAndOwner & IDS_MASK) >>> OWNER_SHIFT);
     }
 
     public int instrumentId(final int slot)
     {
-        return instrumentIdOf(get(slot, INSTRUMENT_AND_OWNER));
+        return instrumentIdOf(getLong(slot, IDS_AND_FEE));
     }
 
-    static int instrumentIdOf(final int instrumentAndOwner)
+    static int instrumentIdOf(final long instrumentAndOwner)
     {
         return (char)instrumentAndOwner + 1;
     }
@@ -595,7 +603,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     /** Most that it may be charged: millionths of what it trades. */
     public int feeRate(final int slot)
     {
-        return get(slot, FEE_RATE);
+        return (int)(getLong(slot, IDS_AND_FEE) >> FEE_SHIFT);
     }
 
     public long entryTimeNs(final int slot)

@@ -25,6 +25,14 @@ public final class IdBlocks
     private long bytes;
     private long peakBytes;
 
+    /** Has room for one participant's {@link FirstIds}, and no more: two blocks of each of two tables. */
+    static IdBlocks small()
+    {
+        final IdBlocks blocks = new IdBlocks();
+        blocks.chunks[0] = new long[4 << BLOCK_SHIFT];
+        return blocks;
+    }
+
     /** What the tables take now, as capacity counts it. */
     public long bytes()
     {

@@ -25,10 +25,23 @@ public final class IdSet
 
     IdSet(final IdBlocks blocks, final long salt)
     {
+        this(blocks, salt, new IdTable(blocks, 1), new IdTable(blocks, 2));
+    }
+
+    private IdSet(final IdBlocks blocks, final long salt, final IdTable singles, final IdTable bitmaps)
+    {
         this.blocks = blocks;
         this.salt = salt;
-        singles = new IdTable(blocks, 1);
-        bitmaps = new IdTable(blocks, 2);
+        this.singles = singles;
+        this.bitmaps = bitmaps;
+    }
+
+    /** As {@link IdTable#in}. */
+    IdSet in(final IdBlocks copy)
+    {
+        final IdSet set = new IdSet(copy, salt, singles.in(copy), bitmaps.in(copy));
+        set.count = count;
+        return set;
     }
 
     boolean contains(final long key)
@@ -82,6 +95,27 @@ public final class IdSet
         }
     }
 
+    /** A key as the table of single ones has it. */
+    static long cell(final long key, final long salt)
+    {
+        return group(key, salt) | key & LOW_MASK;
+    }
+
+    /** Adds a key by its {@link #cell}. It must not complete its group. */
+    void addCell(final long cell)
+    {
+        count++;
+        final long bitmap = bitmaps.find(cell);
+        if (NONE == bitmap)
+        {
+            addWithoutBitmap(cell & ~LOW_MASK, cell);
+        }
+        else
+        {
+            setBit(bitmap, cell);
+        }
+    }
+
     private void addWithoutBitmap(final long group, final long key)
     {
         final long single = singles.find(group);
@@ -125,14 +159,6 @@ public final class IdSet
     {
         singles.clear();
         bitmaps.clear();
-        recentGroupNumber = NONE;
-        count = 0;
-    }
-
-    void beginDay()
-    {
-        singles.beginDay();
-        bitmaps.beginDay();
         recentGroupNumber = NONE;
         count = 0;
     }

@@ -5,63 +5,232 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.schema.Role;
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.MutableInteger;
 
-/**
- * Who may log on.
- *
- * @param index         its place among the participants, which counts without holes.
- * @param hashSalt      of the tables that hash what it chooses: the same for as long as it is there, on every node.
- * @param requestKeys   of a trader's own transfers.
- * @param deadMansTimer that gateways set for a trader; when it is over, all his orders are cancelled.
- */
-public record Participant(
-    int participantId, int index, Access access, long hashSalt, Connection[] connections,
-    ClOrdIdHistory clOrdIds, IntArrayList accountIds, MutableInteger openOrderCount, RequestKeys requestKeys,
-    ConnectionTimer deadMansTimer, UsedIds usedIds)
+/** Who may log on or trade. An idle customer is this object and one row of bytes: the rest is made at first use. */
+public final class Participant
 {
     /** Of one that reads nobody's executions. */
     public static final int NOBODY = -1;
 
-    /** What commands change of a participant. */
-    public static final class Access
+    // Those who have none share these. Nothing changes them.
+    private static final RequestKeys NO_KEYS = new RequestKeys(0, 0);
+    private static final Activity IDLE = new Activity();
+
+    /** Null unless {@link DayIds} has it as busy. */
+    UsedIds busyIds;
+    private final Participants table;
+    private final int participantId;
+    private final int index;
+    private final long hashSalt;
+    private Activity activity = IDLE;
+    private int firstAccountId;
+    private int openOrders;
+    // Invariant: these four are as its row has them.
+    private Role role;
+    private boolean isDisabled;
+    private boolean isOnboarded;
+    private boolean hasPassword;
+
+    private static final class Activity
     {
-        /** Has 0 iterations while the first operator's password is the one of the nodes' configuration. */
-        public ParticipantCredential credential;
-        public Role role;
-        public int ofParticipantId;
-        public boolean isDisabled;
-        /** Whether OnboardTrader has added it. Only shard 0 needs to know. */
-        public boolean isOnboarded;
+        private final Connection[] connections = new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX];
+        private final ClOrdIdHistory clOrdIds = new ClOrdIdHistory();
+        private final ConnectionTimer deadMansTimer = new ConnectionTimer();
+        private RequestKeys requestKeys = NO_KEYS;
     }
 
-    Participant(final int participantId, final int index, final long hashSalt, final IdBlocks idBlocks)
+    Participant(final Participants table, final int participantId, final int index, final long hashSalt)
     {
-        this(participantId, index, new Access(), hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
-            new ClOrdIdHistory(), new IntArrayList(), new MutableInteger(),
-            new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt), new ConnectionTimer(),
-            new UsedIds(idBlocks, hashSalt));
+        this.table = table;
+        this.participantId = participantId;
+        this.index = index;
+        this.hashSalt = hashSalt;
+    }
+
+    public int participantId()
+    {
+        return participantId;
+    }
+
+    /** Its place among the participants, which counts without holes. */
+    public int index()
+    {
+        return index;
+    }
+
+    /** Of the tables that hash what it chooses: the same for as long as it is there, on every node. */
+    public long hashSalt()
+    {
+        return hashSalt;
+    }
+
+    /** It allocates, as do {@link #credential()} and {@link #name()}. */
+    public Access access()
+    {
+        return Access.unpack(participantId, table.rows.get(index));
+    }
+
+    /** The name must stay the same. */
+    public void access(final Access next)
+    {
+        table.beforeAccess(this, next);
+        role = next.role();
+        isDisabled = next.isDisabled();
+        isOnboarded = next.isOnboarded();
+        hasPassword = next.hasPassword();
     }
 
     public ParticipantCredential credential()
     {
-        return access.credential;
+        return access().credential();
+    }
+
+    public String name()
+    {
+        return Access.name(table.rows.get(index));
     }
 
     public Role role()
     {
-        return access.role;
+        return role;
     }
 
     /** Whose executions it reads: {@link #NOBODY} but for a drop copy reader. */
     public int ofParticipantId()
     {
-        return access.ofParticipantId;
+        return access().ofParticipantId();
     }
 
     public boolean isDisabled()
     {
-        return access.isDisabled;
+        return isDisabled;
+    }
+
+    public boolean isOnboarded()
+    {
+        return isOnboarded;
+    }
+
+    public boolean hasPassword()
+    {
+        return hasPassword;
+    }
+
+    /** Ascending, to read only. It may allocate, which {@link #accountId(int)} does not. */
+    public IntArrayList accountIds()
+    {
+        final IntArrayList several = table.severalAccounts.get(index);
+        return null != several ? several :
+            new IntArrayList(new int[]{firstAccountId}, accountCount(), IntArrayList.DEFAULT_NULL_VALUE);
+    }
+
+    public int accountCount()
+    {
+        final IntArrayList several = table.severalAccounts.get(index);
+        return null != several ? several.size() : Integer.signum(firstAccountId);
+    }
+
+    /** @param place below {@link #accountCount()}. */
+    public int accountId(final int place)
+    {
+        return 0 == place ? firstAccountId : accountIds().getInt(place);
+    }
+
+    public void addAccount(final int accountId)
+    {
+        if (0 == firstAccountId)
+        {
+            firstAccountId = accountId;
+            return;
+        }
+        table.severalAccounts.set(index, accountIds());
+        accountIds().addInt(accountId);
+    }
+
+    /** Whether it has used a client order id today, from behaviour 5 on. */
+    public boolean hasUsedId(final long key)
+    {
+        return null != busyIds ? busyIds.contains(key) :
+            table.dayIds().first().contains(index, IdSet.cell(key, hashSalt));
+    }
+
+    /** As {@link UsedIds#add}. */
+    public void useId(final long key, final long window)
+    {
+        if (null != busyIds)
+        {
+            busyIds.add(key, window);
+        }
+        else
+        {
+            table.dayIds().add(this, key, window);
+        }
+    }
+
+    public long usedIdBytes()
+    {
+        return null != busyIds ? busyIds.bytes() : table.dayIds().first().bytes(index);
+    }
+
+    /** To read only. It may be a copy. */
+    public UsedIds usedIds()
+    {
+        return null != busyIds ? busyIds : table.dayIds().copyOfFirst(this);
+    }
+
+    /** Must come before any change of its {@link #clOrdIds()} or its {@link #deadMansTimer()}. */
+    public Participant activate()
+    {
+        if (IDLE == activity)
+        {
+            activity = new Activity();
+            table.onActive(index);
+        }
+        return this;
+    }
+
+    public ClOrdIdHistory clOrdIds()
+    {
+        return activity.clOrdIds;
+    }
+
+    /** The one that gateways set for a trader. When it is over, all his orders are cancelled. */
+    public ConnectionTimer deadMansTimer()
+    {
+        return activity.deadMansTimer;
+    }
+
+    /** Of a trader's own transfers, to read only. */
+    public RequestKeys requestKeys()
+    {
+        return activity.requestKeys;
+    }
+
+    /** The same, for who adds a key now. */
+    public RequestKeys obtainRequestKeys()
+    {
+        if (NO_KEYS == activity.requestKeys)
+        {
+            activate().activity.requestKeys = new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt);
+            table.requestKeyOwners++;
+        }
+        return activity.requestKeys;
+    }
+
+    /** By their ids, to read only: null where one was never resumed. */
+    public Connection[] connections()
+    {
+        return activity.connections;
+    }
+
+    public int connectionCount()
+    {
+        int count = 0;
+        for (final Connection connection : connections())
+        {
+            count += null == connection ? 0 : 1;
+        }
+        return count;
     }
 
     /** Whose accounts and orders it sees: its own id, or that of the participant whose executions it reads. */
@@ -73,12 +242,13 @@ public record Participant(
     /** One of its connections, or null where it was never resumed. */
     public Connection connection(final int connectionId)
     {
-        return connections[connectionId];
+        return connections()[connectionId];
     }
 
     /** Bit n is set where a session has connection n. */
     public int connectedBits()
     {
+        final Connection[] connections = connections();
         int bits = 0;
         for (int id = 0; id < connections.length; id++)
         {
@@ -93,6 +263,7 @@ public record Participant(
     /** One of its connections, made where it is not there. */
     public Connection obtainConnection(final int connectionId)
     {
+        final Connection[] connections = activate().connections();
         if (null == connections[connectionId])
         {
             connections[connectionId] = new Connection(Connection.handle(index, connectionId), participantId);
@@ -108,12 +279,12 @@ public record Participant(
 
     public int openOrders()
     {
-        return openOrderCount.get();
+        return openOrders;
     }
 
     /** Counts an order in, by 1, or out, by -1. */
     public void addOpenOrders(final int delta)
     {
-        openOrderCount.addAndGet(delta);
+        openOrders += delta;
     }
 }

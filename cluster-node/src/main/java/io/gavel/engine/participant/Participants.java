@@ -4,16 +4,21 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SaltedHash;
+import io.gavel.engine.SortedKeys;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.row.SortedRows;
 import io.gavel.schema.Role;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Object2IntHashMap;
-import org.agrona.collections.ObjectHashSet;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** Participants. Number 0 is the operator who is there from the start. */
 public final class Participants
@@ -25,16 +30,34 @@ public final class Participants
 
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
 
-    private final Object2IntHashMap<String> idsByName = new Object2IntHashMap<>(Participant.NOBODY);
-    private final ObjectHashSet<String> lowerCaseNames = new ObjectHashSet<>();
+    // By index: each one's packed Access, and the accounts of those who have more than one.
+    final PagedRows<byte[]> rows = new PagedRows<>();
+    final PagedRows<IntArrayList> severalAccounts = new PagedRows<>();
+    int requestKeyOwners;
+    private int passwordCount;
+    private final SortedRows byName = new SortedRows();
+    private final SortedRows active = new SortedRows();
+    private final SortedKeys staffIds = new SortedKeys();
+    private final SortedKeys memberIds = new SortedKeys();
     private final Ids ids = new Ids(0);
+    // It is only appended to, so a snapshot shares it.
     private Participant[] participants = new Participant[16];
     private int count;
     private final ApiKeys apiKeys = new ApiKeys();
     private final IdBlocks idBlocks = new IdBlocks();
+    private final DayIds dayIds = new DayIds(idBlocks);
     private final MovedIds movedIds = new MovedIds(idBlocks, new IdTable(idBlocks, 2));
     // Of the keys of all who were added so far, as they were then: it says nothing to who does not know each of them.
     private long saltChain;
+
+    /** The participants of one moment, for a snapshot. It may read only their ids and salts, which never change. */
+    public record Frozen(List<Participant> all, PagedRows<byte[]> rows)
+    {
+        public Access accessOf(final Participant participant)
+        {
+            return Access.unpack(participant.participantId(), rows.get(participant.index()));
+        }
+    }
 
     /** The first operator, whose verifier the nodes' configuration has. */
     public Participants()
@@ -51,25 +74,40 @@ public final class Participants
 
     public boolean hasName(final String name)
     {
-        return idsByName.containsKey(name);
+        return null != named(name);
     }
 
     /** Null where nobody has exactly this name. */
     public Participant named(final String name)
     {
-        return get(idsByName.getValue(name));
+        final int index = byName.ceiling((each) -> isBefore(each, name));
+        return SortedRows.NIL != index && name.equals(at(index).name()) ? at(index) : null;
     }
 
     /** Whether somebody has the name, in whatever case. */
     public boolean hasNameLike(final String name)
     {
-        return lowerCaseNames.contains(lowerCase(name));
+        final int index = byName.ceiling((each) -> Access.compareName(rows.get(each), name) < 0);
+        return SortedRows.NIL != index && 0 == Access.compareName(rows.get(index), name);
+    }
+
+    /** Visits by ascending name in lower case, from a name on, for as long as the visitor answers true. */
+    public void walkByName(final String from, final Predicate<Participant> visitor)
+    {
+        byName.walk((each) -> Access.compareName(rows.get(each), from) < 0, (index) -> visitor.test(at(index)));
+    }
+
+    // The first rules allowed names that differ only in case.
+    private boolean isBefore(final int index, final String name)
+    {
+        final int order = Access.compareName(rows.get(index), name);
+        return 0 == order ? at(index).name().compareTo(name) < 0 : order < 0;
     }
 
     /** Adds a participant, whose id must be the next, and whose name must be free. */
     public Participant add(final ParticipantCredential credential, final Role role, final int ofParticipantId)
     {
-        return add(credential, role, ofParticipantId, 0);
+        return add(new Access(credential, role, ofParticipantId, false, false), 0);
     }
 
     /**
@@ -77,24 +115,83 @@ public final class Participants
      *
      * @param hashSalt that it had; 0 where it follows from the verifiers.
      */
-    public Participant add(
-        final ParticipantCredential credential, final Role role, final int ofParticipantId, final long hashSalt)
+    public Participant add(final Access access, final long hashSalt)
     {
-        if (credential.participantId() != ids.next() || hasName(credential.name()) || count >= Limits.PARTICIPANTS_MAX)
+        final ParticipantCredential credential = access.credential();
+        if (credential.participantId() != ids.next() || hasName(credential.name()) || count >= Limits.CUSTOMERS_MAX)
         {
             throw new InvariantViolation("participant: expected id " + ids.next() + " and a free name, actual " +
                 credential.participantId() + " " + credential.name());
         }
         saltChain = 0 != hashSalt ? hashSalt : mix(mix(saltChain, credential.storedKey()), credential.serverKey());
-        final Participant participant = new Participant(ids.add(), count, saltChain, idBlocks);
-        participant.access().credential = credential;
-        participant.access().role = role;
-        participant.access().ofParticipantId = ofParticipantId;
+        final Participant participant = new Participant(this, ids.add(), count, saltChain);
+        participant.access(access);
         participants = count < participants.length ? participants : Arrays.copyOf(participants, 2 * count);
         participants[count++] = participant;
-        idsByName.put(credential.name(), credential.participantId());
-        lowerCaseNames.add(lowerCase(credential.name()));
+        byName.add(participant.index(), (each) -> isBefore(each, credential.name()));
         return participant;
+    }
+
+    void beforeAccess(final Participant participant, final Access next)
+    {
+        rows.set(participant.index(), next.pack());
+        final int morePasswords = (next.hasPassword() ? 1 : 0) - (participant.hasPassword() ? 1 : 0);
+        passwordCount += morePasswords;
+        dayIds.busyCustomers -= null == participant.busyIds ? 0 : morePasswords;
+        staffIds.set(participant.participantId(), Role.TRADER != next.role());
+        memberIds.set(participant.participantId(), Role.TRADER != next.role() || !next.isOnboarded());
+    }
+
+    void onActive(final int index)
+    {
+        active.add(index, (each) -> each < index);
+    }
+
+    /**
+     * All who may have a connection, a timer, a request key or an id of behaviour 1 to 4, by ascending id. Those that
+     * have none any more differ from node to node.
+     */
+    public List<Participant> active()
+    {
+        final List<Participant> found = new ArrayList<>();
+        active.walk((each) -> false, (index) -> found.add(at(index)));
+        return found;
+    }
+
+    /** The first of the {@link #active()} ones from an index on, or null. */
+    public Participant nextActive(final int fromIndex)
+    {
+        final int index = active.ceiling((each) -> each < fromIndex);
+        return SortedRows.NIL == index ? null : at(index);
+    }
+
+    /** All who are not traders, ascending. */
+    public int[] staffIds()
+    {
+        final int[] found = new int[staffIds.count()];
+        Arrays.setAll(found, (i) -> (int)staffIds.at(i));
+        return found;
+    }
+
+    /** All but the onboarded traders, to read only. */
+    public SortedKeys memberIds()
+    {
+        return memberIds;
+    }
+
+    public int passwordCount()
+    {
+        return passwordCount;
+    }
+
+    public int requestKeyOwners()
+    {
+        return requestKeyOwners;
+    }
+
+    public Frozen freeze()
+    {
+        return new Frozen(Arrays.asList(participants).subList(0, count), rows.freeze());
     }
 
     /** A participant, or null where there is none. */
@@ -122,15 +219,20 @@ public final class Participants
     {
         idBlocks.beginDay();
         movedIds.table().beginDay();
-        for (final Participant participant : Arrays.copyOf(participants, count))
+        dayIds.beginDay();
+        for (final Participant participant : active())
         {
-            participant.usedIds().beginDay();
             participant.clOrdIds().beginDay();
             if (hasUsedIds)
             {
                 participant.clOrdIds().release();
             }
         }
+    }
+
+    public DayIds dayIds()
+    {
+        return dayIds;
     }
 
     public MovedIds movedIds()
@@ -162,17 +264,6 @@ public final class Participants
     public int count()
     {
         return count;
-    }
-
-    // The same on every node, whatever its locale.
-    private static String lowerCase(final String name)
-    {
-        final char[] letters = name.toCharArray();
-        for (int i = 0; i < letters.length; i++)
-        {
-            letters[i] = Character.toLowerCase(letters[i]);
-        }
-        return new String(letters);
     }
 
     private static long mix(final long chain, final byte[] key)

@@ -14,8 +14,13 @@ public final class UsedIds
 
     UsedIds(final IdBlocks blocks, final long salt)
     {
-        newer = new IdSet(blocks, salt);
-        older = new IdSet(blocks, salt);
+        this(new IdSet(blocks, salt), new IdSet(blocks, salt));
+    }
+
+    private UsedIds(final IdSet newer, final IdSet older)
+    {
+        this.newer = newer;
+        this.older = older;
     }
 
     public boolean contains(final long key)
@@ -52,9 +57,9 @@ public final class UsedIds
         return 0 == number ? newer : older;
     }
 
-    void beginDay()
+    /** As {@link IdTable#in}. */
+    UsedIds in(final IdBlocks copy)
     {
-        newer.beginDay();
-        older.beginDay();
+        return new UsedIds(newer.in(copy), older.in(copy));
     }
 }

@@ -21,6 +21,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Markets;
+import io.gavel.engine.order.CustomerOrders;
 import io.gavel.engine.order.ExitReserve;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
@@ -720,12 +721,18 @@ public final class Queries
         final int slots = venue.pool().slotCount();
         final boolean hasAny = seesAll ? venue.orders().openCount() > 0 :
             venue.participants().get(asker.seenParticipantId()).openOrders() > 0;
-        int slot = hasAny ? (int)Math.max(0, Math.min(query.cursor(), slots)) : slots;
-        final int stop = Math.min(slots, slot + PAGE_SLOTS);
+        final int from = hasAny ? (int)Math.max(0, Math.min(query.cursor(), slots)) : slots;
+        // The places to look at are those in a customer's list, or else the slots themselves.
+        final int[] own = seesAll ? CustomerOrders.slotsOf(venue, Participant.NOBODY, query.accountId()) :
+            CustomerOrders.slotsOf(venue, asker.seenParticipantId(), 0);
+        final int places = null == own ? slots : own.length;
+        int place = null == own ? from : Ints.countUpTo(places, (i) -> own[i], from - 1L);
+        final int stop = Math.min(places, place + PAGE_SLOTS);
         final OrderReplyEncoder reply = begin(new OrderReplyEncoder());
         final OrderReplyEncoder.OrdersEncoder rows = reply.ordersCount(PAGE_ROWS);
-        for (int count = 0; slot < stop && count < PAGE_ROWS && reply.limit() <= LAST_ORDER_OFFSET; slot++)
+        for (int count = 0; place < stop && count < PAGE_ROWS && reply.limit() <= LAST_ORDER_OFFSET; place++)
         {
+            final int slot = null == own ? place : own[place];
             if (venue.isOpen(slot) && isVisible(slot) &&
                 (0 == query.instrumentId() || venue.orders().instrumentId(slot) == query.instrumentId()) &&
                 (0 == query.accountId() || venue.accountId(slot) == query.accountId()))
@@ -735,7 +742,7 @@ public final class Queries
             }
         }
         rows.resetCountToIndex();
-        send(reply.nextCursor(slot == slots ? 0 : slot));
+        send(reply.nextCursor(place == places ? 0 : null == own ? place : own[place]));
     }
 
     private boolean isVisible(final int slot)

@@ -5,8 +5,8 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.Participant;
 import io.gavel.venue.Feature;
-import org.agrona.collections.IntArrayList;
 
 /**
  * A buy may pass a gain on another shard, as one engine takes both if the buy comes first. But if two shards each pass
@@ -25,10 +25,10 @@ public final class CrossingPositions
         {
             return false;
         }
-        final IntArrayList accountIds = venue.participants().get(rows.participantId).accountIds();
-        for (int i = 0; i < accountIds.size(); i++)
+        final Participant owner = venue.participants().get(rows.participantId);
+        for (int i = 0; i < owner.accountCount(); i++)
         {
-            if (hasPositionOnItsWay(venue, accountIds.getInt(i)))
+            if (hasPositionOnItsWay(venue, owner.accountId(i)))
             {
                 return isEarnedElsewhere(venue, rows.instrument.baseAssetId());
             }

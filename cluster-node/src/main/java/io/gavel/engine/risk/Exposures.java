@@ -7,7 +7,6 @@ import io.gavel.schema.Side;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.LongUnaryOperator;
-import org.agrona.collections.LongArrayList;
 
 /**
  * What owners, accounts or participants, have at stake in each instrument: their open orders, and what they traded
@@ -28,6 +27,9 @@ public final class Exposures extends RowTable
     // A row is as long as a line of the cache.
     private static final int ROW_SHIFT = 3;
 
+    // A copy has only the key, the lots and the notional of each row that has traded.
+    private static final int COPIED_CELLS = 3;
+
     // Below this, idle rows are not worth the search.
     private static final int ROWS_KEPT = 1 << 16;
 
@@ -38,6 +40,8 @@ public final class Exposures extends RowTable
     private int peakRows;
     // Where the next idle row is looked for.
     private int hand;
+    private long[] copied = {};
+    private int copiedRows;
 
     public Exposures()
     {
@@ -49,11 +53,30 @@ public final class Exposures extends RowTable
         super(ROW_SHIFT, rowsMax);
     }
 
-    /** Copies the rows, for a snapshot to read. */
+    /** Copies what was traded today, for {@link #forEachTraded} to tell a snapshot. */
     public void copyTo(final Exposures copy, final ArrayCopier copier)
     {
-        copyRowsTo(copy, copier);
-        copy.day = day;
+        final int length = (cells().length >> ROW_SHIFT) * COPIED_CELLS;
+        if (copy.copied.length < length && copier.spend((long)length * Long.BYTES))
+        {
+            copy.copied = new long[length];
+        }
+        copy.copiedRows = copier.isCopying() ? collectTraded(copy.copied) : 0;
+    }
+
+    private int collectTraded(final long[] into)
+    {
+        int at = 0;
+        for (int row = 0; row < rowCount(); row++)
+        {
+            if (hasTraded(row))
+            {
+                into[at++] = key(owner(row), item(row));
+                into[at++] = get(row, DAY_LOTS);
+                into[at++] = get(row, DAY_NOTIONAL);
+            }
+        }
+        return at / COPIED_CELLS;
     }
 
     /** Whether another row can be made. Those without figures do not count, as no snapshot has them. */
@@ -131,20 +154,18 @@ public final class Exposures extends RowTable
     /** Tells what was traded today, by ascending owner and instrument. */
     public void forEachTraded(final Visitor visitor)
     {
-        final LongArrayList keys = new LongArrayList();
-        for (int row = 0; row < rowCount(); row++)
+        final long[] traded = copiedRows > 0 ? copied : new long[rowCount() * COPIED_CELLS];
+        final long[] keys = new long[copiedRows > 0 ? copiedRows : collectTraded(traded)];
+        Arrays.setAll(keys, (i) -> traded[i * COPIED_CELLS]);
+        Arrays.sort(keys);
+        final int[] places = new int[keys.length];
+        for (int at = 0; at < keys.length * COPIED_CELLS; at += COPIED_CELLS)
         {
-            if (hasTraded(row))
-            {
-                keys.addLong(key(owner(row), item(row)));
-            }
+            places[Arrays.binarySearch(keys, traded[at])] = at;
         }
-        final long[] sorted = keys.toLongArray();
-        Arrays.sort(sorted);
-        for (final long key : sorted)
+        for (final int at : places)
         {
-            final int row = find((int)(key >>> Integer.SIZE), (int)key);
-            visitor.onTraded(owner(row), item(row), dayTradedLots(row), dayTradedNotionalMinor(row));
+            visitor.onTraded((int)(traded[at] >>> Integer.SIZE), (int)traded[at], traded[at + 1], traded[at + 2]);
         }
     }
 

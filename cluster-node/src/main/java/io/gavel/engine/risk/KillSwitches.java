@@ -1,9 +1,13 @@
 package io.gavel.engine.risk;
 
 import io.gavel.engine.RowTable;
+import io.gavel.engine.SortedKeys;
 import io.gavel.schema.Scope;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongHashMap;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Who may enter no order until the switch is released: an account, a participant, or the market, as 0. */
 public final class KillSwitches
@@ -19,7 +23,33 @@ public final class KillSwitches
     private static final long SHARD_KEY = -1;
 
     private final Long2LongHashMap engaged = new Long2LongHashMap(0);
+    private final SortedKeys keys = new SortedKeys();
     private long hash;
+
+    /** What is told of each engaged switch, for the snapshot. */
+    @FunctionalInterface
+    public interface Visitor
+    {
+        void onEngaged(Scope scope, int ownerId, int engagedBy);
+    }
+
+    /** Tells later of the switches that are engaged now: those of accounts, then those of participants, ascending. */
+    public Consumer<Visitor> freeze()
+    {
+        final long[] frozen = keys.all().toLongArray();
+        final int[] engagedBy = new int[frozen.length];
+        Arrays.setAll(engagedBy, (i) -> (int)engaged.get(frozen[i]));
+        return (visitor) -> List.of(Scope.ACCOUNT, Scope.PARTICIPANT).forEach((scope) ->
+        {
+            for (int i = 0; i < frozen.length; i++)
+            {
+                if (frozen[i] == key(scope, (int)frozen[i]))
+                {
+                    visitor.onEngaged(scope, (int)frozen[i], engagedBy[i]);
+                }
+            }
+        });
+    }
 
     /** Equal on shards that stop the same owners. */
     public long hash()
@@ -51,6 +81,7 @@ public final class KillSwitches
     public void set(final Scope scope, final int ownerId, final int engagedBy)
     {
         hash ^= isKilled(scope, ownerId) == (0 != engagedBy) ? 0 : Hashing.hash(key(scope, ownerId));
+        keys.set(key(scope, ownerId), 0 != engagedBy);
         if (0 == engagedBy)
         {
             engaged.remove(key(scope, ownerId));

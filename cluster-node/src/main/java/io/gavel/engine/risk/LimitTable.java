@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -21,7 +22,7 @@ import java.util.function.IntUnaryOperator;
  */
 public final class LimitTable
 {
-    /** Limits that there may be. */
+    /** Limits that there may be, until the bound is raised. */
     public static final int ROWS_MAX = 1 << 20;
 
     /** No limit. */
@@ -50,6 +51,7 @@ public final class LimitTable
     private final BooleanSupplier mayTakeTurns;
     private Owner[] owners = new Owner[64];
     private int rowCount;
+    private int rowsMax = ROWS_MAX;
     private LimitShare share = LimitShare.WHOLE;
     // These spare searches: the indexes of those who may be above their share here, and of those who are elsewhere.
     private final MarkedRows uncounted = new MarkedRows();
@@ -76,6 +78,27 @@ public final class LimitTable
         // The change that last lowered its MAX_OPEN_ORDERS. What a shard has found before that clears no bit.
         private long loweredAtCopy;
         private int count;
+        // A snapshot may be reading its limits and its burst, so only a copy may get others.
+        private boolean isFrozen;
+
+        private Owner writable()
+        {
+            if (!isFrozen)
+            {
+                return this;
+            }
+            final Owner copy = new Owner();
+            copy.instruments = instruments;
+            copy.limits.clear();
+            limits.forEach((values) -> copy.limits.add(values.clone()));
+            copy.hasOwn = hasOwn;
+            copy.burst = burst;
+            copy.arrivalNs = arrivalNs;
+            copy.excessShards = excessShards;
+            copy.loweredAtCopy = loweredAtCopy;
+            copy.count = count;
+            return copy;
+        }
 
         private long excessState()
         {
@@ -131,7 +154,7 @@ public final class LimitTable
     /** Whether {@link #set(int, int, LimitType, long, int)} has room for a limit. */
     public boolean canSet(final int ownerId, final int instrumentId, final LimitType type)
     {
-        return rowCount < ROWS_MAX || NONE != get(ownerId, instrumentId, type);
+        return rowCount < rowsMax || NONE != get(ownerId, instrumentId, type);
     }
 
     /**
@@ -145,12 +168,12 @@ public final class LimitTable
     {
         final boolean isRate = LimitType.ORDER_RATE == type;
         final int index = ownerIds.index(ownerId);
-        if (index < 0 || index > Limits.ACCOUNTS_MAX || instrumentId < 0 ||
+        if (index < 0 || index > Limits.ACCOUNTS_MAX && !ownerIds.has(ownerId) || instrumentId < 0 ||
             instrumentId > Limits.INSTRUMENTS_MAX || LimitType.NULL_VAL == type || isRate && 0 != instrumentId ||
             value < NONE || NONE != value && (burst < (isRate ? 1 : 0) || !canSet(ownerId, instrumentId, type)))
         {
             throw new InvariantViolation("limit " + type + " of owner " + ownerId + " in instrument " + instrumentId +
-                ", value " + value + ", burst " + burst + ", is out of its bounds, or one of more than " + ROWS_MAX);
+                ", value " + value + ", burst " + burst + ", is out of its bounds, or one of more than " + rowsMax);
         }
         final long before = get(ownerId, instrumentId, type);
         if (before == value && NONE == value)
@@ -161,7 +184,7 @@ public final class LimitTable
         {
             owners = Arrays.copyOf(owners, Math.max(index + 1, owners.length * 2));
         }
-        final Owner owner = null == owners[index] ? new Owner() : owners[index];
+        final Owner owner = null == owners[index] ? new Owner() : owners[index].writable();
         final int delta = NONE == value ? -1 : NONE == before ? 1 : 0;
         rowCount += delta;
         owner.count += delta;
@@ -363,20 +386,64 @@ public final class LimitTable
         return rowCount;
     }
 
+    public int rowsMax()
+    {
+        return rowsMax;
+    }
+
+    public void rowsMax(final int rows)
+    {
+        rowsMax = rows;
+    }
+
     /** Tells of each limit, by ascending owner, instrument and type. */
     public void forEach(final Visitor visitor)
     {
-        for (int index = 0; index < owners.length; index++)
+        freeze().accept(visitor);
+    }
+
+    /** The same for another thread and a later time, with the limits as they are now. */
+    public Consumer<Visitor> freeze()
+    {
+        final Owner[] frozen = new Owner[Math.min(rowCount, owners.length)];
+        final int[] ids = new int[frozen.length];
+        final long[] arrivalsNs = new long[frozen.length];
+        final long[] excessStates = new long[frozen.length];
+        for (int index = 0, at = 0; index < owners.length; index++)
         {
-            forEach(ownerIds.id(index), visitor);
+            final Owner owner = owners[index];
+            if (null != owner)
+            {
+                owner.isFrozen = true;
+                ids[at] = ownerIds.id(index);
+                arrivalsNs[at] = owner.arrivalNs;
+                excessStates[at] = owner.excessState();
+                frozen[at++] = owner;
+            }
         }
+        return (visitor) ->
+        {
+            for (int at = 0; at < frozen.length && null != frozen[at]; at++)
+            {
+                tell(ids[at], frozen[at], arrivalsNs[at], excessStates[at], visitor);
+            }
+        };
     }
 
     /** Tells of each limit of an owner, by ascending instrument and type. */
     public void forEach(final int ownerId, final Visitor visitor)
     {
         final Owner owner = owner(ownerId);
-        for (int i = 0; null != owner && i < owner.instruments.length; i++)
+        if (null != owner)
+        {
+            tell(ownerId, owner, owner.arrivalNs, owner.excessState(), visitor);
+        }
+    }
+
+    private static void tell(
+        final int ownerId, final Owner owner, final long arrivalNs, final long excessState, final Visitor visitor)
+    {
+        for (int i = 0; i < owner.instruments.length; i++)
         {
             final long[] values = owner.limits.get(i);
             for (final LimitType type : TYPES)
@@ -386,7 +453,7 @@ public final class LimitTable
                     final boolean isRate = LimitType.ORDER_RATE == type;
                     visitor.onLimit(ownerId, owner.instruments[i], type, values[type.value()],
                         isRate ? owner.burst : 0,
-                        isRate ? owner.arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? owner.excessState() : 0);
+                        isRate ? arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? excessState : 0);
                 }
             }
         }

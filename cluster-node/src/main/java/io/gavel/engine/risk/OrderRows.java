@@ -73,6 +73,10 @@ public final class OrderRows
 
     private void obtainMissing()
     {
+        if (needsBalance() && venue.accounts().balances().rowCountOf(participantId) >= EmptyBalances.KEPT)
+        {
+            EmptyBalances.free(venue, accountId, base);
+        }
         final int id = instrument.instrumentId();
         quote = NIL != quote ? quote : venue.accounts().balances().obtain(accountId, instrument.quoteAssetId());
         base = NIL != base ? base : venue.accounts().balances().obtain(accountId, instrument.baseAssetId());

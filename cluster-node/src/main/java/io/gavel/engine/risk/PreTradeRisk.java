@@ -11,7 +11,6 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
-import org.agrona.collections.IntArrayList;
 
 import static io.gavel.engine.risk.Exposures.sum;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_LOTS;
@@ -169,10 +168,10 @@ public final class PreTradeRisk
         if (travels(instrument.baseAssetId()))
         {
             mostMinor = isPositionInDoubt(rows) ? Long.MAX_VALUE : mostMinor;
-            final IntArrayList accountIds = venue.participants().get(rows.participantId).accountIds();
-            for (int i = 0; i < (isOfAccount ? 1 : accountIds.size()); i++)
+            final Participant owner = venue.participants().get(rows.participantId);
+            for (int i = 0; i < (isOfAccount ? 1 : owner.accountCount()); i++)
             {
-                final int accountId = isOfAccount ? rows.accountId : accountIds.getInt(i);
+                final int accountId = isOfAccount ? rows.accountId : owner.accountId(i);
                 mostMinor = sum(mostMinor, awayMinor(accountId, instrument.baseAssetId()));
             }
         }

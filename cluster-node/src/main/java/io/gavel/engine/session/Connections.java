@@ -48,7 +48,7 @@ public final class Connections implements ExpiryQueue.Terms
     /** In place of a connection's id, for a trader's own timer. */
     public static final int EVERY_CONNECTION = -1;
 
-    private static final int FIRST_TRADER_TIMER = 2 * Limits.PARTICIPANTS_MAX * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
+    private static final int FIRST_TRADER_TIMER = 2 * Limits.CUSTOMERS_MAX * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
 
     private final Venue venue;
     private final EngineOutput output;
@@ -310,18 +310,18 @@ public final class Connections implements ExpiryQueue.Terms
     /** Nobody could resume or renew while there was no leader, so each timer that runs has its full time again. */
     public void onNewLeadershipTerm()
     {
-        final int count = venue.participants().count() * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
-        for (int id = 0; id < count * 2 && running.size() > 0; id++)
+        for (final Participant participant : venue.participants().active())
         {
-            if (null != venue.participants().connection(id / 2))
+            for (final Connection connection : participant.connections())
             {
-                restart(id);
+                if (null != connection)
+                {
+                    restart(id(connection, false));
+                    restart(id(connection, true));
+                }
             }
         }
-        for (int index = 0; index < venue.participants().count(); index++)
-        {
-            restart(FIRST_TRADER_TIMER + index);
-        }
+        venue.participants().active().forEach((participant) -> restart(FIRST_TRADER_TIMER + participant.index()));
     }
 
     private void restart(final int id)
@@ -370,7 +370,7 @@ public final class Connections implements ExpiryQueue.Terms
     /** Puts the dead man's timer of a trader back as a snapshot has it. */
     public void restore(final SnapshotTraderTimerDecoder from)
     {
-        final ConnectionTimer timer = venue.participants().get(from.participantId()).deadMansTimer();
+        final ConnectionTimer timer = timer(traderTimerId(from.participantId()));
         timer.durationNs = from.deadManNs();
         timer.deadlineNs = from.deadManEndNs();
         if (0 != timer.deadlineNs)
@@ -408,7 +408,7 @@ public final class Connections implements ExpiryQueue.Terms
 
     private int traderTimerId(final int participantId)
     {
-        return FIRST_TRADER_TIMER + venue.participants().ids().index(participantId);
+        return FIRST_TRADER_TIMER + venue.participants().get(participantId).activate().index();
     }
 
     private ConnectionTimer timer(final int id)

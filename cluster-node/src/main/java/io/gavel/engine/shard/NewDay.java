@@ -7,7 +7,6 @@ import io.gavel.engine.market.Calendars;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
-import io.gavel.engine.participant.UsedIds;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.ExecType;
@@ -42,7 +41,7 @@ public final class NewDay
     private long firstEventSeq = NONE;
     private long firstTrade = NONE;
 
-    private record Use(UsedIds ids, long key)
+    private record Use(Participant owner, long key)
     {
     }
 
@@ -55,9 +54,9 @@ public final class NewDay
     /** Closes the old day. */
     public void begin(final Calendars calendars)
     {
-        for (int index = 0; index < venue.participants().count(); index++)
+        for (final Participant participant : venue.participants().active())
         {
-            for (final Connection connection : venue.participants().at(index).connections())
+            for (final Connection connection : participant.connections())
             {
                 if (null != connection)
                 {
@@ -145,9 +144,9 @@ public final class NewDay
     {
         for (final Use each : uses)
         {
-            if (!each.ids.contains(each.key))
+            if (!each.owner.hasUsedId(each.key))
             {
-                each.ids.add(each.key, 0);
+                each.owner.useId(each.key, 0);
             }
         }
         if (!uses.isEmpty())
@@ -190,7 +189,7 @@ public final class NewDay
         {
             final Participant owner = venue.participants().get(report.participantId());
             clOrdId.read(report.buffer(), report.limit(), owner.hashSalt());
-            uses.add(new Use(owner.usedIds(), clOrdId.key(owner.hashSalt())));
+            uses.add(new Use(owner, clOrdId.key(owner.hashSalt())));
         }
         if (isOfNewDay())
         {

@@ -25,6 +25,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.order.Trading;
+import io.gavel.engine.participant.Access;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
@@ -67,7 +68,7 @@ public final class SnapshotLoader
     private final TierRecords tiers;
     private final FundingRecords funding;
     private final ShardRecords shards;
-    private final UsedIdsLoader usedIds = new UsedIdsLoader();
+    private final UsedIdsLoader usedIds;
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId sellClOrdId = new ClOrdId();
     // Outcomes and reports that connections have, and that are not loaded yet.
@@ -87,6 +88,7 @@ public final class SnapshotLoader
         this.trading = trading;
         this.phases = phases;
         this.timers = timers;
+        usedIds = new UsedIdsLoader(venue.participants());
         orderRows = new OrderRows(venue);
         tiers = new TierRecords(venue);
         funding = new FundingRecords(venue);
@@ -163,7 +165,7 @@ public final class SnapshotLoader
             case SnapshotAssetDecoder.TEMPLATE_ID -> loadAsset();
             case SnapshotParticipantDecoder.TEMPLATE_ID -> loadParticipant();
             case SnapshotClOrdIdsDecoder.TEMPLATE_ID -> loadClOrdIds();
-            case SnapshotIdTableDecoder.TEMPLATE_ID -> usedIds.onTable(read(new SnapshotIdTableDecoder()), venue);
+            case SnapshotIdTableDecoder.TEMPLATE_ID -> usedIds.onTable(read(new SnapshotIdTableDecoder()));
             case SnapshotCapacityDecoder.TEMPLATE_ID ->
                 venue.capacity().restore(read(new SnapshotCapacityDecoder()), venue);
             case SnapshotConnectionDecoder.TEMPLATE_ID -> loadConnection();
@@ -282,18 +284,18 @@ public final class SnapshotLoader
             new ParticipantCredential(from.participantId(), from.name(), from.iterations(), salt, storedKey, serverKey);
         // The first operator is there from the start.
         final boolean isFirst = Limits.FIRST_OPERATOR_ID == from.participantId();
-        if (!isFirst)
+        final long hashSalt = SnapshotParticipantDecoder.hashSaltNullValue() == from.hashSalt() ? 0 : from.hashSalt();
+        final Access access =
+            new Access(credential, from.role(), from.ofParticipantId(), 1 == from.disabled(), 1 == from.onboarded());
+        if (isFirst)
+        {
+            venue.participants().get(Limits.FIRST_OPERATOR_ID).access(access);
+        }
+        else
         {
             venue.participants().ids().skipTo(from.participantId());
+            venue.participants().add(access, hashSalt);
         }
-        final long hashSalt = SnapshotParticipantDecoder.hashSaltNullValue() == from.hashSalt() ? 0 : from.hashSalt();
-        final Participant.Access access = (isFirst ? venue.participants().get(Limits.FIRST_OPERATOR_ID) :
-            venue.participants().add(credential, from.role(), from.ofParticipantId(), hashSalt)).access();
-        access.credential = credential;
-        access.role = from.role();
-        access.ofParticipantId = from.ofParticipantId();
-        access.isDisabled = 1 == from.disabled();
-        access.isOnboarded = 1 == from.onboarded();
         if (!isFirst || venue.behaviour().has(Feature.ACCESS_CONTROL))
         {
             output.onCredential(credential);
@@ -310,7 +312,7 @@ public final class SnapshotLoader
         final Participant participant = venue.participants().get(from.participantId());
         for (final SnapshotClOrdIdsDecoder.IdsDecoder used : from.ids())
         {
-            participant.clOrdIds().add(used.hash());
+            participant.activate().clOrdIds().add(used.hash());
         }
     }
 
@@ -383,7 +385,7 @@ public final class SnapshotLoader
         {
             final Participant owner = venue.participants().get(row.participantId());
             venue.accounts().ids().skipTo(row.accountId());
-            owner.accountIds().addInt(venue.accounts().add(owner.participantId(), row.status()));
+            owner.addAccount(venue.accounts().add(owner.participantId(), row.status()));
         }
     }
 
@@ -599,7 +601,7 @@ public final class SnapshotLoader
     private void loadRequestKeys()
     {
         final SnapshotRequestKeysDecoder from = read(new SnapshotRequestKeysDecoder());
-        final RequestKeys keys = venue.requestKeys(from.participantId());
+        final RequestKeys keys = venue.obtainRequestKeys(from.participantId());
         from.keys().forEach((row) -> keys.add(row.key(), row.digest(), row.resultId()));
     }
 

@@ -2,13 +2,9 @@ package io.gavel.engine.snapshot;
 
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.Venue;
-import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.account.RequestKeys;
-import io.gavel.engine.fee.FeeSchedule;
-import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
@@ -24,7 +20,6 @@ import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
-import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.schema.RejectReason;
@@ -36,19 +31,14 @@ import io.gavel.schema.SnapshotConnectionEncoder;
 import io.gavel.schema.SnapshotCorporateActionEncoder;
 import io.gavel.schema.SnapshotDayRollEncoder;
 import io.gavel.schema.SnapshotEpochEncoder;
-import io.gavel.schema.SnapshotFeesEncoder;
 import io.gavel.schema.SnapshotGroupEncoder;
 import io.gavel.schema.SnapshotHeaderEncoder;
-import io.gavel.schema.SnapshotIdentityChecksEncoder;
 import io.gavel.schema.SnapshotIndicativesEncoder;
 import io.gavel.schema.SnapshotInstrumentEncoder;
-import io.gavel.schema.SnapshotKilledEncoder;
-import io.gavel.schema.SnapshotLimitsEncoder;
 import io.gavel.schema.SnapshotMarketEncoder;
 import io.gavel.schema.SnapshotMassCancelsEncoder;
 import io.gavel.schema.SnapshotNextIdEncoder;
 import io.gavel.schema.SnapshotOutcomesEncoder;
-import io.gavel.schema.SnapshotParticipantEncoder;
 import io.gavel.schema.SnapshotReportsEncoder;
 import io.gavel.schema.SnapshotRequestKeysEncoder;
 import io.gavel.schema.SnapshotSessionEncoder;
@@ -67,7 +57,7 @@ import java.util.function.Consumer;
 
 /**
  * Writes the whole state as records, and hashes it by the same way, so that the hash misses nothing. Each section has
- * its method here or in {@link TableWriter}, in the order of the schema, and its counterpart in {@link SnapshotLoader}.
+ * its method here, in {@link TableWriter} or in {@link OwnerWriter}, and its counterpart in {@link SnapshotLoader}.
  */
 public final class SnapshotWriter extends RecordWriter
 {
@@ -131,8 +121,8 @@ public final class SnapshotWriter extends RecordWriter
         writeAssets();
         new ShardRecords(venue).write(this);
         sections.accept(new ShardRecords(venue).copies(tables));
-        writeParticipants();
-        sections.accept(() -> tables.writeUsedIds());
+        sections.accept(tables.owners::writeParticipants);
+        sections.accept(tables.owners::writeUsedIds);
         writeClOrdIds();
         writeConnections();
         writeSessions();
@@ -151,18 +141,17 @@ public final class SnapshotWriter extends RecordWriter
         writeIndicatives();
         writeMassCancels(massCancels.queue);
         writeMassCancels(massCancels.recent);
-        writeLimits(Scope.ACCOUNT, venue.accountLimits());
-        writeLimits(Scope.PARTICIPANT, venue.participantLimits());
-        writeKilled(Scope.ACCOUNT, venue.accounts().ids());
-        writeKilled(Scope.PARTICIPANT, venue.participants().ids());
-        writeFees();
+        sections.accept(tables.owners::writeLimits);
+        sections.accept(tables.owners::writeKilled);
+        sections.accept(tables.owners::writeFees);
         sections.accept(() -> tables.writeTraded());
         venue.accounts().debtors().holds.all().forEachLong((id) -> send(begin(new SnapshotHoldEncoder())
             .paymentId(id).balanceKey(venue.accounts().debtors().heldBalances.get(id))));
-        for (int index = RequestKeys.OF_MOVES; index < venue.participants().count(); index++)
+        for (int id = RequestKeys.OF_MOVES; id < 0; id++)
         {
-            writeRequestKeys(venue.participants().ids().id(index));
+            writeRequestKeys(id);
         }
+        venue.participants().active().forEach((each) -> writeRequestKeys(each.participantId()));
         sections.accept(() -> tables.writeTrades());
         writeApiKeys();
         writeTraderTimers();
@@ -176,7 +165,7 @@ public final class SnapshotWriter extends RecordWriter
         sections.accept(() -> tables.writePayments());
         new TierRecords(venue).write(this, tables, sections);
         writeNextIds();
-        writeIdentityChecks();
+        sections.accept(tables.owners::writeIdentityChecks);
         // A frozen snapshot must not be kept from the collector.
         output(null);
     }
@@ -200,41 +189,24 @@ public final class SnapshotWriter extends RecordWriter
         }
     }
 
-    private void writeParticipants()
-    {
-        final SnapshotParticipantEncoder record = new SnapshotParticipantEncoder();
-        for (final int id : venue.participants().ids().all())
-        {
-            final Participant participant = venue.participants().get(id);
-            final ParticipantCredential credential = participant.credential();
-            send(begin(record).participantId(id).iterations(credential.iterations()).role(participant.role())
-                .name(credential.name()).putSalt(credential.salt(), 0, credential.salt().length)
-                .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
-                .putServerKey(credential.serverKey(), 0, credential.serverKey().length)
-                .ofParticipantId(participant.ofParticipantId()).hashSalt(participant.hashSalt())
-                .disabled(flag(participant.isDisabled())).onboarded(flag(participant.access().isOnboarded)));
-        }
-    }
-
     private void writeClOrdIds()
     {
-        for (final int id : venue.participants().ids().all())
+        for (final Participant participant : venue.participants().active())
         {
-            final Participant participant = venue.participants().get(id);
-            writeClOrdIds(id, (hashes) -> participant.clOrdIds().forEach(hashes));
+            writeClOrdIds(participant.participantId(), (hashes) -> participant.clOrdIds().forEach(hashes));
         }
     }
 
     private void writeConnections()
     {
         final List<Connection> connections = new ArrayList<>();
-        for (final int id : venue.participants().ids().all())
+        for (final Participant participant : venue.participants().active())
         {
             for (int i = 0; i < Limits.CONNECTIONS_PER_PARTICIPANT_MAX; i++)
             {
-                if (null != venue.participants().get(id).connection(i))
+                if (null != participant.connection(i))
                 {
-                    connections.add(venue.participants().get(id).connection(i));
+                    connections.add(participant.connection(i));
                 }
             }
         }
@@ -427,49 +399,6 @@ public final class SnapshotWriter extends RecordWriter
         });
     }
 
-    private void writeLimits(final Scope scope, final LimitTable limits)
-    {
-        final SnapshotLimitsEncoder record = new SnapshotLimitsEncoder();
-        final Rows<SnapshotLimitsEncoder.LimitsEncoder> rows = new Rows<>(record, ROWS_MAX,
-            () -> begin(record).scope(scope).limitsCount(ROWS_MAX));
-        limits.forEach((ownerId, instrumentId, type, value, burst, arrivalNs) -> rows.group().next().value(value)
-            .arrivalNs(arrivalNs).ownerId(ownerId).instrumentId(instrumentId).burst(burst).limitType(type));
-        rows.end();
-    }
-
-    private void writeKilled(final Scope scope, final Ids owners)
-    {
-        final SnapshotKilledEncoder record = new SnapshotKilledEncoder();
-        for (final int id : owners.all((each) -> venue.killSwitches().isKilled(scope, each)))
-        {
-            begin(record).scope(scope).ownersCount(1).next().ownerId(id)
-                .engagedBy((short)venue.killSwitches().engagedBy(scope, id));
-            send(record);
-        }
-    }
-
-    private void writeFees()
-    {
-        final SnapshotFeesEncoder record = new SnapshotFeesEncoder();
-        for (int index = -1; index < venue.participants().count(); index++)
-        {
-            final int id = venue.participants().ids().id(index);
-            for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
-            {
-                final int maker = venue.fees().own(id, feeClass, FeeSchedule.MAKER);
-                final int taker = venue.fees().own(id, feeClass, FeeSchedule.TAKER);
-                final int auction = venue.fees().own(id, feeClass, FeeSchedule.AUCTION);
-                if (venue.fees().isSet(id, feeClass))
-                {
-                    begin(record).ratesCount(1).next().participantId(id).feeClass(feeClass)
-                        .makerRate(FeeSchedule.paid(maker)).takerRate(taker).auctionRate(auction)
-                        .makerRebateRate(FeeSchedule.earned(maker));
-                    send(record);
-                }
-            }
-        }
-    }
-
     private void writeRequestKeys(final int participantId)
     {
         final RequestKeys keys = venue.requestKeys(participantId);
@@ -503,20 +432,6 @@ public final class SnapshotWriter extends RecordWriter
         }
     }
 
-    private void writeIdentityChecks()
-    {
-        final IdentityChecks checks = venue.accounts().identityChecks();
-        final SnapshotIdentityChecksEncoder record = new SnapshotIdentityChecksEncoder();
-        final Rows<SnapshotIdentityChecksEncoder.ReportsEncoder> rows =
-            new Rows<>(record, ROWS_MAX, () -> begin(record).reportsCount(ROWS_MAX));
-        for (final int accountId : checks.accountIds())
-        {
-            checks.of(accountId).forEach((each) -> rows.group().next().referenceHash(each.referenceHash())
-                .accountId(accountId).status(each.status()).outdated(flag(each.isOutdated())));
-        }
-        rows.end();
-    }
-
     private void writeApiKeys()
     {
         final SnapshotApiKeyEncoder record = new SnapshotApiKeyEncoder();
@@ -533,12 +448,13 @@ public final class SnapshotWriter extends RecordWriter
     private void writeTraderTimers()
     {
         final SnapshotTraderTimerEncoder record = new SnapshotTraderTimerEncoder();
-        for (final int id : venue.participants().ids().all())
+        for (final Participant participant : venue.participants().active())
         {
-            final ConnectionTimer timer = venue.participants().get(id).deadMansTimer();
+            final ConnectionTimer timer = participant.deadMansTimer();
             if (0 != timer.durationNs)
             {
-                send(begin(record).deadManNs(timer.durationNs).deadManEndNs(timer.deadlineNs).participantId(id));
+                send(begin(record).deadManNs(timer.durationNs).deadManEndNs(timer.deadlineNs)
+                    .participantId(participant.participantId()));
             }
         }
     }

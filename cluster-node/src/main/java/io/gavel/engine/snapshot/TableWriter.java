@@ -14,9 +14,6 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.order.Orders;
-import io.gavel.engine.participant.IdBlocks;
-import io.gavel.engine.participant.IdSet;
-import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.engine.trade.TradeHistory;
@@ -30,7 +27,6 @@ import io.gavel.schema.SnapshotDayTradedEncoder;
 import io.gavel.schema.SnapshotEndEncoder;
 import io.gavel.schema.SnapshotFreeSlotsEncoder;
 import io.gavel.schema.SnapshotFundsEncoder;
-import io.gavel.schema.SnapshotIdTableEncoder;
 import io.gavel.schema.SnapshotLoggedActionEncoder;
 import io.gavel.schema.SnapshotOrdersEncoder;
 import io.gavel.schema.SnapshotPaymentEncoder;
@@ -54,10 +50,7 @@ final class TableWriter extends RecordWriter
     {
     }
 
-    private record UsedIds(int participantId, short number, long idCount, IdTable table)
-    {
-    }
-
+    final OwnerWriter owners;
     private final Accounts accounts;
     private final OrderPool pool;
     private final Orders orders;
@@ -67,7 +60,6 @@ final class TableWriter extends RecordWriter
     private final ActionLog.Rows actions;
     private final List<Payment> payments;
     private final List<Books> books = new ArrayList<>();
-    private final List<UsedIds> usedIds = new ArrayList<>();
     private final SnapshotOrdersEncoder ordersRecord = new SnapshotOrdersEncoder();
     private final PriorityWalk walk = new PriorityWalk();
     private final int[] slots = new int[ROWS_MAX];
@@ -88,7 +80,7 @@ final class TableWriter extends RecordWriter
         actions = venue.assets().actionLog().freeze();
         payments = venue.custody().payments().freeze();
         takeBooks(venue);
-        takeUsedIds(venue, tables.idBlocks());
+        owners = new OwnerWriter(venue, tables.idBlocks(), this);
     }
 
     private void takeBooks(final Venue venue)
@@ -100,40 +92,6 @@ final class TableWriter extends RecordWriter
             final WatchedOrders watched = trading.watched().in(orders);
             books.add(new Books(
                 id, instrument.book().in(pool), trading.stops().in(pool), trading.atClose().in(pool), watched));
-        }
-    }
-
-    private void takeUsedIds(final Venue venue, final IdBlocks blocks)
-    {
-        for (final int id : venue.participants().ids().all())
-        {
-            for (short number = 0; number < UsedIdsLoader.TABLES; number++)
-            {
-                final IdSet set = venue.participants().get(id).usedIds().generation(number / 2);
-                final IdTable table = set.table(number % 2);
-                if (table.bucketCount() > 0)
-                {
-                    usedIds.add(new UsedIds(id, number, set.count(), table.in(blocks)));
-                }
-            }
-        }
-        final IdTable moved = venue.participants().movedIds().table();
-        if (moved.bucketCount() > 0)
-        {
-            usedIds.add(new UsedIds(0, UsedIdsLoader.MOVED, 0, moved.in(blocks)));
-        }
-    }
-
-    void writeUsedIds()
-    {
-        for (final UsedIds ids : usedIds)
-        {
-            send(begin(new SnapshotIdTableEncoder()).idCount(ids.idCount).participantId(ids.participantId)
-                .cellCount(ids.table.cellCount()).bucketCount(ids.table.bucketCount()).table(ids.number));
-        }
-        for (final UsedIds ids : usedIds)
-        {
-            writeClOrdIds(ids.participantId, (hashes) -> ids.table.forEachCell(hashes));
         }
     }
 
@@ -240,7 +198,7 @@ final class TableWriter extends RecordWriter
         row.orderId(pool.orderId(slot))
             .priceTicks(orders.priceTicks(slot)).entryTimeNs(orders.entryTimeNs(slot)).entrySeq(orders.entrySeq(slot))
             .orderQtyLots(orders.orderQty(slot)).cumQtyLots(orders.cumQty(slot))
-            .accountId(accountExposures.owner(orders.accountExposure(slot)))
+            .accountId(accounts.balances().accountId(orders.quoteRow(slot)))
             .connection(orders.connection(slot)).stopPriceTicks(orders.stopTicks(slot))
             .expireTimeNs(orders.expireTimeNs(slot)).displayQtyLots(orders.displayQty(slot))
             .hiddenQtyLots(Orders.PLACE_BOOK == orders.place(slot) ? orders.leavesQty(slot) - pool.leavesLots(slot) : 0)

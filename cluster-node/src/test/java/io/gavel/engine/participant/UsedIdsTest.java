@@ -4,8 +4,10 @@ import io.gavel.engine.ClOrdId;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -22,7 +24,7 @@ class UsedIdsTest
     private static final int COUNT = 300_000;
 
     private final IdBlocks blocks = new IdBlocks();
-    private final UsedIds ids = new UsedIds(blocks, SALT);
+    private UsedIds ids = new UsedIds(blocks, SALT);
     private final UnsafeBuffer wire = new UnsafeBuffer(new byte[64]);
     private final ClOrdId clOrdId = new ClOrdId();
     private final Random random = new Random(1);
@@ -36,7 +38,7 @@ class UsedIdsTest
 
     private double bytesEach(final IntFunction<String> id)
     {
-        ids.beginDay();
+        ids = new UsedIds(blocks, SALT);
         blocks.beginDay();
         for (int i = 0; i < COUNT; i++)
         {
@@ -99,6 +101,43 @@ class UsedIdsTest
             assertTrue(i < 2_000 || !ids.contains(keys[i - 2_000]));
         }
         assertTrue(blocks.peakBytes() <= 2 * 1_000 * UsedIds.ID_BYTES_MAX, "peak " + blocks.peakBytes());
+    }
+
+    @Test
+    void shouldShowAndCountTheFirstIdsOfADayAsTheirTablesWould()
+    {
+        final Participants participants = new Participants();
+        final Participant owner = participants.get(0);
+        for (int day = 0; day < 300; day++)
+        {
+            participants.beginDay(true);
+            blocks.beginDay();
+            ids = new UsedIds(blocks, owner.hashSalt());
+            for (final long key : random.longs(40, 0, 10 + day * day).toArray())
+            {
+                assertEquals(ids.contains(key), owner.hasUsedId(key));
+                if (!ids.contains(key))
+                {
+                    ids.add(key, day % 30);
+                    owner.useId(key, day % 30);
+                }
+                assertEquals(cells(ids), cells(owner.usedIds()));
+                assertEquals(ids.bytes(), owner.usedIdBytes());
+                assertEquals(blocks.bytes(), participants.idBlocks().bytes());
+                assertEquals(blocks.peakBytes(), participants.idBlocks().peakBytes());
+            }
+        }
+    }
+
+    private static List<Long> cells(final UsedIds of)
+    {
+        final List<Long> cells = new ArrayList<>();
+        for (int number = 0; number < 4; number++)
+        {
+            cells.add(of.generation(number / 2).count());
+            of.generation(number / 2).table(number % 2).forEachCell(cells::add);
+        }
+        return cells;
     }
 
     @Test

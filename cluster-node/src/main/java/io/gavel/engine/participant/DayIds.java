@@ -1,0 +1,99 @@
+package io.gavel.engine.participant;
+
+import org.agrona.collections.Int2ObjectHashMap;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/**
+ * The client order ids that participants have used today. A participant's are among the {@link FirstIds} until it is
+ * busy: it has more than those, or an older generation. Snapshots have both kinds as {@link UsedIds}.
+ */
+public final class DayIds
+{
+    int busyCustomers;
+    private final IdBlocks blocks;
+    private final UsedIds none = new UsedIds(IdBlocks.small(), 0);
+    private final List<Participant> busy = new ArrayList<>();
+    private FirstIds first = new FirstIds();
+
+    DayIds(final IdBlocks blocks)
+    {
+        this.blocks = blocks;
+    }
+
+    /** The busy ones without a password. What the others count for includes their tables. */
+    public int busyCount()
+    {
+        return busyCustomers;
+    }
+
+    FirstIds first()
+    {
+        return first;
+    }
+
+    /** As {@link UsedIds#add}, for an owner who is not busy yet. */
+    void add(final Participant owner, final long key, final long window)
+    {
+        if (first.count(owner.index()) < (window > 0 ? Math.min(window, FirstIds.IDS_MAX) : FirstIds.IDS_MAX))
+        {
+            addCell(owner, IdSet.cell(key, owner.hashSalt()));
+        }
+        else
+        {
+            obtain(owner).add(key, window);
+        }
+    }
+
+    /** Adds one of the first ids of an owner's newer generation. */
+    public void addCell(final Participant owner, final long cell)
+    {
+        if (null != owner.busyIds)
+        {
+            owner.busyIds.generation(0).addCell(cell);
+            return;
+        }
+        final long before = first.bytes(owner.index());
+        first.add(owner.index(), cell);
+        blocks.charge(first.bytes(owner.index()) - before);
+    }
+
+    /** Makes an owner busy, and gives its tables. */
+    public UsedIds obtain(final Participant owner)
+    {
+        if (null == owner.busyIds)
+        {
+            blocks.charge(-first.bytes(owner.index()));
+            owner.busyIds = first.fill(owner.index(), new UsedIds(blocks, owner.hashSalt()));
+            busyCustomers += owner.hasPassword() ? 0 : 1;
+            busy.add(owner);
+        }
+        return owner.busyIds;
+    }
+
+    UsedIds copyOfFirst(final Participant owner)
+    {
+        return 0 == first.count(owner.index()) ? none :
+            first.fill(owner.index(), new UsedIds(IdBlocks.small(), owner.hashSalt()));
+    }
+
+    /** The ids by their owner's index, for a snapshot to read. What it gives holds until it is asked again. */
+    public IntFunction<UsedIds> freeze(final IdBlocks blocksOrCopy)
+    {
+        final Int2ObjectHashMap<UsedIds> ofBusy = new Int2ObjectHashMap<>();
+        busy.forEach((owner) -> ofBusy.put(owner.index(), owner.busyIds.in(blocksOrCopy)));
+        final FirstIds frozen = first.freeze();
+        final UsedIds scratch = new UsedIds(IdBlocks.small(), 0);
+        return (index) -> ofBusy.containsKey(index) ? ofBusy.get(index) : frozen.fill(index, scratch);
+    }
+
+    void beginDay()
+    {
+        busy.forEach((owner) -> owner.busyIds = null);
+        busyCustomers = 0;
+        busy.clear();
+        first = new FirstIds();
+    }
+}
