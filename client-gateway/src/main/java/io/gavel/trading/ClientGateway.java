@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
+import io.gavel.client.PaymentArchive;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
@@ -83,6 +84,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public Integer sdkPort;
         /** Null to serve no reports. */
         public TraderReports reports;
+        /** Has the payments that the venue has forgotten. Null for none: lists then say what they lack. */
+        public PaymentArchive payments;
         /** The same for all gateways of a venue. Null for no notifications, and no alerts by API key. */
         public NotifierSettings notifier;
         /** Null where the venue is a cluster. */

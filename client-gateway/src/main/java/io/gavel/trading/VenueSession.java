@@ -103,6 +103,7 @@ final class VenueSession implements AutoCloseable
             final Lookups lookups = new Lookups(link, records);
             service = new TradingService(
                 new Trading(link, listings, lookups, subscriptions), lookups, subscriptions, listings, keys);
+            service.funding().archive(settings.payments);
             records.expectEpoch(link.epochs().current());
             shardDesk.watch(map ->
             {

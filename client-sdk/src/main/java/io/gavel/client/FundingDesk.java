@@ -391,7 +391,17 @@ public final class FundingDesk
     }
 
     /**
-     * A page of a trader's payments, newest first.
+     * Lists that also have the payments that the venue has forgotten, or else say that they lack some.
+     *
+     * @param archive null for none.
+     */
+    public PaymentLists lists(final PaymentArchive archive)
+    {
+        return new PaymentLists(client, core, archive);
+    }
+
+    /**
+     * A page of a trader's payments, newest first. It leaves forgotten ones out: see {@link #lists}.
      *
      * @param kind   null for both.
      * @param asset  null for all.
@@ -405,7 +415,7 @@ public final class FundingDesk
 
     /**
      * For the custodian and staff: a page of the payments that have changed since a cursor, each as it stands now.
-     * The arguments are those of {@link #history}.
+     * The arguments are those of {@link #history}, and it leaves forgotten ones out too.
      */
     public CompletableFuture<PaymentPage> changes(final PaymentKind kind, final String asset, final long cursor)
     {

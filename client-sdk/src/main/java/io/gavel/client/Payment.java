@@ -23,4 +23,12 @@ public record Payment(
     int participantId, long accountId, Asset asset, BigDecimal amount, BigDecimal fee, int custodianId,
     String reference, String clientId, String address, String tag)
 {
+    /**
+     * Whether the venue has forgotten it. Its times are then the start of the hour in which it was made. Its account
+     * and amount are 0, and its texts empty, unless a command has repeated them lately.
+     */
+    public boolean isForgotten()
+    {
+        return changeId == 0;
+    }
 }

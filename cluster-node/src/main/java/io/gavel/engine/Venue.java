@@ -65,7 +65,7 @@ public record Venue(
         final Participants participants = new Participants();
         final Accounts accounts = new Accounts(assets.ids());
         final Orders orders = new Orders(participants.ids());
-        counts.custody = new Custody((id) -> participants.get(id).hashSalt());
+        counts.custody = new Custody((id) -> participants.get(id).hashSalt(), participants.ids()::index);
         counts.shards = new Shards(pool, killSwitches, counts.custody);
         // A sandbox's clock stands still, so a turn would never come.
         final BooleanSupplier mayTakeTurns = () -> counts.shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);

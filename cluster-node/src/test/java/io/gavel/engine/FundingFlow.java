@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 import static io.gavel.engine.RandomFlow.GATEWAY;
 import static io.gavel.engine.RandomFlow.OPERATOR;
@@ -46,6 +47,7 @@ final class FundingFlow
     // What the custodians have reported or taken: a deposit by asset and reference, a withdrawal by its id.
     private final Map<Object, Payment> list = new LinkedHashMap<>();
     private final Queue<Runnable> reconciliation = new ArrayDeque<>();
+    private final Map<Long, Payment> remembered = new HashMap<>();
     private long nextSession = 1L << 40;
     private int names;
 
@@ -54,6 +56,18 @@ final class FundingFlow
         this.flow = flow;
         encoder = flow.encoder;
         admin = new AdminEncoder(encoder);
+    }
+
+    /** Notes the terms of all payments, before the venue forgets some. */
+    void remember()
+    {
+        IntStream.range(0, custody().payments().count()).mapToObj(custody().payments()::at).filter(Payment::hasTerms)
+            .forEach((each) -> remembered.put(each.paymentId(), each));
+    }
+
+    private Payment whole(final Payment payment)
+    {
+        return payment.hasTerms() ? payment : remembered.getOrDefault(payment.paymentId(), payment);
     }
 
     /** One command or query, once the venue has the rules. */
@@ -353,7 +367,7 @@ final class FundingFlow
 
     private void note(final Payment payment)
     {
-        if (null != payment && payment.custodianId() >= 0)
+        if (null != payment && payment.hasTerms() && payment.custodianId() >= 0)
         {
             list.put(payment.isDeposit() ? payment.instruction().assetId() + payment.reference() : payment.paymentId(),
                 payment);
@@ -440,11 +454,12 @@ final class FundingFlow
     {
         final Payments payments = custody().payments();
         final List<Payment> found = new ArrayList<>();
-        for (int row = payments.count() - 1; row >= 0 && found.size() < 8; row--)
+        final int countMax = remembered.isEmpty() || 0 == dice(2) ? 8 : Integer.MAX_VALUE;
+        for (int row = payments.count() - 1; row >= 0 && found.size() < countMax; row--)
         {
             if (fits.test(payments.at(row)))
             {
-                found.add(payments.at(row));
+                found.add(whole(payments.at(row)));
             }
         }
         return found.isEmpty() ? null : any(found);

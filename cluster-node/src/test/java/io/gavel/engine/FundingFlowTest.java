@@ -1,6 +1,9 @@
 package io.gavel.engine;
 
 import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Payments;
+import io.gavel.engine.funding.Forgetting;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.AdminReportDecoder;
@@ -17,10 +20,13 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -43,6 +49,7 @@ class FundingFlowTest
     private final Map<String, Long> seen = new TreeMap<>();
     private final List<Consumer<Run>> log = new ArrayList<>();
     private Run run;
+    private boolean forgets;
 
     /** An engine with its models. A second one starts again and again from its own snapshot, and must do the same. */
     private final class Run
@@ -58,6 +65,7 @@ class FundingFlowTest
         private final Deque<byte[]> lastEvents = new ArrayDeque<>();
         private final RecordedOutput restartedOutput = new RecordedOutput();
         private Exchange restarted = new Exchange(restartedOutput, BEHAVIOUR);
+        private final Set<Long> forgotten = new HashSet<>();
         private boolean isCommand;
 
         private Run()
@@ -113,6 +121,7 @@ class FundingFlowTest
                 final AdminReportDecoder report = new AdminReportDecoder().wrapAndApplyHeader(buffer, offset, header);
                 funding.after(report.rejectReason(), report.resultId());
                 see(report.rejectReason().name(), 1);
+                see("forgotten one named", forgotten.contains(report.resultId()) ? 1 : 0);
             }
             else if (CorporateActionBeganDecoder.TEMPLATE_ID == templateId)
             {
@@ -124,12 +133,21 @@ class FundingFlowTest
             {
                 final var change = new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 see(change.previousStatus() + " to " + change.status(), 1);
+                see("forgotten to " + change.status(), forgotten.remove(change.paymentId()) ? 1 : 0);
             }
             else if (DebtChangedDecoder.TEMPLATE_ID == templateId)
             {
                 final long delta = new DebtChangedDecoder().wrapAndApplyHeader(buffer, offset, header).deltaMinor();
                 see(delta > 0 ? "debt made" : "debt paid", 1);
             }
+        }
+
+        private void forget(final int keptMax)
+        {
+            apply((each) -> new Forgetting(each.venue()).forgetBeyond(keptMax));
+            final Payments payments = venue.custody().payments();
+            IntStream.range(0, payments.count()).mapToObj(payments::at).filter(Payment::isForgotten)
+                .forEach((each) -> forgotten.add(each.paymentId()));
         }
 
         private void restart()
@@ -205,6 +223,25 @@ class FundingFlowTest
     }
 
     @Test
+    void shouldMoveTheSameMoneyWhileItForgets()
+    {
+        forgets = true;
+        runFlows(Integer.getInteger("flow.seeds", 4));
+
+        assertSeen("forgotten one named", "forgotten to REVERSED", "REFERENCE_REUSED", "REQUEST_KEY_REUSED");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldBookLateNewsOfForgottenWithdrawalsInManySeeds()
+    {
+        forgets = true;
+        runFlows(60);
+
+        assertSeen("forgotten to COMPLETED", "forgotten to TAKEN", "SPLIT", "CASH_DIVIDEND");
+    }
+
+    @Test
     @Tag("long")
     void shouldMeetEveryStatusAndReasonInManySeeds()
     {
@@ -264,6 +301,12 @@ class FundingFlowTest
             if (0 == flow.random.nextInt(3))
             {
                 funding.step();
+            }
+            if (forgets && 0 == flow.random.nextInt(10))
+            {
+                final int keptMax = flow.random.nextInt(3);
+                funding.remember();
+                new Log().add((to) -> to.forget(keptMax));
             }
             if (0 == flow.random.nextInt(300))
             {

@@ -305,10 +305,22 @@ final class FundingModel
         final Payment there = venue.custody().payments().get(row.id);
         assertEquals(row.status, there.status());
         assertEquals(row.takerId, there.custodianId());
-        assertEquals(row.reference, there.reference());
         assertEquals(row.timing.basis, there.place().basis());
         assertEquals(row.fee, there.instruction().feeMinor());
+        if (there.isForgotten())
+        {
+            assertFalse(row.isOpen() || row.timing.isProvisional(), "only what is finished is forgotten");
+            assertEquals(row.holding.assetId, there.instruction().assetId());
+            return;
+        }
+        assertEquals(row.reference, there.reference());
         assertTrue(there.instruction().moves(row.holding.accountId, row.holding.assetId, row.amount));
+    }
+
+    // The model forgets nothing. The venue may differ only where a command needs terms that it does not bring.
+    private void needsTerms(final Row row)
+    {
+        rule(null == row || venue.custody().payments().getWithTerms(row.id).hasTerms(), UNKNOWN_PAYMENT);
     }
 
     private Map<Holding, Long> owned()
@@ -442,6 +454,7 @@ final class FundingModel
     {
         final Row row = withdrawal(command.paymentId());
         onlyFor(Role.TRADER);
+        needsTerms(row);
 
         return rule(null != row && row.place.ownerId == sender.participantId(), UNKNOWN_PAYMENT) ?
             beforeTheTake(row, CANCELED) : refused();
@@ -489,7 +502,9 @@ final class FundingModel
         reporter = new Payer(row.holding.assetId, isOperator() ? 0 : sender.participantId());
         if (COMPLETED == status)
         {
+            final Runnable unmoved = retiming;
             reportOn(row, status, timingOfCompletion(row, command.assetVersion()), command.assetVersion());
+            needsTerms(unmoved == retiming ? null : row);
         }
         if (TAKEN == status && TAKEN == row.status && row.takerId == sender.participantId())
         {
@@ -838,6 +853,9 @@ final class FundingModel
         if (rule(null != row, UNKNOWN_PAYMENT) && rule(!UNTAKEN.contains(row.status), WRONG_PAYMENT_STATUS) &&
             isOffered(command.assetId()))
         {
+            needsTerms(row);
+            rule(at >= 0 || isReconciled(command.assetId()) || !venue.custody().payments().get(row.id).isForgotten(),
+                NOT_RECONCILED);
             expect(row, row.status, new Timing(at < 0 ? actions.size() : at,
                 at < 0 && !isReconciled(command.assetId()) ? Basis.LAST_SO_FAR : Basis.STATED));
         }

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.funding.Forgetting;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrdType;
@@ -11,13 +12,14 @@ import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.EventStream;
+import org.agrona.DirectBuffer;
+
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.agrona.DirectBuffer;
 
 /**
  * Runs script lines against an exchange, and writes down what comes out. A line is {@code open SESSION PARTICIPANT},
@@ -28,7 +30,7 @@ import org.agrona.DirectBuffer;
  * {@code build BEHAVIOUR-MAX} begins with a build that knows more rules than two.
  *
  * <p>A word with a capital is the name of a message of the schemas, which {@link SchemaMessage} writes from its fields.
- * The value {@code #N} is the id of the venue's Nth payment.
+ * The value {@code #N} is the id of the venue's Nth payment. {@code forget} forgets the finished ones at once.
  *
  * <p>Of any message: {@code byte=OFFSET:VALUE} and {@code cut=BYTES} damage it, {@code times=N} sends the same one
  * again, {@code each=N} sends as many with ids that count up, {@code for=PARTICIPANT} sends it for somebody else.
@@ -92,6 +94,7 @@ public final class GoldenScript implements EngineOutput
             case "time" -> nowNs = GoldenTime.number(words[1]);
             case "until" -> advance(GoldenTime.number(words[1]));
             case "after" -> advance(nowNs + GoldenTime.number(words[1]));
+            case "forget" -> new Forgetting(venue()).forgetBeyond(0);
             case "restart" -> restart();
             case "build" ->
             {

@@ -140,7 +140,8 @@ export class FundingDialog
         const failure = answers.find(answer => 'rejected' === answer.status);
         this.terms = terms?.assets ?? this.terms;
         part('state').textContent = failure ? 'Not up to date: ' + failure.reason.message + '.' :
-            0 === this.terms.length ? 'No asset of this venue has a custodian. Its operator books your money.' : '';
+            0 === this.terms.length ? 'No asset of this venue has a custodian. Its operator books your money.' :
+            deposits.incomplete ?? withdrawals.incomplete ?? '';
         this.draw('fees', fees, () => this.drawFees(fees));
         this.draw('debts', accounts, () => this.drawDebts(accounts.accounts));
         this.draw('terms', terms, () => offer('asset', this.terms.map(({asset}) => [asset, asset])));

@@ -88,6 +88,8 @@ public enum Feature
     MANY_CUSTOMERS(18),
     /** The capacity bounds the changes that a shard may lack, and sign-ups don't set a move back. */
     LONG_BACKLOGS(18),
+    /** Only fingerprints stay of older finished payments, and only the capacity bounds destinations. */
+    FORGOTTEN_PAYMENTS(18),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */

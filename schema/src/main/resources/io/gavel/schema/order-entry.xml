@@ -825,6 +825,8 @@
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="nextCursor" id="2" type="int64" description="ask again with this; with CHANGED also later, for what has changed by then"/>
         <field name="more" id="3" type="uint8" description="1 where rows may follow now"/>
+        <field name="forgottenChangeId" id="21" type="int64" sinceVersion="19" description="the list may lack finished payments whose newest change is not after this one; 0 where it lacks none"/>
+        <field name="forgottenNs" id="22" type="int64" sinceVersion="19" description="the log time of that change"/>
         <group name="payments" id="4" dimensionType="groupSizeEncoding">
             <field name="paymentId" id="5" type="int64" description="never given again, also after a restore"/>
             <field name="changeId" id="6" type="int64" description="of its newest change; ascending over all payments and restores"/>

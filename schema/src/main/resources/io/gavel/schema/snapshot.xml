@@ -582,7 +582,33 @@
         <field name="listState" id="6" type="uint8" sinceVersion="14" description="0 nothing special, 1 refused, 2 renamed, 3 ahead, 4 recalled, 5 vouched for"/>
     </sbe:message>
 
-    <sbe:message name="SnapshotPayment" id="51" sinceVersion="11" description="Behind SnapshotFundingDays, in the order in which they were made">
+    <sbe:message name="SnapshotPaymentProfile" id="84" sinceVersion="19" description="What some forgotten payments share; numbered from 1; the fields are those of SnapshotPayment">
+        <field name="feeMinor" id="1" type="int64"/>
+        <field name="afterSeq" id="2" type="int64"/>
+        <field name="reversedSeq" id="3" type="int64"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="custodianId" id="5" type="int32"/>
+        <field name="kind" id="6" type="PaymentKind"/>
+        <field name="status" id="7" type="PaymentStatus"/>
+        <field name="basis" id="8" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="SnapshotPaymentTraces" id="85" sinceVersion="19" description="Once any is forgotten: all payments, in the order in which they were made">
+        <field name="hour" id="1" type="int32" description="in which they were made, since 1970"/>
+        <group name="rows" id="2" dimensionType="groupSizeEncoding">
+            <field name="paymentId" id="3" type="int64"/>
+            <field name="nameHash" id="4" type="int64" description="of a deposit&apos;s reference, or a withdrawal&apos;s client id"/>
+            <field name="termsHash" id="5" type="int64"/>
+            <field name="profile" id="6" type="int32" description="0 where a SnapshotPayment follows"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="SnapshotPaymentGaps" id="86" sinceVersion="19" description="Whose payments are forgotten">
+        <field name="changeId" id="1" type="int64" description="the newest change of any forgotten payment"/>
+        <field name="changedNs" id="2" type="int64"/>
+        <group name="rows" id="3" dimensionType="groupSizeEncoding">
+            <field name="owners" id="4" type="int64" description="for each of the next 32 participants, a bit for deposits and one for withdrawals"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="SnapshotPayment" id="51" sinceVersion="11" description="Behind SnapshotFundingDays, in the order in which they were made; then, with the changeId 0, forgotten ones that were repeated lately">
         <field name="paymentId" id="1" type="int64" description="never given again, also after a restore"/>
         <field name="changeId" id="2" type="int64" description="of its newest change; ascending over all payments and restores"/>
         <field name="createdNs" id="3" type="int64" description="log time"/>

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Payments and sign-ups in one cluster. Traders ask for withdrawals. The operator stands in for the custodian and the
@@ -102,7 +103,8 @@ final class PaymentLoad
     private long openPaymentId()
     {
         final Payments payments = auditor.venue().custody().payments();
-        final List<Payment> open = payments.freeze().stream().filter(Payment::holdsFunds).toList();
+        final List<Payment> open =
+            IntStream.range(0, payments.count()).mapToObj(payments::at).filter(Payment::holdsFunds).toList();
 
         return open.isEmpty() ? 1 : open.get(random.nextInt(open.size())).paymentId();
     }

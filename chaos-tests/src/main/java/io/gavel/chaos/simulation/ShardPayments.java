@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
@@ -147,7 +148,8 @@ final class ShardPayments
     private Payment untaken()
     {
         final Payments payments = first.venue().custody().payments();
-        final List<Payment> found = payments.freeze().stream().filter(Payment::isUntaken).toList();
+        final List<Payment> found =
+            IntStream.range(0, payments.count()).mapToObj(payments::at).filter(Payment::isUntaken).toList();
 
         return found.isEmpty() ? null : found.get(dice(found.size()));
     }

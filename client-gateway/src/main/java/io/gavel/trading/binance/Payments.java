@@ -2,6 +2,8 @@ package io.gavel.trading.binance;
 
 import io.gavel.client.FundedAsset;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentListing;
+import io.gavel.client.PaymentPage;
 import io.gavel.client.Withdrawal;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.PaymentKind;
@@ -222,14 +224,27 @@ final class Payments
             {
                 throw Refusal.error(-1127, "The history is too long: give a later start, or page through /v1.");
             }
-            return funding.history(participantId, kind, coin, cursor).thenCompose(page ->
+            return funding.listHistory(participantId, kind, coin, cursor).thenCompose(listing ->
             {
+                final PaymentPage page = listing.page();
                 final List<Payment> recent =
                     page.payments().stream().filter(each -> millis(each.createdNs()) >= startMs).toList();
                 recent.stream().filter(each -> each.accountId() == accountId).filter(isWanted).forEach(found::add);
                 return page.hasMore() && recent.size() == page.payments().size() && found.size() < enough ?
-                    from(page.nextCursor(), accountId) : completedFuture(found);
+                    from(page.nextCursor(), accountId) : completedFuture(complete(listing));
             });
+        }
+
+        // Binance's lists have no field that could say what they lack.
+        private List<Payment> complete(final PaymentListing listing)
+        {
+            final long gapMs = millis(listing.forgottenNs());
+            if (!listing.isComplete() && startMs <= gapMs &&
+                found.stream().filter(each -> millis(each.createdNs()) > gapMs).count() < enough)
+            {
+                throw Refusal.error(-1127, listing.gap() + " Give a start after " + gapMs + ".");
+            }
+            return found;
         }
     }
 

@@ -215,7 +215,8 @@ public final class Errors
                 .withHeader("Retry-After", 1);
             case NO_WITHDRAWAL_RIGHT ->
                 new ApiException(403, reason.name(), "the key may not withdraw: use one that has that right");
-            case UNKNOWN_PAYMENT -> new ApiException(404, reason.name(), "you have no such deposit or withdrawal");
+            case UNKNOWN_PAYMENT -> new ApiException(404, reason.name(),
+                "you have no such deposit or withdrawal, or it has ended and the venue has forgotten it");
             default -> new ApiException(422, reason.name(), message + advice(reason));
         };
     }

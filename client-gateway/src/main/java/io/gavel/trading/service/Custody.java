@@ -4,6 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.schema.PaymentKind;
@@ -57,18 +58,30 @@ public final class Custody
             .filter(each -> each.terms().custodianId() == custodianId || each.isAskerDue()).toList());
     }
 
-    /** A page of the payments that have changed since a cursor. The kind and the symbol are null for all. */
+    /** A page of the kept payments that have changed since a cursor. The kind and the symbol are null for all. */
     public CompletableFuture<PaymentPage> changes(
         final int custodianId, final PaymentKind kind, final String symbol, final long cursor)
     {
-        return funding.ask(custodianId, symbol, desk -> Funding.gather(cursor, at -> desk.changes(kind, symbol, at)));
+        return funding.ask(custodianId, symbol,
+            desk -> Funding.gather(cursor, at -> desk.lists(null).changes(kind, symbol, at)))
+            .thenApply(PaymentListing::page);
+    }
+
+    /** The same with the forgotten ones, or with what the list may lack. */
+    public CompletableFuture<PaymentListing> listChanges(
+        final int custodianId, final PaymentKind kind, final String symbol, final long cursor)
+    {
+        return funding.ask(custodianId, symbol,
+            desk -> Funding.gather(cursor, at -> funding.lists(desk).changes(kind, symbol, at)));
     }
 
     /** The same of those that have not ended, oldest first. */
     public CompletableFuture<PaymentPage> open(
         final int custodianId, final PaymentKind kind, final String symbol, final long cursor)
     {
-        return funding.ask(custodianId, symbol, desk -> Funding.gather(cursor, at -> desk.open(kind, symbol, at)));
+        return funding.ask(custodianId, symbol,
+            desk -> Funding.gather(cursor, at -> desk.lists(null).open(kind, symbol, at)))
+            .thenApply(PaymentListing::page);
     }
 
     /** The name of the trader whose account it must be may be null. */

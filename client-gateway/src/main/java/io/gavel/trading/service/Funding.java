@@ -5,6 +5,9 @@ import io.gavel.client.Destination;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentArchive;
+import io.gavel.client.PaymentListing;
+import io.gavel.client.PaymentLists;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.VersionMismatchException;
 import io.gavel.client.Withdrawal;
@@ -18,7 +21,6 @@ import io.gavel.venue.Asset;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -30,12 +32,12 @@ import static io.gavel.trading.link.VenueLink.rejected;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Traders' deposits and withdrawals. The venue keeps them all, so no answer depends on the records. No call blocks.
+ * Traders' deposits and withdrawals. The venue has the newer ones, and an archive the others. No call blocks.
  * Before the venue has {@linkplain #isActive() activated} funding, each fails with {@link VersionMismatchException}.
  */
 public final class Funding
 {
-    /** A page ends once it has this many payments. It may have a few more. */
+    /** A page ends once it has this many payments. It may have about as many again. */
     public static final int PAGE_PAYMENTS = 96;
     // Of the venue's own pages, which a filter may leave empty.
     private static final int PAGE_QUERIES_MAX = 32;
@@ -44,6 +46,7 @@ public final class Funding
     private final VenueLink link;
     private final Lookups lookups;
     private final Listings listings;
+    private volatile PaymentArchive archive;
 
     Funding(final Trading trading, final Lookups lookups, final Listings listings)
     {
@@ -51,6 +54,17 @@ public final class Funding
         this.lookups = lookups;
         this.listings = listings;
         link = trading.link;
+    }
+
+    /** Says where forgotten payments are read; null for nowhere. */
+    public void archive(final PaymentArchive newArchive)
+    {
+        archive = newArchive;
+    }
+
+    PaymentLists lists(final FundingDesk desk)
+    {
+        return desk.lists(archive);
     }
 
     /** Whether the venue has behaviour 10. */
@@ -163,7 +177,7 @@ public final class Funding
     /** It fails with {@code UNKNOWN_PAYMENT} where the participant has none of this id. */
     public CompletableFuture<Payment> payment(final int participantId, final long paymentId)
     {
-        return ask(participantId, null, desk -> desk.payment(paymentId));
+        return ask(participantId, null, desk -> lists(desk).payment(paymentId));
     }
 
     /** Whether a payment's asset has this symbol, or has had it since the payment was made. */
@@ -185,27 +199,29 @@ public final class Funding
     public CompletableFuture<PaymentPage> history(
         final int participantId, final PaymentKind kind, final String symbol, final long cursor)
     {
-        return ask(participantId, symbol, desk -> gather(cursor, at -> desk.history(participantId, kind, symbol, at)));
+        return listHistory(participantId, kind, symbol, cursor).thenApply(PaymentListing::page);
+    }
+
+    /** The same with what the list may lack. */
+    public CompletableFuture<PaymentListing> listHistory(
+        final int participantId, final PaymentKind kind, final String symbol, final long cursor)
+    {
+        return ask(participantId, symbol,
+            desk -> gather(cursor, at -> lists(desk).history(participantId, kind, symbol, at)));
     }
 
     /** Joins the venue's small pages. */
-    static CompletableFuture<PaymentPage> gather(
-        final long cursor, final LongFunction<CompletableFuture<PaymentPage>> pages)
+    static CompletableFuture<PaymentListing> gather(
+        final long cursor, final LongFunction<CompletableFuture<PaymentListing>> pages)
     {
-        CompletableFuture<PaymentPage> joined = pages.apply(cursor);
+        CompletableFuture<PaymentListing> joined = pages.apply(cursor);
         for (int i = 1; i < PAGE_QUERIES_MAX; i++)
         {
-            joined = joined.thenCompose(before -> !before.hasMore() || before.payments().size() >= PAGE_PAYMENTS ?
-                completedFuture(before) : pages.apply(before.nextCursor()).thenApply(next -> join(before, next)));
+            joined = joined.thenCompose(before ->
+                !before.page().hasMore() || before.page().payments().size() >= PAGE_PAYMENTS ?
+                completedFuture(before) : pages.apply(before.page().nextCursor()).thenApply(before::then));
         }
         return joined;
-    }
-
-    private static PaymentPage join(final PaymentPage first, final PaymentPage next)
-    {
-        final List<Payment> both = new ArrayList<>(first.payments());
-        both.addAll(next.payments());
-        return new PaymentPage(both, next.nextCursor(), next.hasMore());
     }
 
     /** Asks the venue. The symbol is that of the asset that the question names; null for none. */
@@ -220,7 +236,7 @@ public final class Funding
         final BiFunction<FundingDesk, Asset, CompletableFuture<AdminReport>> command)
     {
         return send(participantId, deadline, symbol, command)
-            .thenCompose(answer -> link.onBehalfOf(participantId).funding().payment(answer.resultId()));
+            .thenCompose(answer -> lists(link.onBehalfOf(participantId).funding()).payment(answer.resultId()));
     }
 
     CompletableFuture<AdminReport> send(final int participantId, final Instant deadline, final String symbol,

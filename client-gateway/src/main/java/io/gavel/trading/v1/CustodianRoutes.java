@@ -40,12 +40,12 @@ record CustodianRoutes(TradingService service)
     {
         routes.add(GET, ROOT + "/assets", READ, "", call ->
             Documents.list("assets", FundingDocuments::custodiansTerms, custody().assets(call.participantId())));
-        routes.add(GET, ROOT + "/payments", READ, FILTERS,
-            call -> custody().changes(call.participantId(), kind(call), call.text("asset"), call.number("cursor", 0))
+        routes.add(GET, ROOT + "/payments", READ, FILTERS, call ->
+            custody().listChanges(call.participantId(), kind(call), call.text("asset"), call.number("cursor", 0))
                 .thenApply(FundingDocuments::changes));
         routes.add(GET, ROOT + "/open-payments", READ, FILTERS,
             call -> custody().open(call.participantId(), kind(call), call.text("asset"), call.number("cursor", 0))
-                .thenApply(page -> FundingDocuments.page("payments", page)));
+                .thenApply(page -> FundingDocuments.page("payments", page, null)));
         routes.add(GET, ROOT + "/payments/{paymentId}", READ, "",
             payment(call -> service.funding().payment(call.participantId(), call.paymentId())));
         routes.add(POST, ROOT + "/deposits", TRADE, "", payment(this::reportDeposit));

@@ -5,6 +5,7 @@ import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentPage;
 import io.gavel.schema.PaymentKind;
 import io.gavel.trading.records.PaymentUpdate;
@@ -35,18 +36,22 @@ public final class FundingDocuments
             "fee", payment.kind() == PaymentKind.WITHDRAWAL ? payment.fee() : null,
             "clientId", unlessEmpty(payment.clientId()), "address", unlessEmpty(payment.address()),
             "tag", unlessEmpty(payment.tag()), "reference", unlessEmpty(payment.reference()),
-            "createdNs", text(payment.createdNs()), "changedNs", text(payment.changedNs()));
+            "createdNs", text(payment.createdNs()), "changedNs", text(payment.changedNs()),
+            "forgotten", payment.isForgotten() ? true : null);
     }
 
-    static Map<String, Object> page(final String name, final PaymentPage page)
+    static Map<String, Object> page(final String name, final PaymentPage page, final String gap)
     {
-        return of(name, payments(page), "next", page.hasMore() ? Long.toString(page.nextCursor()) : null);
+        return of(name, payments(page), "next", page.hasMore() ? Long.toString(page.nextCursor()) : null,
+            "incomplete", gap);
     }
 
     /** Its cursor is also for later, so it always has one. */
-    static Map<String, Object> changes(final PaymentPage page)
+    static Map<String, Object> changes(final PaymentListing listing)
     {
-        return of("payments", payments(page), "next", Long.toString(page.nextCursor()), "more", page.hasMore());
+        final PaymentPage page = listing.page();
+        return of("payments", payments(page), "next", Long.toString(page.nextCursor()), "more", page.hasMore(),
+            "incomplete", listing.gap());
     }
 
     private static List<Map<String, Object>> payments(final PaymentPage page)

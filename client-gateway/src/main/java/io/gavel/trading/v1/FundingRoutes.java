@@ -88,7 +88,7 @@ record FundingRoutes(TradingService service)
 
     private CompletableFuture<?> history(final String name, final PaymentKind kind, final Call call)
     {
-        return service.funding().history(call.participantId(), kind, call.text("asset"), call.number("cursor", 0))
-            .thenApply(page -> FundingDocuments.page(name, page));
+        return service.funding().listHistory(call.participantId(), kind, call.text("asset"), call.number("cursor", 0))
+            .thenApply(listing -> FundingDocuments.page(name, listing.page(), listing.gap()));
     }
 }

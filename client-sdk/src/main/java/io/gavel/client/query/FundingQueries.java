@@ -4,6 +4,7 @@ import io.gavel.client.Destination;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentPage;
 import io.gavel.schema.DestinationQueryEncoder;
 import io.gavel.schema.DestinationReplyDecoder;
@@ -19,6 +20,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 import static io.gavel.client.transport.Message.message;
 
@@ -98,17 +100,32 @@ public final class FundingQueries
     public static Query<?, ?, PaymentPage> payments(
         final PaymentView view, final int participantId, final PaymentKind kind, final int assetId, final long cursor)
     {
-        return new Query<PaymentReplyDecoder, PaymentPage, PaymentPage>(
+        return page(view, participantId, kind, assetId, cursor, PaymentListing::page);
+    }
+
+    /** The same with what the list lacks. */
+    public static Query<?, ?, PaymentListing> listing(
+        final PaymentView view, final int participantId, final PaymentKind kind, final int assetId, final long cursor)
+    {
+        return page(view, participantId, kind, assetId, cursor, Function.identity());
+    }
+
+    private static <T> Query<?, ?, T> page(final PaymentView view, final int participantId, final PaymentKind kind,
+        final int assetId, final long cursor, final Function<PaymentListing, T> answer)
+    {
+        return new Query<PaymentReplyDecoder, PaymentListing, T>(
             "the query for the payments", 0,
             (id, after) -> message(new PaymentQueryEncoder()).correlationId(id).view(view).cursor(cursor)
                 .participantId(participantId).assetId(assetId).kind(kind),
             new PaymentReplyDecoder(),
             (reply, instruments, pages) ->
             {
-                pages.add(new PaymentPage(read(reply, instruments), reply.nextCursor(), reply.more() == 1));
+                pages.add(new PaymentListing(
+                    new PaymentPage(read(reply, instruments), reply.nextCursor(), reply.more() == 1),
+                    Math.max(0, reply.forgottenChangeId()), Math.max(0, reply.forgottenNs())));
                 return 0;
             },
-            (pages) -> pages.get(0));
+            (pages) -> answer.apply(pages.get(0)));
     }
 
     private static List<Payment> read(final PaymentReplyDecoder reply, final InstrumentCache instruments)

@@ -3,6 +3,7 @@ package io.gavel.engine.account;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.function.IntToLongFunction;
+import java.util.function.IntUnaryOperator;
 
 /**
  * What the venue knows of money that comes in and goes out through custodians. Every shard has the terms, and only
@@ -12,7 +13,7 @@ public final class Custody
 {
     private final Int2ObjectHashMap<FundedAsset> assets = new Int2ObjectHashMap<>();
     private final Payments payments;
-    private final Destinations destinations = new Destinations();
+    private final Destinations destinations;
     private final FundingDays days = new FundingDays();
     private int payerCount;
 
@@ -32,10 +33,11 @@ public final class Custody
         }
     }
 
-    /** The function gives a participant's salt for hashes. */
-    public Custody(final IntToLongFunction salts)
+    /** The functions give a participant's salt for hashes, and his index. */
+    public Custody(final IntToLongFunction salts, final IntUnaryOperator indexes)
     {
-        payments = new Payments(salts);
+        payments = new Payments(salts, indexes);
+        destinations = new Destinations(indexes);
     }
 
     /** Null where the asset has no funding terms. */

@@ -1,23 +1,51 @@
 package io.gavel.engine.account;
 
-import org.agrona.collections.Int2ObjectHashMap;
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.Lists;
+import io.gavel.engine.row.PagedRows;
+import io.gavel.venue.Feature;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ObjIntConsumer;
 
 /** Where each trader may withdraw to. */
 public final class Destinations
 {
-    /** Of the venue, and of one participant. */
+    /** Of a venue before behaviour 18, and of one participant. */
     public static final int DESTINATIONS_MAX = 1 << 18;
     public static final int DESTINATIONS_PER_PARTICIPANT_MAX = 32;
 
-    private final Int2ObjectHashMap<List<Destination>> byParticipant = new Int2ObjectHashMap<>();
+    // Without its texts, and with a share of its owner's array.
+    private static final int ROW_BYTES = 56;
+
+    // By participant's index: his id, and then his destinations.
+    private final PagedRows<byte[]> packed = new PagedRows<>();
+    private final IntUnaryOperator indexes;
     private int count;
+    private long bytes;
 
     /** The tag is empty where the address needs none. */
     public record Destination(int assetId, String address, String tag, long registeredNs)
     {
+        private int bytes()
+        {
+            return ROW_BYTES + address.length() + tag.length();
+        }
+    }
+
+    Destinations(final IntUnaryOperator indexes)
+    {
+        this.indexes = indexes;
+    }
+
+    public long bytes()
+    {
+        return bytes;
     }
 
     public int count()
@@ -25,10 +53,58 @@ public final class Destinations
         return count;
     }
 
-    /** Oldest first, to read only. */
+    /** Oldest first. */
     public List<Destination> of(final int participantId)
     {
-        return byParticipant.getOrDefault(participantId, List.of());
+        return unpack(packed.get(indexes.applyAsInt(participantId)));
+    }
+
+    /** Takes them as they are now. The result visits them with their owners' ids, on any thread. */
+    public Runnable freeze(final ObjIntConsumer<Destination> visitor)
+    {
+        final PagedRows<byte[]> frozen = packed.freeze();
+
+        return () ->
+        {
+            for (int index = 0; index < frozen.size(); index++)
+            {
+                final byte[] own = frozen.get(index);
+                unpack(own).forEach((each) -> visitor.accept(each, new UnsafeBuffer(own).getInt(0)));
+            }
+        };
+    }
+
+    private static List<Destination> unpack(final byte[] own)
+    {
+        final List<Destination> all = new ArrayList<>();
+        int at = Integer.BYTES;
+        while (null != own && at < own.length)
+        {
+            final UnsafeBuffer from = new UnsafeBuffer(own);
+            final String address = from.getStringAscii(at);
+            final String tag = from.getStringAscii(at + Integer.BYTES + address.length());
+            at += 2 * Integer.BYTES + address.length() + tag.length();
+            all.add(new Destination(from.getInt(at), address, tag, from.getLong(at + Integer.BYTES)));
+            at += Integer.BYTES + Long.BYTES;
+        }
+
+        return all;
+    }
+
+    private void pack(final int participantId, final List<Destination> all)
+    {
+        final ExpandableArrayBuffer to = new ExpandableArrayBuffer();
+        to.putInt(0, participantId);
+        int at = Integer.BYTES;
+        for (final Destination each : all)
+        {
+            at += to.putStringAscii(at, each.address);
+            at += to.putStringAscii(at, each.tag);
+            to.putInt(at, each.assetId);
+            to.putLong(at + Integer.BYTES, each.registeredNs);
+            at += Integer.BYTES + Long.BYTES;
+        }
+        packed.set(indexes.applyAsInt(participantId), all.isEmpty() ? null : Arrays.copyOf(to.byteArray(), at));
     }
 
     /** Null where it is not registered. */
@@ -45,21 +121,26 @@ public final class Destinations
         return null;
     }
 
-    public boolean hasRoomFor(final int participantId)
+    public boolean hasRoomFor(final int participantId, final Behaviour behaviour)
     {
-        return count < DESTINATIONS_MAX && of(participantId).size() < DESTINATIONS_PER_PARTICIPANT_MAX;
+        return (count < DESTINATIONS_MAX || behaviour.has(Feature.FORGOTTEN_PAYMENTS)) &&
+            of(participantId).size() < DESTINATIONS_PER_PARTICIPANT_MAX;
     }
 
     public void add(final int participantId, final Destination destination)
     {
-        byParticipant.computeIfAbsent(participantId, (id) -> new ArrayList<>()).add(destination);
+        final List<Destination> all = of(participantId);
+        all.add(destination);
+        pack(participantId, all);
+        bytes += destination.bytes();
         count++;
     }
 
     /** Removes one that is there. */
     public void remove(final int participantId, final Destination destination)
     {
-        of(participantId).remove(destination);
+        pack(participantId, Lists.all(of(participantId), (each) -> !each.equals(destination)));
+        bytes -= destination.bytes();
         count--;
     }
 }

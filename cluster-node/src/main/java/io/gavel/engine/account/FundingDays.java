@@ -1,36 +1,53 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.RowTable;
+import io.gavel.engine.SaltedHash;
+import io.gavel.engine.row.HashIndex;
+import io.gavel.engine.row.PagedRows;
 
 /**
  * What each trader and custodian has moved of each asset in the current day of UTC. Money moves on days without
  * trading too, so these limits follow no calendar.
  */
-public final class FundingDays extends RowTable
+public final class FundingDays
 {
     static final long DAY_NS = 86_400_000_000_000L;
 
-    private static final int IN = 1;
-    private static final int OUT = 2;
-    // The date above the count of requests.
-    private static final int DATE_AND_REQUESTS = 3;
-    private static final int ROW_SHIFT = 2;
+    private static final int OLDER_ROWS_MAX = 1 << 23;
     private static final long SUM_MAX = Ledger.TOTAL_MAX - 1;
+
+    private PagedRows<Row> rows = new PagedRows<>();
+    private HashIndex index = new HashIndex();
+    private int newestDate;
 
     /** The sums of a day. Those that would pass 2^62 stay just below it. */
     public record Day(long inMinor, long outMinor, int requests)
     {
     }
 
-    FundingDays()
+    /** The sums of the last day on which a participant has moved an asset. */
+    public record Row(int participantId, int assetId, int date, long inMinor, long outMinor, int requests)
     {
-        super(ROW_SHIFT, ROWS_MAX);
     }
 
-    /** Half of the rows stay free for custodians, who may make one when they end a payment that is there already. */
+    public int rowCount()
+    {
+        return rows.size();
+    }
+
+    /** Before behaviour 18. */
     public boolean hasRoomForPayment()
     {
-        return roomFor(ROWS_MAX / 2);
+        return rowCount() <= OLDER_ROWS_MAX;
+    }
+
+    /** Drops all rows if none is of today. */
+    public void dropPast(final long nowNs)
+    {
+        if (newestDate < dateOf(nowNs) && rowCount() > 0)
+        {
+            rows = new PagedRows<>();
+            index = new HashIndex();
+        }
     }
 
     /** Days since 1970-01-01. */
@@ -41,16 +58,17 @@ public final class FundingDays extends RowTable
 
     public Day today(final int participantId, final int assetId, final long nowNs)
     {
-        final int row = find(participantId, assetId);
+        final Row row = rows.get(find(participantId, assetId));
 
-        return date(row) == dateOf(nowNs) ? day(row) : new Day(0, 0, 0);
+        return null != row && row.date == dateOf(nowNs) ?
+            new Day(row.inMinor, row.outMinor, row.requests) : new Day(0, 0, 0);
     }
 
     /** Adds to today's sums, or takes from them. */
     public void add(final int participantId, final int assetId, final long nowNs, final Day more)
     {
         final Day today = today(participantId, assetId, nowNs);
-        put(participantId, assetId, dateOf(nowNs), new Day(
+        put(new Row(participantId, assetId, dateOf(nowNs),
             sum(today.inMinor, more.inMinor), sum(today.outMinor, more.outMinor), today.requests + more.requests));
     }
 
@@ -59,21 +77,34 @@ public final class FundingDays extends RowTable
         return Math.max(0, Math.min(SUM_MAX, minor + moreMinor));
     }
 
-    public void put(final int participantId, final int assetId, final int date, final Day day)
+    public void put(final Row row)
     {
-        final int row = obtain(participantId, assetId);
-        set(row, IN, day.inMinor);
-        set(row, OUT, day.outMinor);
-        set(row, DATE_AND_REQUESTS, key(date, day.requests));
+        final int known = find(row.participantId, row.assetId);
+        if (HashIndex.NIL == known)
+        {
+            index.add(rows.add(row), (int)SaltedHash.mix(row.participantId, row.assetId));
+        }
+        else
+        {
+            rows.set(known, row);
+        }
+        newestDate = Math.max(newestDate, row.date);
     }
 
-    public Day day(final int row)
+    private int find(final int participantId, final int assetId)
     {
-        return new Day(get(row, IN), get(row, OUT), (int)get(row, DATE_AND_REQUESTS));
+        int at = index.first((int)SaltedHash.mix(participantId, assetId));
+        while (HashIndex.NIL != at && (participantId != rows.get(at).participantId || assetId != rows.get(at).assetId))
+        {
+            at = index.next(at);
+        }
+
+        return at;
     }
 
-    public int date(final int row)
+    /** The rows as they are now, in the order in which they were made, for any thread. */
+    public PagedRows<Row> freeze()
     {
-        return (int)(get(row, DATE_AND_REQUESTS) >>> Integer.SIZE);
+        return rows.freeze();
     }
 }

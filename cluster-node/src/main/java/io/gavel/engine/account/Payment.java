@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
 /**
  * A deposit or a withdrawal as it stands. A change makes a new one, so a snapshot can read it on another thread.
  *
- * @param changeId    the id of the event that told its newest change.
+ * @param changeId    the id of the event that told its newest change; 0 where it is forgotten.
  * @param custodianId whose deposit it is, or who has taken the withdrawal.
  * @param reference   the custodian's; empty for none.
  */
@@ -63,6 +63,22 @@ public record Payment(
             .feeMinor(instruction.feeMinor).participantId(instruction.participantId).assetId(instruction.assetId)
             .custodianId(custodianId).kind(instruction.kind).status(status).reference(reference)
             .clientId(instruction.clientId).address(instruction.address).tag(instruction.tag);
+    }
+
+    /** Whether it was made from a trace. It then has only the terms that a command has just repeated, if any. */
+    public boolean isForgotten()
+    {
+        return 0 == changeId;
+    }
+
+    public boolean hasTerms()
+    {
+        return 0 != instruction.amountMinor;
+    }
+
+    Payment with(final Instruction terms, final String newReference)
+    {
+        return new Payment(paymentId, createdNs, terms, status, changeId, changedNs, custodianId, newReference, place);
     }
 
     public boolean isDeposit()

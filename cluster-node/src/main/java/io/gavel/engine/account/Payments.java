@@ -1,83 +1,140 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Lists;
-import io.gavel.engine.SaltedHash;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.collections.IntArrayList;
+import io.gavel.engine.SortedKeys;
+import io.gavel.engine.row.HashIndex;
+import io.gavel.engine.row.PagedInts;
 import org.agrona.collections.IntObjPredicate;
-import org.agrona.collections.Long2LongHashMap;
-import org.agrona.collections.LongArrayList;
+import org.agrona.collections.Object2IntHashMap;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * Every deposit and withdrawal that was ever made, in that order. None is forgotten, so that a reference can be
- * repeated for good. A row is a payment's place, from 0. All indexes follow from the rows.
+ * Every deposit and withdrawal that was ever made, in that order. A row is a payment's place, from 0. A finished one
+ * may be forgotten. It is then in no list, but still found by its id and its name, so it can be repeated for good.
  */
 public final class Payments
 {
-    /** Payments in the life of a venue. */
+    /** Payments in the life of a venue before behaviour 18. */
     public static final int PAYMENTS_MAX = 1 << 24;
+    /** The same from then on. */
+    public static final int ROWS_MAX = 1 << 30;
 
-    private static final int NO_ROW = -1;
-    private static final IntArrayList NO_ROWS = new IntArrayList();
+    private static final int ROW_BYTES = 30;
+    private static final int PROFILE_BYTES = 128;
+    private static final int NAMES_PER_BUCKET = 4;
 
-    private final List<Payment> rows = new ArrayList<>();
-    private final Long2LongHashMap rowsById = new Long2LongHashMap(NO_ROW);
-    // By the hash of a deposit's reference or a withdrawal's client id. Where that is taken, by the next free number.
-    private final Long2LongHashMap rowsByName = new Long2LongHashMap(NO_ROW);
-    private final Int2ObjectHashMap<IntArrayList> rowsByParticipant = new Int2ObjectHashMap<>();
-    // Ascending.
-    private final IntArrayList openRows = new IntArrayList();
-    // By asset, ascending.
-    private final Int2ObjectHashMap<IntArrayList> provisionalRows = new Int2ObjectHashMap<>();
-    // Each change with its row, ascending. It is out of date where the row has a newer one.
-    private final LongArrayList changeIds = new LongArrayList();
-    private final IntArrayList changedRows = new IntArrayList();
-    private final IntToLongFunction salts;
+    /** Forgotten payments whose terms were repeated lately, oldest first. A gateway asks for them after its command. */
+    public final List<Payment> repeated = new ArrayList<>();
+    public final PaymentGaps gaps;
+
+    private final PaymentRows rows = new PaymentRows();
+    private final Fingerprints fingerprints;
+    // All below follows from the rows.
+    private final HashIndex byName = new HashIndex(rows.lowNameHashes(), NAMES_PER_BUCKET);
+    private final Object2IntHashMap<PaymentRows.Profile> profileNumbers = new Object2IntHashMap<>(0);
+    private final PagedInts freeSlots = new PagedInts();
+    private final PaymentIndex open = new PaymentIndex(rows, Payment::isOpen, (each) -> 0, (row) -> row);
+    private final PaymentIndex queues = new PaymentIndex(rows, Payment::isOpen, Payments::queueOf, (row) -> row);
+    private final PaymentIndex provisional = new PaymentIndex(
+        rows, (each) -> each.place().isProvisional(), (each) -> each.instruction().assetId(), (row) -> row);
+    private final PaymentIndex byOwnerAndRow =
+        new PaymentIndex(rows, (each) -> true, (each) -> each.instruction().participantId(), (row) -> -row);
+    private final PaymentIndex byOwnerAndId = new PaymentIndex(
+        rows, (each) -> true, (each) -> each.instruction().participantId(), (row) -> -at(row).paymentId());
+    private final PaymentIndex byChange =
+        new PaymentIndex(rows, (each) -> true, (each) -> 0, (row) -> at(row).changeId());
+    private final PaymentIndex finished = new PaymentIndex(
+        rows, (each) -> !each.isOpen() && !each.place().isProvisional(), (each) -> 0, (row) -> at(row).changeId());
+    private final List<PaymentIndex> indexes =
+        List.of(open, queues, provisional, byOwnerAndRow, byOwnerAndId, byChange, finished);
     private int withdrawalCount;
 
-    /** The function gives a participant's secret salt, so that no trader can choose client ids whose hashes meet. */
-    public Payments(final IntToLongFunction salts)
+    /** The functions give a participant's secret salt, and his index. */
+    public Payments(final IntToLongFunction salts, final IntUnaryOperator ownerIndexes)
     {
-        this.salts = salts;
+        fingerprints = new Fingerprints(salts);
+        gaps = new PaymentGaps(ownerIndexes);
     }
 
+    /** Forgotten ones included. */
     public int count()
     {
-        return rows.size();
+        return rows.ids().count();
     }
 
+    public int wholeCount()
+    {
+        return byChange.count();
+    }
+
+    /** Of the whole ones. */
     public int withdrawalCount()
     {
         return withdrawalCount;
     }
 
+    /** What the forgotten ones take. */
+    public long traceBytes()
+    {
+        return (long)(count() - wholeCount()) * ROW_BYTES + (long)rows.profiles().size() * PROFILE_BYTES;
+    }
+
     public Payment at(final int row)
     {
-        return rows.get(row);
+        return rows.at(row);
     }
 
     /** Null where there is none. */
     public Payment get(final long paymentId)
     {
-        final long row = rowsById.get(paymentId);
+        final int row = rows.ids().rowOf(paymentId);
 
-        return NO_ROW == row ? null : at((int)row);
+        return row < 0 ? null : at(row);
+    }
+
+    /** The same with the terms of a forgotten one, if they were repeated lately. */
+    public Payment getWithTerms(final long paymentId)
+    {
+        final Payment found = get(paymentId);
+        final Payment told = null == found || !found.isForgotten() ? null :
+            Lists.last(repeated, (each) -> each.paymentId() == paymentId, null);
+
+        return null == told ? found : recall(found, told.instruction(), told.reference(), false);
+    }
+
+    /** Gives a forgotten payment those terms and that reference, as far as they are its own. */
+    public Payment recall(
+        final Payment trace, final Payment.Instruction terms, final String reference, final boolean comparesTag)
+    {
+        final Payment claimed = trace.with(terms, trace.isDeposit() || hasReference(trace, reference) ? reference : "");
+
+        return terms.assetId() == trace.instruction().assetId() &&
+            fingerprints.hasTerms(termsHash(trace), claimed, comparesTag) ? claimed : trace;
+    }
+
+    public boolean hasReference(final Payment withdrawal, final String reference)
+    {
+        return withdrawal.isForgotten() ? fingerprints.hasReference(termsHash(withdrawal), withdrawal, reference) :
+            withdrawal.reference().equals(reference);
+    }
+
+    private long termsHash(final Payment trace)
+    {
+        return rows.termsHashes().get(rows.ids().rowOf(trace.paymentId()));
     }
 
     /** An asset's deposits with a reference, oldest first. Each of its custodians may have one. */
     public List<Payment> deposits(final int assetId, final String reference)
     {
-        return find(hash(reference, assetId),
+        return Lists.all(named(fingerprints.ofReference(assetId, reference)),
             (each) -> each.isDeposit() && each.instruction().assetId() == assetId &&
-            each.reference().equals(reference));
+            (each.isForgotten() || each.reference().equals(reference)));
     }
 
     /**
@@ -86,233 +143,210 @@ public final class Payments
      */
     public Payment withdrawal(final int participantId, final String clientId)
     {
-        final List<Payment> found = find(hash(clientId, salts.applyAsLong(participantId)),
-            (each) -> !each.isDeposit() && each.instruction().participantId() == participantId &&
-            each.instruction().clientId().equals(clientId));
+        final List<Payment> found = Lists.all(named(fingerprints.ofClientId(participantId, clientId)),
+            (each) -> !each.isDeposit() && (each.isForgotten() ||
+            each.instruction().participantId() == participantId && each.instruction().clientId().equals(clientId)));
 
         return found.isEmpty() ? null : Lists.last(found, Payment::isTakenOrPaid, found.get(0));
     }
 
-    private List<Payment> find(final long hash, final Predicate<Payment> isWanted)
+    private List<Payment> named(final long nameHash)
     {
-        final List<Payment> found = new ArrayList<>(1);
-        for (long key = hash; rowsByName.containsKey(key); key++)
+        final SortedKeys namedRows = new SortedKeys();
+        for (int row = byName.first((int)nameHash); HashIndex.NIL != row; row = byName.next(row))
         {
-            final Payment payment = at((int)rowsByName.get(key));
-            if (isWanted.test(payment))
+            namedRows.set(row, nameHash == rows.nameHash(row));
+        }
+        final List<Payment> found = new ArrayList<>();
+        namedRows.all().forEachLong((row) -> found.add(at((int)row)));
+
+        return found;
+    }
+
+    /** Adds a whole payment, or replaces the one with its id. */
+    public void put(final Payment payment)
+    {
+        final int hour = (int)(payment.createdNs() / PaymentIds.HOUR_NS);
+        final long nameHash = fingerprints.ofName(payment);
+        final int known = rows.ids().rowOf(payment.paymentId());
+        final int row = known >= 0 ? known : addRow(payment.paymentId(), hour, nameHash, 0, 0);
+        if (nameHash != rows.nameHash(row))
+        {
+            byName.remove(row);
+            name(row, nameHash);
+        }
+        release(row);
+        final int slot = 0 == freeCount() ? rows.slots().size() : freeSlots.get(freeCount() - 1);
+        rows.slots().set(slot, payment);
+        rows.states().set(row, ~slot);
+        rows.termsHashes().set(row, 0);
+        rows.ids().hour(row, hour);
+        indexes.forEach((each) -> each.add(row));
+        withdrawalCount += payment.isDeposit() ? 0 : 1;
+    }
+
+    /** Appends a trace. With the profile 0, {@link #put} has to follow. */
+    public int addRow(final long id, final int hour, final long nameHash, final long termsHash, final int profile)
+    {
+        final int row = rows.ids().add(id, hour);
+        name(row, nameHash);
+        rows.termsHashes().set(row, termsHash);
+        rows.states().set(row, profile);
+
+        return row;
+    }
+
+    private void name(final int row, final long nameHash)
+    {
+        rows.highNameHashes().set(row, (int)(nameHash >>> Integer.SIZE));
+        byName.add(row, (int)nameHash);
+    }
+
+    private int freeCount()
+    {
+        return rows.slots().size() - wholeCount();
+    }
+
+    private void release(final int row)
+    {
+        if (rows.isWhole(row))
+        {
+            withdrawalCount -= at(row).isDeposit() ? 0 : 1;
+            freeSlots.set(freeCount(), ~rows.states().get(row));
+            indexes.forEach((each) -> each.remove(row));
+            rows.slots().set(~rows.states().get(row), null);
+        }
+    }
+
+    /** Adds the next whole payment of a snapshot. */
+    public void restore(final Payment payment)
+    {
+        if (0 != rows.states().get(rows.ids().rowOf(payment.paymentId())))
+        {
+            throw new InvariantViolation("payment " + payment.paymentId() + " is there already");
+        }
+        put(payment);
+    }
+
+    /** The finished payment with the oldest change, if more than so many are whole; else null. */
+    public Payment oldestBeyond(final int keptMax)
+    {
+        return finished.count() > keptMax ? at(finished.first(0)) : null;
+    }
+
+    /** Keeps only the trace of a finished payment, at a place. It may be forgotten already. */
+    public void forget(final Payment payment, final Place place)
+    {
+        final int row = rows.ids().rowOf(payment.paymentId());
+        final Payment.Instruction terms = payment.instruction();
+        if (rows.isWhole(row))
+        {
+            release(row);
+            rows.termsHashes().set(row, fingerprints.ofTerms(payment));
+            gaps.add(payment);
+        }
+        rows.states().set(row, numberOf(new PaymentRows.Profile(
+            terms.kind(), terms.assetId(), terms.feeMinor(), payment.status(), payment.custodianId(), place)));
+    }
+
+    /** Adds the profile if it is new. */
+    public int numberOf(final PaymentRows.Profile profile)
+    {
+        if (!profileNumbers.containsKey(profile))
+        {
+            profileNumbers.put(profile, 1 + rows.profiles().add(profile));
+        }
+
+        return profileNumbers.getValue(profile);
+    }
+
+    /** Visits an asset's payments that have a provisional place, from a row on. False if the visitor said so. */
+    public boolean forEachProvisional(final int assetId, final long fromRow, final IntObjPredicate<Payment> visitor)
+    {
+        return provisional.walk(assetId, fromRow, visitor);
+    }
+
+    /** An asset's wait has ended. */
+    public void confirmPlaces(final int assetId)
+    {
+        int row;
+        while ((row = provisional.first(assetId)) >= 0 && assetId == provisional.groupOf(row))
+        {
+            provisional.remove(row);
+            rows.slots().set(~rows.states().get(row), at(row).at(at(row).place().confirmed()));
+            finished.add(row);
+        }
+    }
+
+    /** The rows as they are now, for any thread. */
+    public PaymentRows freeze()
+    {
+        return rows.freeze();
+    }
+
+    /** Visits the open payments with their rows, from a row on, until the visitor says false. */
+    public void forEachOpen(final long fromRow, final IntObjPredicate<Payment> visitor)
+    {
+        open.walk(0, fromRow, visitor);
+    }
+
+    // The open payments of one asset, kind and custodian.
+    private static long queueOf(final Payment payment)
+    {
+        final long assetAndKind = 2L * payment.instruction().assetId() + (payment.isDeposit() ? 0 : 1);
+
+        return assetAndKind << Integer.SIZE | payment.custodianId() + 1L;
+    }
+
+    /** The first open rows from one on. The filter sees only one payment of each asset, kind and custodian. */
+    public SortedKeys firstOpen(final long fromRow, final int countMax, final Predicate<Payment> isWanted)
+    {
+        final SortedKeys found = new SortedKeys();
+        for (int head = queues.first(Long.MIN_VALUE); head >= 0; head = queues.first(queues.groupOf(head) + 1))
+        {
+            if (isWanted.test(at(head)))
             {
-                // One that has changed its asset was indexed out of turn.
-                found.add(countBelow(found.size(), (i) -> rowsById.get(found.get(i).paymentId()), rowsByName.get(key)),
-                    payment);
+                queues.walk(queues.groupOf(head), fromRow,
+                    (row, each) -> found.countUpTo(row) < countMax && found.set(row, true) > 0);
+            }
+            while (found.count() > countMax)
+            {
+                found.set(found.at(countMax), false);
             }
         }
 
         return found;
     }
 
-    private static long hash(final String name, final long salt)
+    public boolean hasOpen(final int assetId, final Predicate<Payment> isWanted)
     {
-        long hash = salt;
-        for (int i = 0; i < name.length(); i++)
+        for (int head = queues.first(Long.MIN_VALUE); head >= 0; head = queues.first(queues.groupOf(head) + 1))
         {
-            hash = SaltedHash.mix(name.charAt(i), hash);
+            if (assetId == at(head).instruction().assetId() &&
+                !queues.walk(queues.groupOf(head), 0, (row, each) -> !isWanted.test(each)))
+            {
+                return true;
+            }
         }
 
-        return hash;
-    }
-
-    /** Adds a payment, or replaces the one with its id. Its change is the newest of all. */
-    public void put(final Payment payment)
-    {
-        final int known = (int)rowsById.get(payment.paymentId());
-        if (NO_ROW == known)
-        {
-            restore(payment);
-        }
-        else
-        {
-            replace(known, payment);
-        }
-        changeIds.addLong(payment.changeId());
-        changedRows.addInt(NO_ROW == known ? count() - 1 : known);
-    }
-
-    // A restated withdrawal may be open again.
-    private void replace(final int row, final Payment payment)
-    {
-        final Payment before = rows.set(row, payment);
-        final boolean wasOpen = before.isOpen();
-        if (before.place().isProvisional())
-        {
-            final IntArrayList own = provisionalRows.get(before.instruction().assetId());
-            own.removeAt(countBelow(own.size(), own::getInt, row));
-        }
-        indexPlace(row, payment);
-        if (before.instruction().assetId() != payment.instruction().assetId())
-        {
-            indexName(row, payment);
-        }
-        if (wasOpen && !payment.isOpen())
-        {
-            openRows.removeAt(countOpenBelow(row));
-        }
-        else if (!wasOpen && payment.isOpen())
-        {
-            openRows.addInt(countOpenBelow(row), row);
-        }
-    }
-
-    /** Adds the next row of a snapshot. {@link #endRestore()} follows the last. */
-    public void restore(final Payment payment)
-    {
-        final Payment.Instruction instruction = payment.instruction();
-        final int row = count();
-        if (row >= PAYMENTS_MAX || NO_ROW != rowsById.put(payment.paymentId(), row))
-        {
-            throw new InvariantViolation("payment " + payment.paymentId() + " is there already, or is one of more " +
-                "than " + PAYMENTS_MAX);
-        }
-        rows.add(payment);
-        withdrawalCount += payment.isDeposit() ? 0 : 1;
-        rowsByParticipant.computeIfAbsent(instruction.participantId(), (id) -> new IntArrayList()).addInt(row);
-        if (payment.isOpen())
-        {
-            openRows.addInt(row);
-        }
-        indexPlace(row, payment);
-        indexName(row, payment);
-    }
-
-    private void indexName(final int row, final Payment payment)
-    {
-        final Payment.Instruction instruction = payment.instruction();
-        long key = payment.isDeposit() ? hash(payment.reference(), instruction.assetId()) :
-            hash(instruction.clientId(), salts.applyAsLong(instruction.participantId()));
-        while (rowsByName.containsKey(key) && row != rowsByName.get(key))
-        {
-            key++;
-        }
-        rowsByName.put(key, row);
-    }
-
-    private void indexPlace(final int row, final Payment payment)
-    {
-        if (payment.place().isProvisional())
-        {
-            final IntArrayList own =
-                provisionalRows.computeIfAbsent(payment.instruction().assetId(), (id) -> new IntArrayList());
-            own.addInt(countBelow(own.size(), own::getInt, row), row);
-        }
-    }
-
-    /** Gives a payment another place, which is no change that a custodian is told of. */
-    public void place(final Payment payment, final Place place)
-    {
-        replace((int)rowsById.get(payment.paymentId()), payment.at(place));
-    }
-
-    /** Visits an asset's payments that have a provisional place, from a row on. False if the visitor said so. */
-    public boolean forEachProvisional(final int assetId, final long fromRow, final IntObjPredicate<Payment> visitor)
-    {
-        return forEach(provisionalRows.getOrDefault(assetId, NO_ROWS), fromRow, visitor);
-    }
-
-    /** An asset's wait has ended. */
-    public void confirmPlaces(final int assetId)
-    {
-        provisionalRows.getOrDefault(assetId, NO_ROWS)
-            .forEachInt((row) -> rows.set(row, at(row).at(at(row).place().confirmed())));
-        provisionalRows.remove(assetId);
-    }
-
-    /** Puts the changes of a snapshot's rows in order. */
-    public void endRestore()
-    {
-        final long[] ids = new long[count()];
-        Arrays.setAll(ids, (row) -> at(row).changeId());
-        Arrays.sort(ids);
-        final int[] sortedRows = new int[ids.length];
-        for (int row = 0; row < ids.length; row++)
-        {
-            sortedRows[Arrays.binarySearch(ids, at(row).changeId())] = row;
-        }
-        for (int i = 0; i < ids.length; i++)
-        {
-            changeIds.addLong(ids[i]);
-            changedRows.addInt(sortedRows[i]);
-        }
-    }
-
-    /** The rows as they are now, for any thread. */
-    public List<Payment> freeze()
-    {
-        return new ArrayList<>(rows);
-    }
-
-    /** Visits the open payments with their rows, from a row on, until the visitor says false. */
-    public void forEachOpen(final long fromRow, final IntObjPredicate<Payment> visitor)
-    {
-        forEach(openRows, fromRow, visitor);
-    }
-
-    private boolean forEach(final IntArrayList ascending, final long fromRow, final IntObjPredicate<Payment> visitor)
-    {
-        int at = countBelow(ascending.size(), ascending::getInt, fromRow);
-        while (at < ascending.size() && visitor.test(ascending.getInt(at), at(ascending.getInt(at))))
-        {
-            at++;
-        }
-
-        return at == ascending.size();
-    }
-
-    public boolean hasOpen(final Predicate<Payment> isWanted)
-    {
-        return 0 != Ints.first(1, 0, openRows.size(), (i) -> isWanted.test(at(openRows.getInt(i)))).length;
-    }
-
-    private int countOpenBelow(final long row)
-    {
-        return countBelow(openRows.size(), openRows::getInt, row);
+        return false;
     }
 
     /** Visits a participant's payments with their rows below one, newest first, until the visitor says false. */
     public void forEachOf(final int participantId, final long belowRow, final IntObjPredicate<Payment> visitor)
     {
-        final IntArrayList own = rowsByParticipant.getOrDefault(participantId, NO_ROWS);
-        int at = countBelow(own.size(), own::getInt, belowRow) - 1;
-        while (at >= 0 && visitor.test(own.getInt(at), at(own.getInt(at))))
-        {
-            at--;
-        }
+        byOwnerAndRow.walk(participantId, 1 - belowRow, visitor);
+    }
+
+    /** The same by descending id, which a ledger can follow too. */
+    public void forEachBelowId(final int participantId, final long belowId, final Predicate<Payment> visitor)
+    {
+        byOwnerAndId.walk(participantId, 1 - belowId, (row, each) -> visitor.test(each));
     }
 
     /** Visits the payments whose newest change is after one, in that order, until the visitor says false. */
     public void forEachChanged(final long afterChangeId, final Predicate<Payment> visitor)
     {
-        for (int at = countBelow(changeIds.size(), changeIds::getLong, afterChangeId); at < changeIds.size(); at++)
-        {
-            final Payment payment = at(changedRows.getInt(at));
-            final long changeId = changeIds.getLong(at);
-            if (changeId > afterChangeId && changeId == payment.changeId() && !visitor.test(payment))
-            {
-                return;
-            }
-        }
-    }
-
-    private static int countBelow(final int count, final IntToLongFunction ascending, final long value)
-    {
-        int from = 0;
-        int to = count;
-        while (from < to)
-        {
-            final int middle = from + to >>> 1;
-            final boolean isBelow = ascending.applyAsLong(middle) < value;
-            from = isBelow ? middle + 1 : from;
-            to = isBelow ? to : middle;
-        }
-
-        return from;
+        byChange.walk(0, afterChangeId, (row, each) -> each.changeId() == afterChangeId || visitor.test(each));
     }
 }

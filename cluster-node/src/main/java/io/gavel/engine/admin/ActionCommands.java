@@ -113,7 +113,7 @@ final class ActionCommands
             !venue.behaviour().has(Feature.TRADER_DEBTS) && venue.accounts().funds().debtMinorIn(assetId) > 0;
 
         return null != venue.custody().asset(assetId) &&
-            (venue.custody().payments().hasOpen((each) -> blocks(each, split)) || waitsForDebts);
+            (venue.custody().payments().hasOpen(assetId, (each) -> blocks(each, split)) || waitsForDebts);
     }
 
     // One that came without a version after a restore may be from after this split. Its hold must stay covered.

@@ -8,6 +8,7 @@ import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.funding.Bookings;
 import io.gavel.engine.funding.Debts;
 import io.gavel.engine.funding.DepositCommands;
+import io.gavel.engine.funding.Forgetting;
 import io.gavel.engine.funding.FundingCommands;
 import io.gavel.engine.funding.OwedShares;
 import io.gavel.engine.funding.Placements;
@@ -61,6 +62,7 @@ public final class AdminAdapter
     private final Placements placements;
     private final Restatements restatements;
     private final Debts debts;
+    private final Forgetting forgetting;
     private final ClusterCommands cluster;
     private final CapacityCommands capacity;
     private final ShardCommands shards;
@@ -92,6 +94,7 @@ public final class AdminAdapter
         placements = new Placements(context, bookings);
         restatements = new Restatements(context, bookings, withdrawals);
         debts = bookings.debts;
+        forgetting = bookings.forgetting;
         final OwedShares owedShares = new OwedShares(context, bookings);
         actionSlices = new ActionSlices(context, output, trading, phases, owedShares);
         actions = new ActionCommands(context, ledger, capacity, actionSlices, owedShares);
@@ -188,13 +191,13 @@ public final class AdminAdapter
             case ADD_DESTINATION -> call(funding::onAddDestination, new AddDestinationDecoder());
             case REMOVE_DESTINATION -> call(funding::onRemoveDestination, new RemoveDestinationDecoder());
             case END_RECONCILIATION -> call(funding::onEndReconciliation, new EndReconciliationDecoder());
-            case REPORT_DEPOSIT -> call(deposits::onReport, new ReportDepositDecoder());
-            case REQUEST_WITHDRAWAL -> call(withdrawals::onRequest, new RequestWithdrawalDecoder());
-            case CANCEL_WITHDRAWAL -> call(withdrawals::onCancel, new CancelWithdrawalDecoder());
-            case DECIDE_WITHDRAWAL -> call(withdrawals::onDecide, new DecideWithdrawalDecoder());
-            case REPORT_WITHDRAWAL -> call(withdrawals::onReport, new ReportWithdrawalDecoder());
-            case PLACE_PAYMENT -> call(placements::onPlace, new PlacePaymentDecoder());
-            case RESTATE_WITHDRAWAL -> call(restatements::onRestate, new RestateWithdrawalDecoder());
+            case REPORT_DEPOSIT -> pay(deposits::onReport, new ReportDepositDecoder());
+            case REQUEST_WITHDRAWAL -> pay(withdrawals::onRequest, new RequestWithdrawalDecoder());
+            case CANCEL_WITHDRAWAL -> pay(withdrawals::onCancel, new CancelWithdrawalDecoder());
+            case DECIDE_WITHDRAWAL -> pay(withdrawals::onDecide, new DecideWithdrawalDecoder());
+            case REPORT_WITHDRAWAL -> pay(withdrawals::onReport, new ReportWithdrawalDecoder());
+            case PLACE_PAYMENT -> pay(placements::onPlace, new PlacePaymentDecoder());
+            case RESTATE_WITHDRAWAL -> pay(restatements::onRestate, new RestateWithdrawalDecoder());
             case ACTIVATE_BEHAVIOUR -> call(cluster::onActivateBehaviour, new ActivateBehaviourDecoder());
             case SET_STRICT -> call(cluster::onSetStrict, new SetStrictDecoder());
             case SET_CAPACITY -> call(capacity::onSetCapacity, new SetCapacityDecoder());
@@ -223,6 +226,12 @@ public final class AdminAdapter
     {
         handler.accept(context.message().decode(decoder));
         return context.reason();
+    }
+
+    private <D extends MessageDecoderFlyweight> RejectReason pay(final Consumer<D> handler, final D decoder)
+    {
+        forgetting.step();
+        return call(handler, decoder);
     }
 
     private RejectReason call(final Runnable handler)

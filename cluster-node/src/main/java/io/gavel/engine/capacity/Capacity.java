@@ -207,8 +207,10 @@ public final class Capacity
         final long withdrawals = custody.payments().withdrawalCount();
         final long payers = venue.behaviour().has(Feature.PLACED_PAYMENTS) ? custody.payerCount() : 0;
         return (long)custody.assetCount() * Table.FUNDING_TERMS_BYTES + withdrawals * Table.WITHDRAWAL_BYTES +
-            (custody.payments().count() - withdrawals) * Table.DEPOSIT_BYTES + payers * Table.PAYER_BYTES +
-            (long)custody.destinations().count() * Table.DESTINATION_BYTES +
+            (custody.payments().wholeCount() - withdrawals) * Table.DEPOSIT_BYTES + payers * Table.PAYER_BYTES +
+            custody.payments().traceBytes() + (long)custody.payments().repeated.size() * Table.WITHDRAWAL_BYTES +
+            (venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) ? custody.destinations().bytes() :
+            (long)custody.destinations().count() * Table.DESTINATION_BYTES) +
             (long)custody.days().rowCount() * Table.FUNDING_DAY_BYTES;
     }
 

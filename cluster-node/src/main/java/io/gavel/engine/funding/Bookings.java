@@ -31,6 +31,7 @@ import static io.gavel.schema.RejectReason.NONE;
 public final class Bookings
 {
     public final Debts debts;
+    public final Forgetting forgetting;
 
     final PaymentChecks checks;
     final DailyAmounts days;
@@ -54,6 +55,7 @@ public final class Bookings
         moves = new FundsMoves(venue, context.events);
         checks = new PaymentChecks(context);
         days = new DailyAmounts(context, checks);
+        forgetting = new Forgetting(venue);
         holds = new Holds(context);
         debts = new Debts(context, this);
     }
@@ -61,8 +63,11 @@ public final class Bookings
     /** Whether one more payment fits, with its balance and the sums of its day. */
     boolean hasRoomForPayment(final int accountId, final int assetId)
     {
-        return custody.payments().count() < Payments.PAYMENTS_MAX && custody.days().hasRoomForPayment() &&
-            hasRoomForBalance(accountId, assetId) &&
+        final int count = custody.payments().count();
+        final boolean hasRow = venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) ? count < Payments.ROWS_MAX :
+            count < Payments.PAYMENTS_MAX && custody.days().hasRoomForPayment();
+
+        return hasRow && hasRoomForBalance(accountId, assetId) &&
             context.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
     }
 

@@ -152,6 +152,7 @@ public final class DepositCommands
         final List<Payment> named = new ArrayList<>();
         checks.namesakesOf(command.assetId())
             .forEach((id) -> named.addAll(venue.custody().payments().deposits(id, command.reference())));
+        named.replaceAll((each) -> bookings.forgetting.recall(each, command));
         final List<Payment> same = Lists.all(named, (each) -> isSame(command, each));
         final Payment clashing =
             Lists.first(named, isOwn.and((each) -> assetId == each.instruction().assetId()), null);

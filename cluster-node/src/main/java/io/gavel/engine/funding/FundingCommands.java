@@ -108,7 +108,7 @@ public final class FundingCommands
             null != known ? NONE :
             // Whoever has stolen a key must not sit out the waiting time behind the switch.
             venue.killSwitches().isKilled(Scope.PARTICIPANT, ownerId) ? RejectReason.PARTICIPANT_KILLED :
-            custody.destinations().hasRoomFor(ownerId) &&
+            custody.destinations().hasRoomFor(ownerId, venue.behaviour()) &&
                 context.hasRoomFor(Table.REFERENCE_DATA, Table.DESTINATION_BYTES) ? NONE : RejectReason.TOO_MANY;
         if (context.answer(null == known ? venue.timeNs() : known.registeredNs(), reason) && null == known)
         {

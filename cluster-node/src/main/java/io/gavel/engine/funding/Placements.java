@@ -46,7 +46,7 @@ public final class Placements
     /** Emits AdminReport and the events of what moves. In another asset, the payment is told as a new one. */
     public void onPlace(final PlacePaymentDecoder command)
     {
-        final Payment payment = custody.payments().get(command.paymentId());
+        final Payment payment = custody.payments().getWithTerms(command.paymentId());
         final int assetId = command.assetId();
         final SnapshotLoggedActionDecoder next = Lists.first(
             venue.assets().actionLog().after(assetId, 0), (each) -> each.actionId() == command.beforeActionId(), null);
@@ -66,6 +66,7 @@ public final class Placements
     /** Answers a report that has no new status. An operator's version places a payment that came without one. */
     void onRepeat(final Payment known, final PaymentStatus status, final Version version)
     {
+        bookings.forgetting.onRepeat(known);
         final boolean mayPlace =
             !checks.isOfCustodian() && status == known.status() && Place.Basis.STATED != known.place().basis();
         if (mayPlace && Versions.Kind.KNOWN == version.kind() && !isOlderRow(known.place(), version))
@@ -91,6 +92,12 @@ public final class Placements
     {
         final Place place = new Place(afterSeq, payment.place().reversedSeq(), basis);
         final Payment.Instruction booked = payment.instruction();
+        // A trace has no amount to move, no place among another asset's actions, and is in no list for staff's review.
+        if (payment.isForgotten() && (!payment.hasTerms() || assetId != booked.assetId() || place.isProvisional()))
+        {
+            context.answer(0, place.isProvisional() ? RejectReason.NOT_RECONCILED : RejectReason.UNKNOWN_PAYMENT);
+            return;
+        }
         final Carry carry = new Carry(venue, bookings, payment.paymentId())
             .add(booked, payment.status(), versions.placeOf(payment), -1);
         if (assetId != booked.assetId())
@@ -99,7 +106,7 @@ public final class Placements
         }
         else if (context.answer(payment.paymentId(), carry.add(booked, payment.status(), place, 1).check(booked, 0)))
         {
-            custody.payments().place(payment, place);
+            bookings.forgetting.place(payment, place);
             carry.book();
         }
     }

@@ -66,7 +66,7 @@ public final class Restatements
     public void onRestate(final RestateWithdrawalDecoder command)
     {
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
-        final Payment known = custody.payments().get(command.paymentId());
+        final Payment known = bookings.forgetting.recall(custody.payments().get(command.paymentId()), command);
         final boolean isSame = null != known && !known.isDeposit() &&
             checks.means(known, command.accountId(), command.assetId(), command.amountMinor());
         final Version version = versions.read(command.assetId(), command.assetVersion(), isSame ? known : null);
@@ -231,7 +231,7 @@ public final class Restatements
         final RejectReason reason =
             isTakenAfterAll ? checkTakenAfterAll(known, outcome, place) :
             COMPLETED != known.status() || TAKEN == status ? NONE :
-            COMPLETED == status ? WithdrawalCommands.checkRepeat(known, outcome.reference) : WRONG_PAYMENT_STATUS;
+            COMPLETED == status ? withdrawals.checkRepeat(known, outcome.reference) : WRONG_PAYMENT_STATUS;
         if (NONE == reason && !isTakenAfterAll)
         {
             placements.onRepeat(known, status, outcome.version);

@@ -182,6 +182,11 @@ final class Versions
 
     Place placeOf(final Payment payment)
     {
+        return placeOf(venue, payment);
+    }
+
+    static Place placeOf(final Venue venue, final Payment payment)
+    {
         return 0 != payment.place().afterSeq() ? payment.place() :
             new Place(venue.lineage().events().seq(payment.changeId()), 0, Place.Basis.STATED);
     }

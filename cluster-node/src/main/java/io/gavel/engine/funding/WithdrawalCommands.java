@@ -38,7 +38,7 @@ import static io.gavel.schema.RejectReason.WRONG_PAYMENT_STATUS;
  */
 public final class WithdrawalCommands
 {
-    /** Of a trader in an asset. Payments are kept for good, so nobody may make them without end. */
+    /** Of a trader in an asset. Each leaves a trace for good, so nobody may make them without end. */
     static final int REQUESTS_PER_DAY_MAX = 256;
 
     private final CommandContext context;
@@ -68,8 +68,8 @@ public final class WithdrawalCommands
     public void onRequest(final RequestWithdrawalDecoder command)
     {
         final RejectReason form = checkForm(command);
-        final Payment known =
-            NONE == form ? custody.payments().withdrawal(context.participantId(), command.clientId()) : null;
+        final Payment known = NONE != form ? null : bookings.forgetting.recall(
+            custody.payments().withdrawal(context.participantId(), command.clientId()), command, includesFee(command));
         if (null != known)
         {
             final Payment.Instruction first = known.instruction();
@@ -78,6 +78,7 @@ public final class WithdrawalCommands
                 checks.meansAmount(first.assetId(), firstMinor, command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
             context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
+            bookings.forgetting.onRepeat(known);
             return;
         }
         final RejectReason asset = NONE == form ? checks.checkAsset(command.assetId()) : form;
@@ -223,7 +224,7 @@ public final class WithdrawalCommands
 
     private Payment withdrawal(final long paymentId)
     {
-        final Payment found = custody.payments().get(paymentId);
+        final Payment found = custody.payments().getWithTerms(paymentId);
 
         return null == found || found.isDeposit() ? null : found;
     }
@@ -261,7 +262,7 @@ public final class WithdrawalCommands
         final Version version = versions.ofCompletion(found, COMPLETED == status ? command.assetVersion() : 0);
         final RejectReason reason =
             NONE != form ? form :
-            TAKEN == status ? checkTake(found) :
+            TAKEN == status ? found.isForgotten() ? WRONG_PAYMENT_STATUS : checkTake(found) :
             status == found.status() ? checkRepeat(found, command.reference()) :
             isTakenByAnother(found) ? WRONG_PAYMENT_STATUS :
             versions.awaitsAction(found, version) ? NOT_RECONCILED :
@@ -338,9 +339,9 @@ public final class WithdrawalCommands
     }
 
     // A second reference would mean a second payment.
-    static RejectReason checkRepeat(final Payment withdrawal, final String reference)
+    RejectReason checkRepeat(final Payment withdrawal, final String reference)
     {
-        return COMPLETED != withdrawal.status() || withdrawal.reference().equals(reference) ?
+        return COMPLETED != withdrawal.status() || custody.payments().hasReference(withdrawal, reference) ?
             NONE : RejectReason.REFERENCE_REUSED;
     }
 

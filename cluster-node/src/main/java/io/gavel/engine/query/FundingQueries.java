@@ -20,6 +20,7 @@ import io.gavel.schema.PaymentView;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
+import io.gavel.venue.HistoryCursor;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,13 @@ final class FundingQueries
     private final Custody custody;
     private final Participant asker;
     private final boolean seesAll;
+    private final boolean forgets;
     // Of the page of payments that is being gathered.
     private final List<Payment> found = new ArrayList<>();
     private int looks;
     private long nextCursor;
     private boolean hasMore;
+    private boolean hasGap;
 
     /** For one query. */
     FundingQueries(final Venue venue, final Participant asker)
@@ -48,6 +51,7 @@ final class FundingQueries
         this.asker = asker;
         custody = venue.custody();
         seesAll = Permissions.seesAll(asker.role());
+        forgets = venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS);
     }
 
     /** Gathers a page. Gives why there is none; else NONE. */
@@ -83,22 +87,58 @@ final class FundingQueries
         nextCursor = cursor;
         switch (query.view())
         {
-            case BY_ID -> look(query, payments.get(cursor), 0);
+            case BY_ID -> look(query, payments.getWithTerms(cursor), 0);
             case BY_REFERENCE -> look(query, deposit(query.assetId(), query.reference()), 0);
-            case OF_TRADER -> payments.forEachOf(query.participantId(), cursor <= 0 ? Long.MAX_VALUE : cursor - 1,
-                (row, each) -> look(query, each, row + 1));
-            case CHANGED -> payments.forEachChanged(cursor, (each) -> look(query, each, each.changeId()));
+            case OF_TRADER -> gatherHistory(query, payments);
+            case CHANGED ->
+            {
+                payments.forEachChanged(cursor, (each) -> look(query, each, each.changeId()));
+                hasGap = Math.max(0, cursor) < payments.gaps.changeId;
+                nextCursor = hasGap && !hasMore ? Math.max(nextCursor, payments.gaps.changeId) : nextCursor;
+            }
             case UNPLACED ->
                 payments.forEachProvisional(query.assetId(), cursor, (row, each) -> look(query, each, row + 1));
-            default -> payments.forEachOpen(cursor, (row, each) -> look(query, each, row + 1));
+            default -> gatherOpen(query, payments);
+        }
+    }
+
+    private void gatherHistory(final PaymentQueryDecoder query, final Payments payments)
+    {
+        final int ownerId = query.participantId();
+        final long cursor = query.cursor();
+        hasGap = null != venue.participants().get(ownerId) && payments.gaps.has(ownerId, query.kind());
+        if (forgets && !HistoryCursor.isOfRow(cursor))
+        {
+            payments.forEachBelowId(ownerId, HistoryCursor.paymentId(cursor),
+                (each) -> look(query, each, HistoryCursor.below(each.paymentId())));
+        }
+        else
+        {
+            payments.forEachOf(
+                ownerId, cursor <= 0 ? Long.MAX_VALUE : cursor - 1, (row, each) -> look(query, each, row + 1));
+        }
+    }
+
+    private void gatherOpen(final PaymentQueryDecoder query, final Payments payments)
+    {
+        if (forgets)
+        {
+            payments.firstOpen(query.cursor(), PAGE_PAYMENTS + 1, (each) -> isWanted(query, each)).all()
+                .forEachLong((row) -> look(query, payments.at((int)row), row + 1));
+        }
+        else
+        {
+            payments.forEachOpen(query.cursor(), (row, each) -> look(query, each, row + 1));
         }
     }
 
     // The asker's own, else the newest. A custodian must not take another's for a deposit that it has reported.
     private Payment deposit(final int assetId, final String reference)
     {
-        return Lists.last(custody.payments().deposits(assetId, reference),
+        final Payment named = Lists.last(custody.payments().deposits(assetId, reference),
             (each) -> isShown(each, custody.isOfKnownCustodian(each)), null);
+
+        return null == named ? null : custody.payments().getWithTerms(named.paymentId());
     }
 
     private boolean isShown(final Payment payment, final boolean isOnlyForItsCustodian)
@@ -124,12 +164,7 @@ final class FundingQueries
             return false;
         }
         nextCursor = cursorAfter;
-        final Payment.Instruction instruction = payment.instruction();
-        final boolean isWanted = (0 == query.assetId() || query.assetId() == instruction.assetId()) &&
-            (PaymentKind.NULL_VAL == query.kind() || query.kind() == instruction.kind()) &&
-            (PaymentView.UNPLACED != query.view() || new Doubts(venue).isUnplaced(payment));
-        // A custodian takes the open payments for its own unfinished work.
-        if (isWanted && isShown(payment, PaymentView.OPEN == query.view()))
+        if (isWanted(query, payment))
         {
             found.add(payment);
         }
@@ -137,9 +172,20 @@ final class FundingQueries
         return true;
     }
 
+    // A custodian takes the open payments for its own unfinished work.
+    private boolean isWanted(final PaymentQueryDecoder query, final Payment payment)
+    {
+        return (0 == query.assetId() || query.assetId() == payment.instruction().assetId()) &&
+            (PaymentKind.NULL_VAL == query.kind() || query.kind() == payment.instruction().kind()) &&
+            (PaymentView.UNPLACED != query.view() || new Doubts(venue).isUnplaced(payment)) &&
+            isShown(payment, PaymentView.OPEN == query.view());
+    }
+
     /** Writes the page that {@link #find} has gathered. */
     PaymentReplyEncoder payments(final PaymentReplyEncoder reply)
     {
+        reply.forgottenChangeId(hasGap ? custody.payments().gaps.changeId : 0)
+            .forgottenNs(hasGap ? custody.payments().gaps.changedNs : 0);
         final PaymentReplyEncoder.PaymentsEncoder rows =
             reply.nextCursor(nextCursor).more((short)(hasMore ? 1 : 0)).paymentsCount(found.size());
         for (final Payment payment : found)

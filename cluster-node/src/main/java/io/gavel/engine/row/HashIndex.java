@@ -13,9 +13,22 @@ public final class HashIndex
     // Both hold a row plus 1, so that an unset cell is NIL.
     private final PagedInts firstInBucket = new PagedInts();
     private final PagedInts nextInBucket = new PagedInts();
-    private final PagedInts hashes = new PagedInts();
+    private final PagedInts hashes;
+    private final int rowsPerBucket;
     private int bucketCount = 1;
     private int count;
+
+    public HashIndex()
+    {
+        this(new PagedInts(), 1);
+    }
+
+    /** Keeps the hashes in a column that the caller may read. More rows for each bucket save bytes, and cost time. */
+    public HashIndex(final PagedInts hashes, final int rowsPerBucket)
+    {
+        this.hashes = hashes;
+        this.rowsPerBucket = rowsPerBucket;
+    }
 
     /** A row with this hash, or {@link #NIL}. */
     public int first(final int hash)
@@ -32,7 +45,7 @@ public final class HashIndex
     /** Adds a row that is not in the index. The low bits of the hash must be well mixed. */
     public void add(final int row, final int hash)
     {
-        if (++count > bucketCount)
+        if (++count > bucketCount * rowsPerBucket)
         {
             split();
         }

@@ -6,6 +6,11 @@ import io.gavel.engine.account.Destinations;
 import io.gavel.engine.account.FundingDays;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Payers;
+import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.PaymentGaps;
+import io.gavel.engine.account.PaymentRows;
+import io.gavel.engine.account.Place;
+import io.gavel.engine.row.PagedRows;
 import io.gavel.schema.SnapshotDestinationDecoder;
 import io.gavel.schema.SnapshotDestinationEncoder;
 import io.gavel.schema.SnapshotFundingDaysDecoder;
@@ -14,8 +19,14 @@ import io.gavel.schema.SnapshotFundingTermsDecoder;
 import io.gavel.schema.SnapshotFundingTermsEncoder;
 import io.gavel.schema.SnapshotPayerDecoder;
 import io.gavel.schema.SnapshotPayerEncoder;
+import io.gavel.schema.SnapshotPaymentDecoder;
+import io.gavel.schema.SnapshotPaymentGapsDecoder;
+import io.gavel.schema.SnapshotPaymentProfileDecoder;
+import io.gavel.schema.SnapshotPaymentTracesDecoder;
 
-/** Writes and loads funding terms, destinations and the sums of the day. {@link TableWriter} writes the payments. */
+import java.util.function.Consumer;
+
+/** Writes and loads funding terms, destinations, the sums of the day and payments. */
 final class FundingRecords
 {
     private final Venue venue;
@@ -27,7 +38,8 @@ final class FundingRecords
         custody = venue.custody();
     }
 
-    void write(final RecordWriter writer)
+    /** Writes the terms at once. The rest is frozen, and handed on as sections for the later writer. */
+    void write(final RecordWriter writer, final RecordWriter later, final Consumer<Runnable> sections)
     {
         for (final int assetId : venue.assets().ids().all((id) -> null != custody.asset(id)))
         {
@@ -41,19 +53,15 @@ final class FundingRecords
                 .ownsFromId(payer.ownsFromId()).listState((short)payer.list().ordinal())
                 .awaited((short)(payer.isAwaited() ? 1 : 0))));
         }
-        for (final int id : venue.participants().ids().all())
-        {
-            for (final Destinations.Destination each : custody.destinations().of(id))
-            {
-                writer.send(writer.begin(new SnapshotDestinationEncoder()).registeredNs(each.registeredNs())
-                    .participantId(id).assetId(each.assetId()).address(each.address()).tag(each.tag()));
-            }
-        }
-        final FundingDays days = custody.days();
-        writer.writeRows(new SnapshotFundingDaysEncoder(), SnapshotFundingDaysEncoder::rowsCount, days.rowCount(),
-            (rows, row) -> rows.next().inMinor(days.day(row).inMinor()).outMinor(days.day(row).outMinor())
-            .participantId(days.owner(row)).assetId(days.item(row)).date(days.date(row))
-            .requests(days.day(row).requests()));
+        sections.accept(custody.destinations().freeze((each, ownerId) ->
+            later.send(later.begin(new SnapshotDestinationEncoder()).registeredNs(each.registeredNs())
+            .participantId(ownerId).assetId(each.assetId()).address(each.address()).tag(each.tag()))));
+        final PagedRows<FundingDays.Row> days = custody.days().freeze();
+        sections.accept(() -> later.writeRows(new SnapshotFundingDaysEncoder(), SnapshotFundingDaysEncoder::rowsCount,
+            days.size(), (rows, i) -> rows.next().inMinor(days.get(i).inMinor()).outMinor(days.get(i).outMinor())
+            .participantId(days.get(i).participantId()).assetId(days.get(i).assetId()).date(days.get(i).date())
+            .requests(days.get(i).requests())));
+        sections.accept(new PaymentRecords(custody.payments(), later)::write);
     }
 
     void load(final SnapshotFundingTermsDecoder from)
@@ -78,7 +86,41 @@ final class FundingRecords
 
     void load(final SnapshotFundingDaysDecoder from)
     {
-        from.rows().forEach((row) -> custody.days().put(row.participantId(), row.assetId(), row.date(),
-            new FundingDays.Day(row.inMinor(), row.outMinor(), row.requests())));
+        from.rows().forEach((row) -> custody.days().put(new FundingDays.Row(
+            row.participantId(), row.assetId(), row.date(), row.inMinor(), row.outMinor(), row.requests())));
+    }
+
+    void load(final SnapshotPaymentProfileDecoder from)
+    {
+        final Place place = new Place(from.afterSeq(), from.reversedSeq(), Place.Basis.values()[from.basis()]);
+        custody.payments().numberOf(new PaymentRows.Profile(
+            from.kind(), from.assetId(), from.feeMinor(), from.status(), from.custodianId(), place));
+    }
+
+    void load(final SnapshotPaymentTracesDecoder from)
+    {
+        from.rows().forEach((row) ->
+            custody.payments().addRow(row.paymentId(), from.hour(), row.nameHash(), row.termsHash(), row.profile()));
+    }
+
+    void load(final SnapshotPaymentGapsDecoder from)
+    {
+        final PaymentGaps gaps = custody.payments().gaps;
+        gaps.changeId = from.changeId();
+        gaps.changedNs = from.changedNs();
+        from.rows().forEach((row) -> gaps.owners.set(gaps.owners.size(), row.owners()));
+    }
+
+    void load(final SnapshotPaymentDecoder from)
+    {
+        final Payment payment = Payment.of(from);
+        if (payment.isForgotten())
+        {
+            custody.payments().repeated.add(payment);
+        }
+        else
+        {
+            custody.payments().restore(payment);
+        }
     }
 }

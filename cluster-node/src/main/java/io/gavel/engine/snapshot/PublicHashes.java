@@ -12,6 +12,7 @@ import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.schema.SnapshotOutcomesDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.schema.SnapshotPaymentTracesDecoder;
 import io.gavel.schema.SnapshotReportsDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.venue.EventStream;
@@ -83,7 +84,10 @@ public final class PublicHashes implements SnapshotOutput
                 blank(BODY + SnapshotCapacityDecoder.clOrdIdPeakBytesEncodingOffset(), Long.BYTES);
             case SnapshotShardsDecoder.TEMPLATE_ID ->
                 blank(BODY + SnapshotShardsDecoder.copyDigestEncodingOffset(), Long.BYTES);
-            case SnapshotOutcomesDecoder.TEMPLATE_ID -> blankOutcomes(length);
+            case SnapshotOutcomesDecoder.TEMPLATE_ID ->
+                blankRows(length, SnapshotOutcomesDecoder.OutcomesDecoder.resultIdEncodingOffset(), Long.BYTES);
+            case SnapshotPaymentTracesDecoder.TEMPLATE_ID ->
+                blankRows(length, SnapshotPaymentTracesDecoder.RowsDecoder.nameHashEncodingOffset(), 2 * Long.BYTES);
             case SnapshotReportsDecoder.TEMPLATE_ID -> blankReports(length);
             default ->
             {
@@ -91,12 +95,12 @@ public final class PublicHashes implements SnapshotOutput
         }
     }
 
-    private void blankOutcomes(final int length)
+    private void blankRows(final int length, final int fieldOffset, final int bytes)
     {
         final GroupSizeEncodingDecoder rows = new GroupSizeEncodingDecoder().wrap(copy, BODY + header.blockLength());
         for (int at = rows.offset() + rows.encodedLength(); at < length; at += Math.max(1, rows.blockLength()))
         {
-            blank(at + SnapshotOutcomesDecoder.OutcomesDecoder.resultIdEncodingOffset(), Long.BYTES);
+            blank(at + fieldOffset, bytes);
         }
     }
 

@@ -208,8 +208,10 @@ public final class SnapshotLoader
             case SnapshotPayerDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotPayerDecoder()));
             case SnapshotDestinationDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotDestinationDecoder()));
             case SnapshotFundingDaysDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotFundingDaysDecoder()));
-            case SnapshotPaymentDecoder.TEMPLATE_ID ->
-                venue.custody().payments().restore(Payment.of(read(new SnapshotPaymentDecoder())));
+            case SnapshotPaymentProfileDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotPaymentProfileDecoder()));
+            case SnapshotPaymentTracesDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotPaymentTracesDecoder()));
+            case SnapshotPaymentGapsDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotPaymentGapsDecoder()));
+            case SnapshotPaymentDecoder.TEMPLATE_ID -> funding.load(read(new SnapshotPaymentDecoder()));
             case SnapshotFeeTiersDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotFeeTiersDecoder()));
             case SnapshotVolumeDayDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumeDayDecoder()));
             case SnapshotVolumeSourceDecoder.TEMPLATE_ID -> tiers.load(read(new SnapshotVolumeSourceDecoder()));
@@ -650,7 +652,6 @@ public final class SnapshotLoader
         }
         require(0 == missing, "whole windows of outcomes and reports", missing);
         venue.pool().endRestore();
-        venue.custody().payments().endRestore();
         venue.fees().tiers().rankAll();
         checkHeld();
         venue.capacity().recount(venue);

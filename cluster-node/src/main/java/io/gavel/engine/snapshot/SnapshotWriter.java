@@ -161,8 +161,7 @@ public final class SnapshotWriter extends RecordWriter
             send(venue.corporateAction().write(begin(new SnapshotCorporateActionEncoder())));
         }
         sections.accept(() -> tables.writeActionLog());
-        new FundingRecords(venue).write(this);
-        sections.accept(() -> tables.writePayments());
+        new FundingRecords(venue).write(this, tables, sections);
         new TierRecords(venue).write(this, tables, sections);
         writeNextIds();
         sections.accept(tables.owners::writeIdentityChecks);

@@ -6,7 +6,6 @@ import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
-import io.gavel.engine.account.Payment;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.book.PriorityWalk;
@@ -29,7 +28,6 @@ import io.gavel.schema.SnapshotFreeSlotsEncoder;
 import io.gavel.schema.SnapshotFundsEncoder;
 import io.gavel.schema.SnapshotLoggedActionEncoder;
 import io.gavel.schema.SnapshotOrdersEncoder;
-import io.gavel.schema.SnapshotPaymentEncoder;
 import io.gavel.schema.SnapshotRetiredSlotsEncoder;
 import io.gavel.schema.SnapshotTradesEncoder;
 import org.agrona.collections.IntArrayList;
@@ -58,7 +56,6 @@ final class TableWriter extends RecordWriter
     private final Exposures accountExposures;
     private final Exposures participantExposures;
     private final ActionLog.Rows actions;
-    private final List<Payment> payments;
     private final List<Books> books = new ArrayList<>();
     private final SnapshotOrdersEncoder ordersRecord = new SnapshotOrdersEncoder();
     private final PriorityWalk walk = new PriorityWalk();
@@ -78,7 +75,6 @@ final class TableWriter extends RecordWriter
         accountExposures = tables.accountExposures();
         participantExposures = tables.participantExposures();
         actions = venue.assets().actionLog().freeze();
-        payments = venue.custody().payments().freeze();
         takeBooks(venue);
         owners = new OwnerWriter(venue, tables.idBlocks(), this);
     }
@@ -279,18 +275,6 @@ final class TableWriter extends RecordWriter
         for (int i = 0; i < actions.count(); i++)
         {
             send(actions.write(i, begin(record)));
-        }
-    }
-
-    void writePayments()
-    {
-        final SnapshotPaymentEncoder record = new SnapshotPaymentEncoder();
-        for (final Payment payment : payments)
-        {
-            payment.encode(begin(record).buffer(), BODY);
-            record.afterSeq(payment.place().afterSeq()).reversedSeq(payment.place().reversedSeq())
-                .basis((short)payment.place().basis().ordinal());
-            send(record);
         }
     }
 

@@ -16,7 +16,7 @@ class WithdrawalAgesTest
 {
     private static final long SECOND_NS = 1_000_000_000;
 
-    private final Payments payments = new Payments((participantId) -> 1);
+    private final Payments payments = new Payments((participantId) -> 1, (id) -> id);
     private final WithdrawalAges ages = new WithdrawalAges();
 
     @Test

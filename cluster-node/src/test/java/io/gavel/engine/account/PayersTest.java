@@ -12,7 +12,7 @@ class PayersTest
     @Test
     void shouldForgetTheOldestCustodiansForWhomNothingWaits()
     {
-        final Custody custody = new Custody((id) -> 0);
+        final Custody custody = new Custody((id) -> 0, (id) -> id);
         final Payers payers = custody.set(new FundingTerms(1, 1, 0, 0, 0, 0, 0, 0), 0).payers;
         payers.appoint(0);
         payers.onRefused(2, Payers.ListState.REFUSED, 0, 1);

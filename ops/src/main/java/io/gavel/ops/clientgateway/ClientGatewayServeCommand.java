@@ -18,6 +18,7 @@ import io.gavel.ops.report.ReportsPlace;
 import io.gavel.ops.report.ShardReportsOption;
 import io.gavel.process.ShutdownHook;
 import io.gavel.reporter.Reports;
+import io.gavel.reporter.serve.LedgerPayments;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.http.WebServer;
@@ -220,6 +221,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
         settings.replaysAll = replaysAll;
         final Reports ofVenue = shardReports.join(reports, Map.of(), output);
         settings.reports = ofVenue == null ? null : new OwnReports(ofVenue);
+        settings.payments = ofVenue == null ? null : new LedgerPayments(ofVenue);
         settings.patience = patience;
         settings.notifier = notifier == null ? null : NotifierSettings.read(notifier);
         server.applyTo(settings, data, output);

@@ -7,11 +7,12 @@ import io.gavel.client.Payment;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.action.PaymentList;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.QueryCommand;
-import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentStatus;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,10 +36,13 @@ final class PaymentCommands
         @Parameters(index = "0", paramLabel = "PAYMENT", description = ID)
         private long paymentId;
 
+        @Mixin
+        private LedgerOption ledger;
+
         @Override
         protected void run(final GavelClient client) throws InterruptedException
         {
-            final Payment payment = VenueOptions.await(FundingCommand.desk(client).payment(paymentId));
+            final Payment payment = PaymentList.await(ledger.lists(client, venue, output).payment(paymentId));
             final Change.Outcome outcome = FundingChanges.outcome(payment);
             output.print(outcome.document(), outcome.text() +
                 (payment.fee().signum() == 0 ? "" : "\nfee        " + payment.fee().toPlainString()) +

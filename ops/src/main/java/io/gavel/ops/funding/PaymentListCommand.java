@@ -2,9 +2,10 @@ package io.gavel.ops.funding;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentListing;
+import io.gavel.client.PaymentLists;
 import io.gavel.client.PaymentPage;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.FundingTexts;
@@ -17,6 +18,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.Role;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.time.Instant;
@@ -44,6 +46,9 @@ final class PaymentListCommand extends QueryCommand
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Go on where a long list has stopped.")
     private long cursor;
 
+    @Mixin
+    private LedgerOption ledger;
+
     @Override
     protected void run(final GavelClient client) throws InterruptedException
     {
@@ -51,26 +56,32 @@ final class PaymentListCommand extends QueryCommand
         {
             throw output.wrongArgument("--of lists all payments of one trader: leave out --all");
         }
-        final PaymentPage page = PaymentList.read(pages(client), cursor, payment -> true, ROWS);
+        final PaymentListing listing = PaymentList.list(pages(client), cursor, payment -> true, ROWS);
+        final PaymentPage page = listing.page();
         final Map<Integer, String> names = Participants.names(client);
         final ObjectNode document =
             Output.object().put("nextCursor", page.hasMore() ? Long.toString(page.nextCursor()) : null);
+        if (!listing.isComplete())
+        {
+            document.put("incomplete", listing.gap());
+        }
         final ArrayNode rows = document.putArray("payments");
         page.payments().forEach(payment ->
             rows.add(FundingChanges.document(payment).put("participant", names.get(payment.participantId()))));
         output.print(document, (rows.isEmpty() ? "no payments" : table(page.payments(), names)) +
+            (listing.isComplete() ? "" : "\n" + listing.gap() + " Name one by --reports.") +
             (page.hasMore() ? "\nmore may follow: add --cursor " + page.nextCursor() : ""));
     }
 
-    private LongFunction<CompletableFuture<PaymentPage>> pages(final GavelClient client) throws InterruptedException
+    private LongFunction<CompletableFuture<PaymentListing>> pages(final GavelClient client) throws InterruptedException
     {
-        final FundingDesk desk = FundingCommand.desk(client);
+        final PaymentLists lists = ledger.lists(client, venue, output);
         if (trader != null || !isAll && VenueOptions.await(client.self()).role() == Role.TRADER)
         {
             final int id = trader == null ? client.participantId() : Participants.idOf(client, trader, output, "--of");
-            return at -> desk.history(id, null, asset, at);
+            return at -> lists.history(id, null, asset, at);
         }
-        return at -> isAll ? desk.changes(null, asset, at) : desk.open(null, asset, at);
+        return at -> isAll ? lists.changes(null, asset, at) : lists.open(null, asset, at);
     }
 
     static Table table(final List<Payment> payments, final Map<Integer, String> names)

@@ -87,6 +87,7 @@ final class PlaceCommand extends OperatorCommand
             final String cause = switch (report.rejectReason())
             {
                 case INVALID_REFERENCE -> symbol + " has no corporate action " + actionId;
+                case UNKNOWN_PAYMENT -> "the venue has forgotten it: repeat its report, then place it in its own asset";
                 case UNKNOWN_ASSET -> "its asset and " + symbol + " have never had the same symbol";
                 default -> Rejections.sentence(report.rejectReason());
             };

@@ -1,5 +1,7 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.client.PaymentArchive;
+import io.gavel.client.PaymentPage;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Database;
@@ -286,6 +288,12 @@ public final class LedgerReader implements LedgerView
     public void payments(final Range days, final Consumer<PaymentHistory> consumer)
     {
         new Payments(sql).read(days, this::betweenPages, consumer);
+    }
+
+    /** A page of payments as they stand now. */
+    public PaymentPage payments(final PaymentArchive.Search search)
+    {
+        return new PaymentPages(sql, catalog(Integer.MAX_VALUE)).find(search);
     }
 
     /** The entries that hold and were made behind an event, newest first. */

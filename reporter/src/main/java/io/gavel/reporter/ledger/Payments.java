@@ -81,7 +81,7 @@ final class Payments
             first.assetId()));
     }
 
-    private static PaymentChangedDecoder decode(final byte[] body)
+    static PaymentChangedDecoder decode(final byte[] body)
     {
         return new PaymentChangedDecoder().wrapAndApplyHeader(new UnsafeBuffer(body), 0, new MessageHeaderDecoder());
     }

@@ -57,7 +57,8 @@ final class Tables
             // Each change of a deposit or a withdrawal. The body is its event.
             Migration.additive("CREATE TABLE report_payments" + id + "payment_id BIGINT NOT NULL, " +
             "day_id INTEGER NOT NULL, event_seq BIGINT NOT NULL, lost_day_id INTEGER, body BYTEA NOT NULL)",
-            "CREATE INDEX report_payments_changes ON report_payments (payment_id, id)")));
+            "CREATE INDEX report_payments_changes ON report_payments (payment_id, id)"),
+            PaymentPages.INDEXES));
     }
 
     private static String party(final String side)

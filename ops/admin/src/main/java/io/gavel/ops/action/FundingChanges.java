@@ -132,6 +132,11 @@ public final class FundingChanges
     public static Outcome outcome(final Payment payment)
     {
         final boolean isDeposit = payment.kind() == PaymentKind.DEPOSIT;
+        if (payment.amount().signum() == 0)
+        {
+            return new Outcome(document(payment).put("forgotten", true), "payment " + payment.paymentId() + " is " +
+                EnumNames.of(payment.status()) + ". The venue has forgotten its terms: see the reporter's ledger");
+        }
         return new Outcome(document(payment), "the " + (isDeposit ? "deposit " : "withdrawal ") + payment.paymentId() +
             " of " + payment.amount().toPlainString() + " " + payment.asset().symbol() +
             (isDeposit ? " into" : " from") + " account " + payment.accountId() +

@@ -1,10 +1,12 @@
 package io.gavel.ops.action;
 
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentPage;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueOptions;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
@@ -28,13 +30,34 @@ public final class PaymentList
     public static PaymentPage read(final LongFunction<CompletableFuture<PaymentPage>> pages, final long cursor,
         final Predicate<Payment> isWanted, final int enough) throws InterruptedException
     {
-        final List<Payment> payments = new ArrayList<>();
-        PaymentPage page = new PaymentPage(List.of(), cursor, true);
-        for (int i = 0; i < PAGES_MAX && page.hasMore() && payments.size() < enough; i++)
+        return list(at -> pages.apply(at).thenApply(page -> new PaymentListing(page, 0, 0)), cursor, isWanted, enough)
+            .page();
+    }
+
+    /** The same for a list that may lack forgotten payments. */
+    public static PaymentListing list(final LongFunction<CompletableFuture<PaymentListing>> pages, final long cursor,
+        final Predicate<Payment> isWanted, final int enough) throws InterruptedException
+    {
+        PaymentListing all = new PaymentListing(new PaymentPage(List.of(), cursor, true), 0, 0);
+        for (int i = 0; i < PAGES_MAX && all.page().hasMore() && all.page().payments().size() < enough; i++)
         {
-            page = VenueOptions.await(pages.apply(page.nextCursor()));
-            page.payments().stream().filter(isWanted).forEach(payments::add);
+            final PaymentListing next = await(pages.apply(all.page().nextCursor()));
+            final List<Payment> wanted = next.page().payments().stream().filter(isWanted).toList();
+            all = all.then(next.with(new PaymentPage(wanted, next.page().nextCursor(), next.page().hasMore())));
         }
-        return new PaymentPage(payments, page.nextCursor(), page.hasMore());
+        return all;
+    }
+
+    /** Waits for an answer that may need the ledger. */
+    public static <T> T await(final CompletableFuture<T> answer) throws InterruptedException
+    {
+        try
+        {
+            return VenueOptions.await(answer);
+        }
+        catch (final ApiException e)
+        {
+            throw new CommandFailure(e.getMessage(), e);
+        }
     }
 }

@@ -122,12 +122,12 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new MarketsView(settings.venue));
         views.add(new ParticipantsView());
         views.add(new OrdersView(settings));
-        views.add(new PaymentsView());
-        views.add(new FeesView());
         final boolean isOfFile = settings.reports == null && settings.venue.reports() != null;
-        views.add(new ReportsView(isOfFile ?
-            Reports.at(settings.venue.reports()).withShards(settings.venue.shardReports()) : settings.reports,
-            overview));
+        final Reports reports = isOfFile ?
+            Reports.at(settings.venue.reports()).withShards(settings.venue.shardReports()) : settings.reports;
+        views.add(new PaymentsView(reports));
+        views.add(new FeesView());
+        views.add(new ReportsView(reports, overview));
         views.add(new ClusterView(overview, settings));
         if (settings.notifier != null)
         {

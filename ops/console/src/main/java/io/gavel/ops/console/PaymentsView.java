@@ -5,6 +5,9 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.Participant;
 import io.gavel.client.Payment;
+import io.gavel.client.PaymentArchive;
+import io.gavel.client.PaymentListing;
+import io.gavel.client.PaymentLists;
 import io.gavel.client.PaymentPage;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingChanges;
@@ -14,6 +17,8 @@ import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
+import io.gavel.reporter.Reports;
+import io.gavel.reporter.serve.LedgerPayments;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
@@ -31,6 +36,14 @@ final class PaymentsView implements View
 {
     private static final int ROWS = 100;
     private static final String PAYMENT = "payment";
+
+    private final PaymentArchive archive;
+
+    /** The reports are null where there are none. */
+    PaymentsView(final Reports reports)
+    {
+        archive = reports == null ? null : new LedgerPayments(reports);
+    }
 
     @Override
     public String title()
@@ -102,17 +115,19 @@ final class PaymentsView implements View
             "Open withdrawals: " + open.payments().size() + (open.hasMore() ? " or more." : "."));
     }
 
-    private static void payments(final Page page, final Call call, final Map<Integer, String> names)
+    private void payments(final Page page, final Call call, final Map<Integer, String> names)
         throws InterruptedException
     {
         final FundingDesk desk = call.client().funding();
         final Participant trader = call.has("participant") ? RiskActions.participant(call) : null;
         final long cursor = call.has("cursor") ? call.number("cursor", 0, Long.MAX_VALUE) : 0;
-        final PaymentPage found = trader == null ?
-            PaymentList.read(at -> desk.open(null, null, at), cursor, it -> it.status() != AWAITING_APPROVAL, ROWS) :
-            PaymentList.read(at -> desk.history(trader.participantId(), null, null, at), cursor, it -> true, ROWS);
+        final PaymentLists lists = desk.lists(archive);
+        final PaymentListing listing = trader == null ?
+            PaymentList.list(at -> lists.open(null, null, at), cursor, it -> it.status() != AWAITING_APPROVAL, ROWS) :
+            PaymentList.list(at -> lists.history(trader.participantId(), null, null, at), cursor, it -> true, ROWS);
+        final PaymentPage found = listing.page();
         final Page.Panel panel = page.panel(trader == null ? "Under way" : "Payments of " + trader.name())
-            .search(Field.text("participant", "Trader", "a name, for all his payments"));
+            .search(Field.text("participant", "Trader", "a name, for all his payments")).note(listing.gap());
         rows(panel, found, names);
         if (found.hasMore())
         {

@@ -1,0 +1,83 @@
+package io.gavel.engine.account;
+
+import io.gavel.engine.row.SortedRows;
+import org.agrona.collections.IntObjPredicate;
+import org.agrona.collections.MutableBoolean;
+
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/** Some of the whole payments, by ascending group, and within a group by an ascending key. */
+final class PaymentIndex
+{
+    private final SortedRows sorted = new SortedRows();
+    private final PaymentRows rows;
+    private final Predicate<Payment> isListed;
+    private final ToLongFunction<Payment> groups;
+    private final IntToLongFunction keys;
+    private int count;
+
+    PaymentIndex(final PaymentRows rows, final Predicate<Payment> isListed, final ToLongFunction<Payment> groups,
+        final IntToLongFunction keys)
+    {
+        this.rows = rows;
+        this.isListed = isListed;
+        this.groups = groups;
+        this.keys = keys;
+    }
+
+    int count()
+    {
+        return count;
+    }
+
+    void add(final int row)
+    {
+        if (isListed.test(rows.at(row)))
+        {
+            sorted.add(row, isBefore(groupOf(row), keys.applyAsLong(row)));
+            count++;
+        }
+    }
+
+    /** Call it before the row changes. */
+    void remove(final int row)
+    {
+        if (isListed.test(rows.at(row)))
+        {
+            sorted.remove(isBefore(groupOf(row), keys.applyAsLong(row)));
+            count--;
+        }
+    }
+
+    /** The first row of this group or a later one; below 0 for none. */
+    int first(final long group)
+    {
+        return sorted.ceiling(isBefore(group, Long.MIN_VALUE));
+    }
+
+    /** Visits a group from a key on, until the visitor says false. Gives false if it did. */
+    boolean walk(final long group, final long fromKey, final IntObjPredicate<Payment> visitor)
+    {
+        final MutableBoolean isStopped = new MutableBoolean();
+        sorted.walk(isBefore(group, fromKey), (row) ->
+        {
+            isStopped.set(group == groupOf(row) && !visitor.test(row, rows.at(row)));
+            return group == groupOf(row) && !isStopped.get();
+        });
+
+        return !isStopped.get();
+    }
+
+    long groupOf(final int row)
+    {
+        return groups.applyAsLong(rows.at(row));
+    }
+
+    private IntPredicate isBefore(final long group, final long key)
+    {
+        return (row) -> group == groupOf(row) ? keys.applyAsLong(row) < key : groupOf(row) < group;
+    }
+}
