@@ -14,6 +14,7 @@ import io.gavel.schema.RejectReason;
  * @param rejectReason      {@code NONE} where it was done.
  * @param why               the reason that the operator gave; empty where made from the short record.
  *                          If the command {@link #hasMissedShards() has missed shards}, it names those instead.
+ *                          An operator's reason that reads like that comes in quotes.
  */
 public record AdminReport(
     long eventSeq,
@@ -28,6 +29,7 @@ public record AdminReport(
     /** Whether a kill, a halt or another restriction has not reached some shard, which may be trading without it. */
     public boolean hasMissedShards()
     {
-        return why.matches("(shard \\d+ is out of reach(, )?)+");
+        return (!isRejected() || rejectReason == RejectReason.ALREADY_SO) && why.startsWith("shard ") &&
+            why.matches("(shard \\d+ is out of reach(, )?)+");
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.client.query.Queries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
+import io.gavel.schema.LiftLeaseEncoder;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
@@ -147,6 +148,15 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> setStrict(final boolean isStrict)
     {
         return submit(message(new SetStrictEncoder()).strict((short)(isStrict ? 1 : 0)).why(why));
+    }
+
+    /**
+     * Lets one shard trade although it may have missed a stop, until its {@link ShardDesk#setLease lease} is next
+     * renewed. Call it on {@link GavelClient#shard(int)}, or on a client of that shard's own members.
+     */
+    public CompletableFuture<AdminReport> liftLease()
+    {
+        return submit(message(new LiftLeaseEncoder()).why(why));
     }
 
     /**

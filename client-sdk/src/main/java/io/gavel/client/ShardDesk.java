@@ -8,6 +8,7 @@ import io.gavel.client.query.Shards;
 import io.gavel.schema.AddShardEncoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RemoveShardEncoder;
+import io.gavel.schema.SetLeaseEncoder;
 import io.gavel.schema.SettleDebtEncoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.Asset;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -140,6 +142,16 @@ public final class ShardDesk
 
         return changeMap(
             message(new AddShardEncoder()).venueId(venueId).members(list).slotRanges(slotRanges).why(why));
+    }
+
+    /**
+     * Has each shard stop trading once it has not heard from every other one for this long: 5 s to 1 h. With zero, as
+     * at first, it trades on. It needs behaviour 18. See also {@link GavelOperator#liftLease()}.
+     */
+    public CompletableFuture<AdminReport> setLease(final Duration duration)
+    {
+        return operator(0).submit(
+            message(new SetLeaseEncoder()).durationNs(TimeUnit.NANOSECONDS.convert(duration)).why(why));
     }
 
     /** Takes {@link #add} back, while the shard is not filled yet. */

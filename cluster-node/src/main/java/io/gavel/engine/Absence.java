@@ -28,10 +28,12 @@ final class Absence
         shards = venue.shards();
     }
 
-    /** Finds that the shard was frozen and has kept its leader. Call it before the time advances. */
+    /** Finds that the shard was frozen, or that its {@link Lease} has run out. Call it before the time advances. */
     void beforeEntry(final long nowNs)
     {
-        if (nowNs - venue.timeNs() > GAP_NS_MAX && shards.hasPulse && shards.isReady())
+        final boolean mayLackStops =
+            nowNs - venue.timeNs() > GAP_NS_MAX || shards.awaitsLease(nowNs) && !shards.isBehind();
+        if (mayLackStops && shards.hasPulse && shards.isReady())
         {
             fallBehind(nowNs);
             expectBacklogs(nowNs + Session.BACKLOG_NS);
@@ -77,7 +79,8 @@ final class Absence
     /** Opens the shard if that is due, and keeps the pulse going. A restored shard waits to be reconciled instead. */
     void poll()
     {
-        final boolean isDue = 0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs();
+        final boolean isDue =
+            0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs() && !shards.awaitsLease(venue.timeNs());
         if (shards.isBehind() && (isDue || shards.isRestored() || !shards.isSharded()))
         {
             shards.behindSince(0);

@@ -64,6 +64,7 @@ public final class Shards
     /** When a courier first asked after the last absence. */
     public long greetedNs;
     public CutOff cutOff = new CutOff();
+    public Lease lease = new Lease();
     public long pulseNs;
     /** Whether a pulse has ever come. A sandbox, whose clock jumps, gives none. */
     public boolean hasPulse;
@@ -151,6 +152,7 @@ public final class Shards
             opensAtNs = 0;
             greetedNs = 0;
             cutOff = new CutOff();
+            lease = new Lease();
             idReusedNs = 0;
             dayCountedSeq = 0;
         }
@@ -199,6 +201,12 @@ public final class Shards
     public boolean isBehind()
     {
         return 0 != behindSinceNs;
+    }
+
+    /** Whether its lease has run out, or is from before it fell behind. */
+    public boolean awaitsLease(final long nowNs)
+    {
+        return lease.binds() && (nowNs - lease.renewedNs > lease.durationNs || lease.renewedNs < behindSinceNs);
     }
 
     public long behindSinceNs()

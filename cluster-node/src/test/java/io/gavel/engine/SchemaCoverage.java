@@ -47,6 +47,7 @@ final class SchemaCoverage implements EngineOutput
     {
         return SkipIdsDecoder.TEMPLATE_ID == adminTemplateId ||
             String.valueOf(AdminCommand.of(adminTemplateId)).startsWith("TAKE_OVER") ||
+            String.valueOf(AdminCommand.of(adminTemplateId)).endsWith("_LEASE") ||
             adminTemplateId >= AddShardDecoder.TEMPLATE_ID && adminTemplateId <= SetLastPriceDecoder.TEMPLATE_ID;
     }
 

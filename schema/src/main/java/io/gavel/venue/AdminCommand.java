@@ -1,6 +1,8 @@
 package io.gavel.venue;
 
 import io.gavel.schema.*;
+import io.gavel.schema.LiftLeaseDecoder;
+import io.gavel.schema.SetLeaseDecoder;
 import io.gavel.schema.SkipIdsDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -105,7 +107,10 @@ public enum AdminCommand
     SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR),
     SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR),
     TAKE_OVER_TIMERS(new TakeOverTimersDecoder(), ONLY_AS_COPY, OPERATOR),
-    TAKE_OVER_HISTORY(new TakeOverHistoryDecoder(), ONLY_AS_COPY, OPERATOR);
+    TAKE_OVER_HISTORY(new TakeOverHistoryDecoder(), ONLY_AS_COPY, OPERATOR),
+
+    SET_LEASE(new SetLeaseDecoder(), COPIED, OPERATOR),
+    LIFT_LEASE(new LiftLeaseDecoder(), LOCAL, OPERATOR);
 
     private static final int NO_FIELD = -1;
     private static final AdminCommand[] BY_TEMPLATE_ID =

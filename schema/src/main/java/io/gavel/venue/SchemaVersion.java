@@ -55,6 +55,9 @@ public final class SchemaVersion
     /** The version by which staff places a payment among the corporate actions. */
     public static final int PLACED_PAYMENTS = 14;
 
+    /** The version that brings the leases of shards. */
+    public static final int LEASES = 19;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

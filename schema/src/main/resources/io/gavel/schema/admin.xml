@@ -485,6 +485,17 @@
         <field name="why" id="5" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="SetLease" id="112" sinceVersion="19" description="How long a shard trades without word from every other one; resultId that time in milliseconds">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="durationNs" id="2" type="int64" description="5 s to 1 h; 0 for no limit"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="LiftLease" id="113" sinceVersion="19" description="Lets this shard trade without its lease, until that is next renewed">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="why" id="2" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="TakeOverIds" id="92" sinceVersion="16" description="Only as a copy: hashes of client order ids that were used today on the source of a move">
         <field name="clientSeq" id="1" type="int64"/>
         <field name="why" id="2" type="Why"/>

@@ -454,6 +454,9 @@
         <field name="waitedNs" id="51" type="int64" sinceVersion="18" description="when new sessions last began to wait for a courier"/>
         <field name="healedNs" id="52" type="int64" sinceVersion="18" description="when a silence ended, until it has caught up; else 0"/>
         <field name="greetedNs" id="53" type="int64" sinceVersion="18" description="when a courier first asked after its last absence"/>
+        <field name="leaseNs" id="60" type="int64" sinceVersion="19" description="how long it trades after a renewal; 0 for no limit"/>
+        <field name="renewedNs" id="61" type="int64" sinceVersion="19" description="from when the lease counts, or when it was lifted"/>
+        <field name="lifted" id="62" type="uint8" sinceVersion="19" description="1 while it trades without its lease"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>

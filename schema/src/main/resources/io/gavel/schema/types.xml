@@ -153,6 +153,7 @@
         <validValue name="FIND_EXCESS" description="from version 17, only asks: the result is the first place from this one on whose owner has more open orders than his share, or 2^31 - 1">20</validValue>
         <validValue name="TELL_EXCESS" description="from version 17: the shard has answered FIND_EXCESS for the upper half of the value with the lower half">21</validValue>
         <validValue name="CATCH_UP" description="from version 17: the result names the absence after which the shard is behind, or is 0; that value lets it trade; with 0, it waits until the shard is behind">25</validValue>
+        <validValue name="RENEW_LEASE" description="from version 19: the shard has the stops that the shards up to shardId had at this log time; the result is the log time, or 0 without a lease; with 0, it waits until there is one">30</validValue>
     </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">
         <validValue name="HMAC_SHA256">1</validValue>

@@ -38,7 +38,7 @@ record ComparedStep(Enum<?> kind, long seed)
     static List<ComparedStep> story(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
-        // No client may send the later ones. Drawing them too would give each seed another story.
+        // Drawing the later ones too would give each seed another story.
         final List<AdminCommand> all = List.of(AdminCommand.values()).subList(0, AdminCommand.SKIP_IDS.ordinal() + 1);
         final List<AdminCommand> favoured = Stream.generate(() -> any(all, random)).limit(5).toList();
         final List<ComparedStep> steps = new ArrayList<>();
@@ -65,6 +65,7 @@ record ComparedStep(Enum<?> kind, long seed)
         }
         final long ofDebtor = random.nextLong();
         steps.addAll(steps.size() - 5, DEBT.stream().map((each) -> new ComparedStep(each, ofDebtor)).toList());
+        steps.add(new ComparedStep(AdminCommand.SET_LEASE, 0));
 
         return steps;
     }

@@ -18,6 +18,7 @@ import io.gavel.venue.Reach;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -132,6 +133,10 @@ final class Comparison
         {
             note(event);
             happen(event, dice);
+        }
+        else if (AdminCommand.SET_LEASE == step.kind())
+        {
+            tryLease();
         }
         else if (AdminCommand.MOVE_ASSET == step.kind())
         {
@@ -400,6 +405,16 @@ final class Comparison
             }
             comeToRest();
         }
+    }
+
+    // One engine has no lease, and nobody may notice one that is renewed.
+    private void tryLease()
+    {
+        comeToRest();
+        shards.load.done(shards.admin().shards().setLease(Duration.ofHours(1)));
+        note(describe(AdminCommand.SET_LEASE, shards, true));
+        shards.load.done(shards.admin().liftLease());
+        note(describe(AdminCommand.LIFT_LEASE, shards, true));
     }
 
     // Whatever comes of it, nobody may notice.

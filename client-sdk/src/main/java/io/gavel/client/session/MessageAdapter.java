@@ -234,11 +234,19 @@ public final class MessageAdapter
             instrument, Math.max(0, event.epoch()));
     }
 
+    // Only the router may say that shards were missed.
     private AdminReport report(final AdminReportDecoder event)
+    {
+        final AdminReport report = report(event, event.why());
+
+        return report.hasMissedShards() ? report(event, '"' + report.why() + '"') : report;
+    }
+
+    private AdminReport report(final AdminReportDecoder event, final String why)
     {
         return new AdminReport(
             event.eventSeq(), event.timeNs(), event.reportSeq(), event.clientSeq(), event.resultId(),
-            event.commandTemplateId(), WireEnum.REJECT_REASON.get(event.rejectReasonRaw()), event.why());
+            event.commandTemplateId(), WireEnum.REJECT_REASON.get(event.rejectReasonRaw()), why);
     }
 
     private CommandReport report(final CommandReportDecoder event)

@@ -7,9 +7,11 @@ import io.gavel.client.query.Progress;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.ShardStepType;
+import io.gavel.venue.Feature;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 import static java.util.concurrent.CompletableFuture.anyOf;
@@ -27,6 +29,25 @@ record CatchUp(ShardLinks links, int targetId)
         return ShardReads.unlessRefused(step(waits ? 0 : -1)).thenCompose((absence) ->
             absence.isEmpty() || absence.get().value() == 0 ? completedFuture(absence.isPresent()) :
             end(absence.get().value()).thenApply((over) -> true));
+    }
+
+    /** Renews the shard's lease, if it has one. That waits for each of so many shards, however long it takes. */
+    CompletableFuture<?> renewLease(final int shardCount)
+    {
+        final IntStream sources = IntStream.range(0, shardCount).filter((id) -> id != targetId);
+        final LongFunction<CompletableFuture<Progress>> renew =
+            (fromNs) -> links.ask(targetId, ShardQueries.step(ShardStepType.RENEW_LEASE, shardCount - 1, fromNs));
+
+        return links.behaviourVersion() < Feature.LEASES.behaviour() ? completedFuture(null) :
+            renew.apply(0).thenCompose((time) -> time.value() == 0 ? completedFuture(time) :
+            Futures.all(sources.mapToObj(this::bringAllFrom).toList())
+            .thenCompose((done) -> renew.apply(time.value())));
+    }
+
+    private CompletableFuture<Void> bringAllFrom(final int sourceId)
+    {
+        return copy(sourceId).thenCompose((done) -> new Deliveries(links).allStops(sourceId, targetId))
+            .thenCompose((done) -> copy(sourceId));
     }
 
     private CompletableFuture<Progress> step(final long value)

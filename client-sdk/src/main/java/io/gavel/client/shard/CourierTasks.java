@@ -29,6 +29,7 @@ public final class CourierTasks implements Shards.Tasks
 {
     static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration EXCESS_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LEASE_PAUSE = Duration.ofSeconds(1);
     private static final Duration MOVE_PAUSE = Duration.ofMillis(20);
 
     private final ShardLinks links;
@@ -156,6 +157,8 @@ public final class CourierTasks implements Shards.Tasks
         {
             run("catching shard " + shardId + " up", shardId, () -> new CatchUp(links, shardId).attempt(true)
                 .thenCompose((isAnswered) -> isAnswered ? completedFuture(null) : links.after(PAUSE)));
+            run("the lease of shard " + shardId, shardId, () -> new CatchUp(links, shardId).renewLease(filledCount)
+                .thenCompose((done) -> links.after(LEASE_PAUSE)));
         }
         run("tending shard " + shardId, shardId, () -> tend(shardId));
         run("cash for stops on shard " + shardId, shardId, new StopFunding(links, shardId)::step);

@@ -129,6 +129,18 @@ public final class Deliveries
             page.commands(), (after, buffer, offset, length) -> cursor.addAndGet(2) > 0)))));
     }
 
+    /** Fails unless the target takes each unconfirmed stop. Confirmations shift the pages, so all must fit one. */
+    CompletableFuture<Void> allStops(final int sourceId, final int targetId)
+    {
+        return Futures.repeat(() -> links.ask(sourceId, ShardQueries.copies(0, CONTROLS, 0, false)).thenCompose(
+            (page) -> page.commands().length == 0 ? completedFuture(false) :
+            page.commands().length > CopiedCommands.PAGE_BYTES_MAX / 2 ?
+            links.after(CourierTasks.PAUSE).thenApply((over) -> true) :
+            links.ask(targetId, ShardQueries.status())
+            .thenCompose((target) -> links.ask(targetId, ShardQueries.apply(sourceId, page, target, CONTROLS, 0)))
+            .thenAccept((progress) -> taken(progress, targetId, "a stop")).thenApply((done) -> false)));
+    }
+
     /** Brings a shard the changes that shard 0 has, up to a count or to one that it can't take now. */
     CompletableFuture<Void> catchUp(final int targetId, final long count)
     {

@@ -38,7 +38,8 @@ public final class Routing
         AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE, AdminCommand.SET_CALENDAR, AdminCommand.SET_DAY_ROLL,
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
-        AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY);
+        AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY,
+        AdminCommand.SET_LEASE);
 
     Reach reach;
     public int instrumentId;

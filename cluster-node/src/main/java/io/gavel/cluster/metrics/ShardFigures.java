@@ -26,6 +26,8 @@ public final class ShardFigures
     private volatile long courierSeenNs = System.nanoTime();
     private volatile boolean hasSeenCourier;
     private volatile boolean isBehind;
+    private volatile long leaseMs;
+    private volatile String lease = "";
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
@@ -44,6 +46,9 @@ public final class ShardFigures
             hasSeenCourier = true;
         }
         isBehind = shards.isBehind();
+        leaseMs = TimeUnit.NANOSECONDS.toMillis(shards.lease.durationNs);
+        lease = 0 == leaseMs ? "OFF" : shards.lease.isLifted ? "LIFTED" :
+            shards.awaitsLease(venue.timeNs()) ? "EXPIRED" : "HELD";
         figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
             venue.accounts().funds().assetsOwed(),
@@ -89,7 +94,8 @@ public final class ShardFigures
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
                 .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
-                .put("controlsHash", now.controlsHash).put("behind", isBehind));
+                .put("controlsHash", now.controlsHash).put("behind", isBehind)
+                .put("lease", lease).put("leaseMs", leaseMs));
         }
     }
 

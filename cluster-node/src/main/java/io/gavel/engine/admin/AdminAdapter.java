@@ -27,6 +27,7 @@ import io.gavel.engine.shard.Arrivals;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.SetLeaseDecoder;
 import io.gavel.schema.SkipIdsDecoder;
 import io.gavel.venue.AdminCommand;
 import org.agrona.DirectBuffer;
@@ -206,6 +207,8 @@ public final class AdminAdapter
             case ADD_SHARD -> call(shards::onAddShard, new AddShardDecoder());
             case REMOVE_SHARD -> call(shards::onRemoveShard);
             case MOVE_ASSET -> call(shards::onMoveAsset, new MoveAssetDecoder());
+            case SET_LEASE -> call(shards::onSetLease, new SetLeaseDecoder());
+            case LIFT_LEASE -> call(shards::onLiftLease);
             case SETTLE_DEBT -> call(debts::onSettle, new SettleDebtDecoder());
             case SET_HOME -> call(shards::onSetHome, new SetHomeDecoder());
             case SET_SWITCH -> call(switches::onCopy, new SetSwitchDecoder());

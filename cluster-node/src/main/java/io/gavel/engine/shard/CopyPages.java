@@ -43,6 +43,7 @@ import io.gavel.schema.SetFundingTermsEncoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.SetInstrumentEncoder;
 import io.gavel.schema.SetLastPriceEncoder;
+import io.gavel.schema.SetLeaseEncoder;
 import io.gavel.schema.SetLimitEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
 import io.gavel.schema.SetPasswordEncoder;
@@ -505,6 +506,10 @@ final class CopyPages
             begin(new HaltEncoder());
         }
         killSwitch(Scope.MARKET, 0);
+        if (0 != shards.lease.durationNs)
+        {
+            begin(new SetLeaseEncoder()).durationNs(shards.lease.durationNs);
+        }
     }
 
     // Half of the classes, as all would not fit a page.

@@ -1,6 +1,7 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.Backlog;
+import io.gavel.engine.Lease;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
@@ -22,6 +23,7 @@ import io.gavel.schema.ReportIdentityCheckDecoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
+import io.gavel.schema.SetLeaseDecoder;
 import io.gavel.schema.ShardsChangedEncoder;
 import io.gavel.schema.TakeOverHistoryEncoder;
 import io.gavel.venue.AdminCommand;
@@ -491,6 +493,33 @@ public final class ShardCommands
         tellMap(assetId);
         listed.forEach((each) -> each.trading().leftByMoveId = isWhole && sourceId == shards.ownId ? shards.moveId : 0);
         listed.forEach(listings::move);
+    }
+
+    public void onSetLease(final SetLeaseDecoder command)
+    {
+        final long durationNs = command.durationNs();
+        final RejectReason reason =
+            !shards.isSharded() ? INVALID_SHARD : Lease.isValid(durationNs) ? NONE : RejectReason.INVALID_TIMEOUT;
+        if (context.answer(durationNs / 1_000_000, reason))
+        {
+            if (0 == shards.lease.durationNs || 0 == durationNs)
+            {
+                shards.lease.renew(venue.timeNs());
+            }
+            shards.lease.durationNs = durationNs;
+        }
+    }
+
+    /** The shard then waits for no courier either, as none may reach it. */
+    public void onLiftLease()
+    {
+        final boolean mayHelp = shards.lease.binds() || shards.isBehind();
+        if (context.answer(0, mayHelp ? NONE : ALREADY_SO))
+        {
+            shards.lease.renew(venue.timeNs());
+            shards.lease.isLifted = 0 != shards.lease.durationNs;
+            shards.opensAtNs = venue.timeNs();
+        }
     }
 
     public void onSetHome(final SetHomeDecoder command)

@@ -391,6 +391,10 @@ public final class ShardMessages
         {
             return onCatchUp(value);
         }
+        else if (ShardStepType.RENEW_LEASE.value() == type && venue.behaviour().has(Feature.LEASES))
+        {
+            return onRenewLease(value, step.shardId());
+        }
         else if (ShardStepType.END_RESTORE.value() == type && value == venue.lineage().epoch())
         {
             commands.endRestore();
@@ -437,9 +441,24 @@ public final class ShardMessages
         return NONE;
     }
 
+    private RejectReason onRenewLease(final long fromNs, final int lastSourceId)
+    {
+        final int filledCount = shards.count() - (shards.isAnyJoining() ? 1 : 0);
+        if (0 != shards.lease.durationNs && fromNs <= venue.timeNs() && lastSourceId >= filledCount - 1)
+        {
+            shards.lease.renew(fromNs);
+        }
+        await(() -> 0 != fromNs || 0 != shards.lease.durationNs,
+            (to) -> replies.result(to, 0 == shards.lease.durationNs ? 0 : venue.timeNs(), NONE));
+
+        return NONE;
+    }
+
+    // Until the lease is renewed, a courier would catch the shard up again and again in vain.
     private long absence()
     {
-        return !shards.isBehind() && shards.cutOff.isHealing(venue) ? shards.cutOff.healedNs : shards.behindSinceNs();
+        return shards.awaitsLease(venue.timeNs()) ? 0 :
+            !shards.isBehind() && shards.cutOff.isHealing(venue) ? shards.cutOff.healedNs : shards.behindSinceNs();
     }
 
     private int nextBlindTrader(final long afterId)

@@ -67,7 +67,8 @@ final class ShardRecords
             .behindSinceNs(shards.behindSinceNs()).opensAtNs(shards.opensAtNs).pulseNs(shards.pulseNs)
             .dayCountedSeq(shards.dayCountedSeq).idReusedNs(shards.idReusedNs)
             .courierNs(shards.cutOff.courierNs).waitedNs(shards.cutOff.waitedNs).healedNs(shards.cutOff.healedNs)
-            .greetedNs(shards.greetedNs)
+            .greetedNs(shards.greetedNs).leaseNs(shards.lease.durationNs).renewedNs(shards.lease.renewedNs)
+            .lifted(RecordWriter.flag(shards.lease.isLifted))
             .hasPulse((short)(shards.hasPulse ? 1 : 0))
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
@@ -142,6 +143,9 @@ final class ShardRecords
         shards.cutOff.waitedNs = Math.max(0, from.waitedNs());
         shards.cutOff.healedNs = Math.max(0, from.healedNs());
         shards.greetedNs = Math.max(0, from.greetedNs());
+        shards.lease.durationNs = Math.max(0, from.leaseNs());
+        shards.lease.renewedNs = Math.max(0, from.renewedNs());
+        shards.lease.isLifted = 1 == from.lifted();
         shards.hasPulse = 1 == from.hasPulse();
         shards.merged = new Epochs(0 == shards.ownId ? venue.lineage().venueId() : 0, List.of());
         from.restores().forEach((row) -> shards.merged = shards.merged.then(row.epoch(), row.afterSeq()));

@@ -87,6 +87,8 @@ public final class Examples
         shard reconcile
         shard settle 7 USD --why "debt of the restore"
         shard fund 7 5000.00 USD --to 1
+        shard lease 15s --why "stops must hold everywhere"
+        shard lift --shard 1 --why "shard 2 is switched off"
         courier --venue venue --metrics-port 9107
         members list --venue venue
         members set host1,host2,host3,host4,host5 --venue venue

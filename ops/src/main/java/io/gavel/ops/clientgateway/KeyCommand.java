@@ -241,7 +241,7 @@ public final class KeyCommand extends CommandGroup
                 final ApiKey key = keys(client).stream().filter(each -> each.keyId().equals(keyId)).findAny()
                     .orElseThrow(() -> new CommandFailure(
                         "the participant has no key " + keyId + ": see ./gavel key list, or name its owner by --for"));
-                AdminReports.resultOf(client.revokeApiKey(keyId));
+                AdminReports.doneEverywhere(client.revokeApiKey(keyId));
                 output.print(document(key).put("revoked", true), "revoked " + keyId);
                 ShardCalls.tellLagging(client, output);
                 return 0;

@@ -69,7 +69,7 @@ public final class CalendarCommand extends CommandGroup
         @Override
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
-            AdminReports.resultOf(operator.day().setCalendar(groupId, hours));
+            AdminReports.doneEverywhere(operator.day().setCalendar(groupId, hours));
             done(Output.object().put("groupId", groupId).put("zone", hours.zone().getId())
                 .put("holidays", hours.holidays().size()).put("halfDays", hours.halfDays().size()),
                 "group " + groupId + " trades by the clock of " + hours.zone().getId() + ", " +

@@ -5,6 +5,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.function.Function;
  */
 public record Change(String sentence, List<String> reach, Step step)
 {
+    private static final String MISSED = "warning";
+
     /** Sends the command, and words what came of it. */
     public interface Step
     {
@@ -79,15 +82,19 @@ public record Change(String sentence, List<String> reach, Step step)
             return resultId;
         }));
 
-        return missed[0] == null ? outcome : new Outcome(outcome.document.deepCopy().put("warning", missed[0]),
+        return missed[0] == null ? outcome : new Outcome(outcome.document.deepCopy().put(MISSED, missed[0]),
             outcome.text + "; but " + missed[0] + ", so this is NOT DONE there until a courier brings it");
     }
 
-    /** Makes the change for a command, and prints its outcome. */
+    /** Makes the change for a command, and prints its outcome. It then fails if a shard was missed. */
     public void run(final GavelClient client, final GavelOperator operator, final Output output)
         throws InterruptedException
     {
         final Outcome outcome = make(client, operator, AdminReports::resultOf);
         output.print(outcome.document, outcome.text);
+        if (outcome.document.has(MISSED))
+        {
+            throw new CommandFailure("not done on every shard: see ./gavel status");
+        }
     }
 }

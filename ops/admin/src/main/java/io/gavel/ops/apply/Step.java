@@ -3,7 +3,6 @@ package io.gavel.ops.apply;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.CommandFailure;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -90,9 +89,9 @@ final class Step
     /** Waits for the venue's answer, and throws where it refused, or a restriction has missed a shard. */
     void finish() throws InterruptedException
     {
-        if (answer != null && AdminReports.accepted(answer).hasMissedShards())
+        if (answer != null)
         {
-            throw new CommandFailure("the change is stored, but " + answer.join().why());
+            AdminReports.doneEverywhere(answer);
         }
     }
 }

@@ -25,6 +25,17 @@ public final class AdminReports
         return report;
     }
 
+    /** As {@link #accepted}, but it also fails where a restriction has missed a shard. */
+    public static AdminReport doneEverywhere(final CompletableFuture<AdminReport> answer) throws InterruptedException
+    {
+        final AdminReport report = accepted(answer);
+        if (report.hasMissedShards())
+        {
+            throw new CommandFailure("the change is stored, but " + report.why());
+        }
+        return report;
+    }
+
     /** The id or the count in an answer that was {@link #accepted}. */
     public static long resultOf(final CompletableFuture<AdminReport> answer) throws InterruptedException
     {

@@ -146,9 +146,9 @@ final class ShardFindings
         final List<Sample> shards = venue.clusters();
         final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
         return Stream.of(
-            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), behind(led),
+            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), expired(led), behind(led),
             venue.between().stream(), map.stream().flatMap(ShardFindings::joining), moves(led), debts(led),
-            backups(shards))
+            lifted(led), backups(shards))
             .flatMap((found) -> found);
     }
 
@@ -175,10 +175,34 @@ final class ShardFindings
 
     private static Stream<Verdict> behind(final List<JsonNode> led)
     {
-        return led.stream().filter((each) -> each.path("behind").asBoolean()).map((each) -> new Verdict(
+        return led.stream().filter((each) -> each.path("behind").asBoolean() && !isLease(each, "EXPIRED"))
+            .map((each) -> new Verdict(
             Verdict.Level.CRITICAL, "Shard " + each.path("id") + " refuses orders until it has caught up.",
             List.of("Shard " + each.path("id") + " was away, and may have missed a kill switch or a halt."),
             "Start ./gavel courier. If one runs, its log names what waits."));
+    }
+
+    private static boolean isLease(final JsonNode figures, final String state)
+    {
+        return state.equals(figures.path("lease").asText());
+    }
+
+    private static Stream<Verdict> expired(final List<JsonNode> led)
+    {
+        return led.stream().filter((each) -> isLease(each, "EXPIRED")).map((each) -> new Verdict(
+            Verdict.Level.CRITICAL, "Shard " + each.path("id") + " refuses orders until it hears from all shards.",
+            List.of("The lease of shard " + each.path("id") + " has run out. It lasts " +
+            each.path("leaseMs").asLong() / 1_000 + " s."),
+            "Start all shards and ./gavel courier, or risk a missed stop by ./gavel shard lift --shard " +
+            each.path("id") + "."));
+    }
+
+    private static Stream<Verdict> lifted(final List<JsonNode> led)
+    {
+        return led.stream().filter((each) -> isLease(each, "LIFTED")).map((each) -> warning(
+            "Shard " + each.path("id") + " trades without its lease, and may miss a stop.",
+            "An operator has lifted the lease of shard " + each.path("id") + ".",
+            "Start all shards and ./gavel courier."));
     }
 
     // A backup whose copy of one shard has failed goes on with the others.

@@ -8,6 +8,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
@@ -158,7 +159,9 @@ final class RiskActions
         return new Plan("The key " + keyId + " will be revoked for good.",
             List.of("Its requests are refused, and its streams are closed."), "revoke", () ->
         {
-            call.done(call.operator().revokeApiKey(keyId));
+            final var answer = call.operator().revokeApiKey(keyId);
+            call.done(answer);
+            AdminReports.doneEverywhere(answer);
             return Call.verified(!hasKey(call, keyId), "The key " + keyId + " is revoked.");
         });
     }

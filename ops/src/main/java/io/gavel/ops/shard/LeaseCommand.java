@@ -1,0 +1,44 @@
+package io.gavel.ops.shard;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.DurationConverter;
+import io.gavel.ops.cli.OperatorCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.venue.SchemaVersion;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Parameters;
+
+import java.time.Duration;
+
+/** Chooses whether a shard that is cut off trades on. */
+@Command(name = "lease", description = "Set how long a shard trades without word from every other one.",
+    footer = {"", "A kill or a halt then holds everywhere within that time, but one shard's outage stops all."})
+final class LeaseCommand extends OperatorCommand
+{
+    @Parameters(index = "0", paramLabel = "DURATION|off", converter = DurationOrOff.class,
+        description = "From 5s to 1h. A venue begins with off.")
+    private Duration duration;
+
+    static final class DurationOrOff implements ITypeConverter<Duration>
+    {
+        @Override
+        public Duration convert(final String text)
+        {
+            return "off".equalsIgnoreCase(text) ? Duration.ZERO : new DurationConverter().convert(text);
+        }
+    }
+
+    @Override
+    protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+    {
+        Behaviours.require(client, SchemaVersion.LEASES, "a lease");
+        ShardCommand.check(client, 0, "the shard", output);
+        final long leaseMs = AdminReports.doneEverywhere(operator.shards().setLease(duration)).resultId();
+        done(Output.object().put("leaseMs", leaseMs), duration.isZero() ? "a shard that is cut off trades on" :
+            "a shard stops trading after " + duration.toSeconds() + " s without word from every other one");
+    }
+}

@@ -1,0 +1,29 @@
+package io.gavel.ops.shard;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.OperatorCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardOption;
+import io.gavel.venue.SchemaVersion;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Lifts the lease of one shard. It needs no other shard, and no courier. */
+@Command(name = "lift", description = "Let one shard trade although it may have missed a stop.",
+    footer = {"", "Its lease binds it again once it has heard from every other shard."})
+final class LiftCommand extends OperatorCommand
+{
+    @Mixin
+    private ShardOption cluster;
+
+    @Override
+    protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+    {
+        Behaviours.require(client, SchemaVersion.LEASES, "a lease");
+        AdminReports.accepted(operator.liftLease());
+        done(Output.object().put("lifted", true), "the shard trades, and may miss a stop until it hears from all");
+    }
+}
