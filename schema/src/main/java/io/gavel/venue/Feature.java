@@ -78,6 +78,8 @@ public enum Feature
     OVERTAKEN_ORDERS(17),
     /** The map names the shards of a symbol's former bearers, which may have done a command that is repeated. */
     PLACED_NAMESAKES(17),
+    /** An account that got money on a further shard while it was being closed is suspended instead. */
+    REOPENED_ACCOUNTS(18),
     /** A shard may be set to stop trading unless it keeps getting the stops of all others. */
     LEASES(18),
     /** An order that reuses a client order id is accepted once, also where the id is not known as used. */

@@ -19,6 +19,8 @@ public final class FundsCodes
 
     /** The high half of a total that is about a position. It lies below every real total, so it credits nothing. */
     public static final long POSITION = -1;
+    /** The same for the news that a closed account has money on the sender. From behaviour 18. */
+    public static final long LEFT_IN_CLOSED = -2;
     /** In place of a shard, a FundsQuery names this for the balances whose stops lack cash. */
     public static final int SHORT_STOPS = -1;
     /** The field {@code all} of a FundsQuery for the rows with a debt. Before behaviour 18, it gets every row. */

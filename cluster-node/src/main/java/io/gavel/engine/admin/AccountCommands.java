@@ -10,6 +10,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.EmptyBalances;
+import io.gavel.engine.shard.ClosedAccounts;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 
@@ -72,10 +73,11 @@ final class AccountCommands
         final Accounts accounts = venue.accounts();
         final int accountId = (int)command.accountId();
         final AccountStatus status = CommandContext.known(AccountStatus.values(), command.statusRaw());
+        final boolean mayReopen = context.isCopy() && venue.behaviour().has(Feature.REOPENED_ACCOUNTS);
         final RejectReason reason =
             !accounts.exists(command.accountId()) ? UNKNOWN_ACCOUNT :
             AccountStatus.NULL_VAL == status ? INVALID_STATUS :
-            AccountStatus.CLOSED == accounts.status(accountId) ? ACCOUNT_CLOSED :
+            AccountStatus.CLOSED == accounts.status(accountId) && !mayReopen ? ACCOUNT_CLOSED :
             status == accounts.status(accountId) ? ALREADY_SO :
             AccountStatus.CLOSED != status || context.isCopy() ? NONE :
             !accounts.isEmpty(accountId) || accountId == venue.fees().accountId() ? ACCOUNT_NOT_EMPTY :
@@ -85,6 +87,7 @@ final class AccountCommands
         if (context.answer(0, reason))
         {
             setStatus(accountId, status);
+            new ClosedAccounts(venue).check(accountId, events);
         }
     }
 

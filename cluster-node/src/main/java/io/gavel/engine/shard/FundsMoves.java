@@ -184,9 +184,15 @@ public final class FundsMoves
             funds.received(funds.obtain(accountId, assetId, sourceId), total);
             events.begin(new FundsReceivedEncoder()).accountId(accountId).amountMinor(amountMinor)
                 .balanceMinor(ledger.balance(balance)).assetId(assetId).shardId(sourceId);
+            new ClosedAccounts(venue).check(accountId, events);
         }
 
         return reason;
+    }
+
+    RejectReason receiveNewsOfClosed(final long accountId)
+    {
+        return new ClosedAccounts(venue).reopen(accountId, events);
     }
 
     RejectReason checkKnown(final long accountId, final int assetId)

@@ -54,14 +54,15 @@ public final class Positions
         while (!changedRows.isEmpty())
         {
             final int row = changedRows.popInt();
-            send(ledger.accountId(row), ledger.asset(row), shards.homeOf(ledger.asset(row)));
+            send(venue, ledger.accountId(row), ledger.asset(row), shards.homeOf(ledger.asset(row)));
         }
 
         return hasNews;
     }
 
-    private void send(final int accountId, final int assetId, final int homeId)
+    static void send(final Venue venue, final int accountId, final int assetId, final int homeId)
     {
+        final Shards shards = venue.shards();
         final Funds funds = venue.accounts().funds();
         if (shards.isOther(homeId) && (funds.roomFor(1) || Funds.NIL != funds.find(accountId, assetId, homeId)))
         {

@@ -596,8 +596,12 @@ public final class ShardMessages
             final FundsTotal total = new FundsTotal(row.totalHigh(), row.totalLow());
             final boolean isNewPosition = FundsCodes.POSITION == total.high() && row.sendSeq() > source.receivedSeq &&
                 venue.behaviour().has(Feature.NEEDED_FUNDS);
+            final boolean isNewsOfClosed =
+                FundsCodes.LEFT_IN_CLOSED == total.high() && row.sendSeq() > source.receivedSeq &&
+                venue.behaviour().has(Feature.REOPENED_ACCOUNTS);
             final RejectReason reason = isRepeat ? moves.repeatSend(row.accountId(), row.assetId(), sourceId, total) :
                 isNewPosition ? moves.receivePosition(row.accountId(), row.assetId(), sourceId, total.low()) :
+                isNewsOfClosed ? moves.receiveNewsOfClosed(row.accountId()) :
                 moves.receive(row.accountId(), row.assetId(), sourceId, total);
             if (NONE != reason && NONE == first)
             {

@@ -163,11 +163,18 @@ final class ShardReplies
     void sendings(final Asker asker, final Peer target, final long afterSeq)
     {
         final int[] rows = funds.sentAfter(target.shardId, afterSeq, ROWS_MAX + 1);
-        final int count = 0 == withPositions(rows).length ? ROWS_MAX : ROWS_MAX / 2;
+        final int count =
+            0 != ofClosed(rows).length ? ROWS_MAX / 3 : 0 != withPositions(rows).length ? ROWS_MAX / 2 : ROWS_MAX;
         final boolean hasMore = rows.length > count;
         final int[] page = hasMore ? Arrays.copyOf(rows, count) : rows;
         funds(asker, beginFunds(hasMore ? funds.sendSeq(rows[count - 1]) : target.sentSeq, hasMore), page,
-            withPositions(page));
+            withPositions(page), ofClosed(page));
+    }
+
+    private int[] ofClosed(final int[] rows)
+    {
+        return Ints.all(0, rows.length,
+            (i) -> 0 == funds.shardId(rows[i]) && new ClosedAccounts(venue).hasMoney(funds.owner(rows[i])));
     }
 
     // The indexes of the rows whose asset trades on the other shard, but for a share that moves there as a whole.
@@ -239,15 +246,26 @@ final class ShardReplies
             .epoch(venue.lineage().epoch());
     }
 
-    private void funds(final Asker asker, final FundsReplyEncoder reply, final int[] page, final int... positions)
+    private void funds(final Asker asker, final FundsReplyEncoder reply, final int[] page)
     {
-        final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(page.length + positions.length);
+        funds(asker, reply, page, new int[0], new int[0]);
+    }
+
+    private void funds(
+        final Asker asker, final FundsReplyEncoder reply, final int[] page, final int[] positions, final int[] closed)
+    {
+        final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(page.length + positions.length + closed.length);
         for (final int row : page)
         {
             rows.next().accountId(funds.owner(row)).assetId(funds.assetId(row)).shardId(funds.shardId(row))
                 .sentHigh(funds.sent(row).high()).sentLow(funds.sent(row).low())
                 .receivedHigh(funds.received(row).high()).receivedLow(funds.received(row).low())
                 .sendSeq(funds.sendSeq(row)).debtMinor(funds.debtMinor(row));
+        }
+        for (final int i : closed)
+        {
+            rows.next().accountId(funds.owner(page[i])).assetId(funds.assetId(page[i])).sendSeq(funds.sendSeq(page[i]))
+                .sentHigh(FundsCodes.LEFT_IN_CLOSED);
         }
         for (final int i : positions)
         {
