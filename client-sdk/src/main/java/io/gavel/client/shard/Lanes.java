@@ -11,11 +11,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -46,6 +49,9 @@ final class Lanes
 
         /** It has to wait. This may refuse it by an exception. */
         void onQueued();
+
+        /** Completes once it is sent; null if a control may pass it before that. */
+        CompletableFuture<?> passable();
 
         /** Sends it. Those behind it wait until the future completes. It must not fail. */
         CompletableFuture<?> start();
@@ -105,6 +111,8 @@ final class Lanes
         final Map<Object, CompletableFuture<?>> resumed = new ConcurrentHashMap<>();
         /** Completes once all restrictions that were sent so far are answered. */
         volatile CompletableFuture<?> restricted = completedFuture(null);
+        /** How many payments are not answered yet. */
+        final AtomicInteger payments = new AtomicInteger();
 
         private final Queue<Step> waiting = new ArrayDeque<>();
         // By the ids of the orders whose last answer has not come.
@@ -114,6 +122,7 @@ final class Lanes
             new AtomicReferenceArray<>(ShardMap.SHARDS_MAX);
         private CompletableFuture<?> funded = completedFuture(null);
         private boolean isRunning;
+        private Step current;
         private volatile boolean hasWaitedInVain;
 
         void add(final Step step)
@@ -138,6 +147,7 @@ final class Lanes
                 if (!isRunning && funded.isDone() && names != ALL_ORDERS && isAnswered(names))
                 {
                     isRunning = true;
+                    current = step;
                     return true;
                 }
                 if (waiting.size() >= WAITING_MAX)
@@ -161,6 +171,7 @@ final class Lanes
         private synchronized boolean endsTurns()
         {
             isRunning = !waiting.isEmpty();
+            current = null;
 
             return !isRunning;
         }
@@ -179,6 +190,7 @@ final class Lanes
             {
                 step = waiting.poll();
                 isRunning = step != null;
+                current = step;
             }
             if (step == null)
             {
@@ -187,6 +199,14 @@ final class Lanes
 
             return earlier(step.names()).thenCompose((answered) -> funded()).thenCompose((done) -> step.start())
                 .handle((started, failure) -> true);
+        }
+
+        /** Completes once a step may pass all that are still before it. */
+        synchronized CompletableFuture<?> othersSent(final Step step)
+        {
+            return Stream.concat(Stream.ofNullable(current), waiting.stream()).takeWhile((each) -> each != step)
+                .<CompletableFuture<?>>map(Step::passable).filter(Objects::nonNull)
+                .reduce(completedFuture(null), (older, newer) -> newer);
         }
 
         /** Completes once the command with an id is answered, or has been waited for long enough. */

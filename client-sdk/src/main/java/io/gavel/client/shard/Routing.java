@@ -41,6 +41,15 @@ public final class Routing
         AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY,
         AdminCommand.SET_LEASE);
 
+    private static final Set<AdminCommand> PAYMENTS = EnumSet.of(AdminCommand.ADJUST_BALANCE, AdminCommand.TRANSFER,
+        AdminCommand.PAY_DIVIDEND, AdminCommand.SETTLE_DEBT, AdminCommand.BUST_TRADE, AdminCommand.CORRECT_TRADE);
+    // The controls, and the commands that often stand between them. No payment depends on those.
+    private static final Set<AdminCommand> PASS_PAYMENTS = EnumSet.of(
+        AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
+        AdminCommand.CANCEL_ORDERS, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.REVOKE_API_KEY,
+        AdminCommand.SET_PHASE, AdminCommand.ENABLE_PARTICIPANT, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT,
+        AdminCommand.ADD_PARTICIPANT, AdminCommand.ONBOARD_TRADER, AdminCommand.SET_LEASE, AdminCommand.LIFT_LEASE);
+
     Reach reach;
     public int instrumentId;
     public boolean endsInstrument;
@@ -67,6 +76,9 @@ public final class Routing
     boolean closesDay;
     boolean haltsInstrument;
     boolean resumesInstrument;
+    boolean isPayment;
+    /** Whether it may leave before earlier payments, which may wait long for funds. */
+    boolean passesPayments;
 
     private final DirectBuffer message;
     private final MessageHeaderDecoder header;
@@ -115,6 +127,7 @@ public final class Routing
                 final OrderCancelRequestDecoder cancel = read(new OrderCancelRequestDecoder());
                 byOrder(cancel.orderId(), cancel.origClOrdId());
                 expectedInstrumentId = cancel.instrumentId();
+                passesPayments = true;
             }
             case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
             {
@@ -131,6 +144,7 @@ public final class Routing
                 stoppedOwnerId = Math.max(read(new MassCancelRequestDecoder()).accountId(),
                     rest % Long.BYTES == 0 ? 0 : message.getInt(message.capacity() - Integer.BYTES, LITTLE_ENDIAN));
                 cancelsMany = true;
+                passesPayments = true;
             }
             default -> reach = Reach.EACH;
         }
@@ -168,6 +182,8 @@ public final class Routing
             final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());
             closedAccountId = status.statusRaw() == AccountStatus.CLOSED.value() ? status.accountId() : 0;
         }
+        isPayment = reach == Reach.FIRST_ONLY || PAYMENTS.contains(command);
+        passesPayments = PASS_PAYMENTS.contains(command) && closedAccountId == 0;
     }
 
     private void byInstrument(final int id, final Reach without)

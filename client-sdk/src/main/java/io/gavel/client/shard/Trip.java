@@ -60,6 +60,7 @@ final class Trip<T extends Report> implements Lanes.Step
     // Of the client order id that it gives an order. It is 0 for none, and in a gateway, which checks ids by itself.
     private final long idHash;
     private final Runnable waiter = this::onAway;
+    private final CompletableFuture<Void> sent = new CompletableFuture<>();
     // Null unless it was routed to a further shard.
     private volatile Presence presence;
     // Null unless the journal has a note that the command waits here.
@@ -96,8 +97,18 @@ final class Trip<T extends Report> implements Lanes.Step
         else if (routing.haltsInstrument || routing.resumesInstrument)
         {
             final Listing listed = listed();
-            new HaltStep(this, lane, listed == null ? List.of() :
-                List.of(listed.base().assetId(), listed.quote().assetId())).begin(routing.haltsInstrument);
+            new PassingStep(this, lane).haltOrResume(routing.haltsInstrument,
+                listed == null ? List.of() : List.of(listed.base().assetId(), listed.quote().assetId()));
+        }
+        else if (routing.isPayment)
+        {
+            lane.add(this);
+            lane.payments.incrementAndGet();
+            answer.whenComplete((report, failure) -> lane.payments.decrementAndGet());
+        }
+        else if (routing.passesPayments && lane.payments.get() > 0)
+        {
+            new PassingStep(this, lane).passPayments();
         }
         else
         {
@@ -123,6 +134,12 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             router.newestSeqs.get(shardId).ask().thenAccept((seq) -> queuedAtSeq = seq);
         }
+    }
+
+    @Override
+    public CompletableFuture<?> passable()
+    {
+        return routing.isPayment || routing.haltsInstrument || routing.resumesInstrument ? null : sent;
     }
 
     private void dropNote()
@@ -173,8 +190,9 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             end(null, e);
         }
+        sent.complete(null);
 
-        return SENT;
+        return sent;
     }
 
     // Nearly all commands are orders whose shard is known. They are spared the futures that the others need.
@@ -197,13 +215,12 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             onQueued();
         }
-        final CompletableFuture<Void> sent = new CompletableFuture<>();
         // To stop trading must not wait for shard 0, which has the map.
         (isUrgent ? completedFuture(cores.placement()) : cores.fresh())
             .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) :
             shardOf(placement).thenCompose(this::shardOfNewId))
-            .thenCompose((shardId) -> shardId == ANY ? toAll(sent) :
-            routing.closesDay && shardId == 0 ? closeDay(sent) : toOne(shardId, sent))
+            .thenCompose((shardId) -> shardId == ANY ? toAll() :
+            routing.closesDay && shardId == 0 ? closeDay() : toOne(shardId))
             .whenComplete((report, failure) ->
             {
                 sent.complete(null);
@@ -339,7 +356,7 @@ final class Trip<T extends Report> implements Lanes.Step
         return shard.thenApply((id) -> id == ANY ? homeId : id);
     }
 
-    private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
+    private CompletableFuture<T> toOne(final int shardId)
     {
         waitFor(shardId);
 
@@ -359,9 +376,9 @@ final class Trip<T extends Report> implements Lanes.Step
 
     // It fails while a shard is away, whose day would end late.
     @SuppressWarnings("unchecked")
-    private CompletableFuture<T> closeDay(final CompletableFuture<Void> sent)
+    private CompletableFuture<T> closeDay()
     {
-        return router.reads.furtherDayOrders().thenCompose((further) -> toOne(0, sent).thenApply((report) ->
+        return router.reads.furtherDayOrders().thenCompose((further) -> toOne(0).thenApply((report) ->
             report.isRejected() ? report :
             (T)with(report, report.eventSeq(), ((AdminReport)report).resultId() + further)));
     }
@@ -552,7 +569,7 @@ final class Trip<T extends Report> implements Lanes.Step
             isNamed ? order.lastPxTicks() : guessMinor, isNamed ? order.stopPriceTicks() : 1);
     }
 
-    private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)
+    private CompletableFuture<T> toAll()
     {
         final boolean isUrgent = routing.reach == Reach.URGENT;
         if (routing.templateId() == SetCancelOnDisconnectDecoder.TEMPLATE_ID && onBehalfOf == Message.ONESELF)

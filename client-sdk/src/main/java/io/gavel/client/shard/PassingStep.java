@@ -2,28 +2,23 @@ package io.gavel.client.shard;
 
 import java.util.concurrent.CompletableFuture;
 
-/**
- * An instrument's halt or resumption. Both take a place in their lane, so that nothing overtakes them. But a halt
- * leaves before its turn, as soon as the instrument's earlier resumptions have.
- */
-final class HaltStep implements Lanes.Step
+/** A command that takes a place in its lane, so that nothing overtakes it, but may leave before its turn. */
+final class PassingStep implements Lanes.Step
 {
     private final CompletableFuture<Void> turn = new CompletableFuture<>();
     private final CompletableFuture<?> sent;
     private final Lanes.Step command;
     private final Lanes.Lane lane;
-    // Unlike the instrument's id, its assets outlast a move.
-    private final Object assetIds;
 
-    HaltStep(final Lanes.Step command, final Lanes.Lane lane, final Object assetIds)
+    PassingStep(final Lanes.Step command, final Lanes.Lane lane)
     {
         this.command = command;
         this.lane = lane;
-        this.assetIds = assetIds;
         sent = turn.thenCompose((now) -> command.start());
     }
 
-    void begin(final boolean isHalt)
+    /** A halt waits only for the instrument's earlier resumptions. Unlike its id, its assets outlast a move. */
+    void haltOrResume(final boolean isHalt, final Object assetIds)
     {
         lane.add(this);
         if (isHalt)
@@ -37,10 +32,26 @@ final class HaltStep implements Lanes.Step
         }
     }
 
+    /** It waits only for the earlier commands that are no payments. */
+    void passPayments()
+    {
+        lane.add(this);
+        if (!turn.isDone())
+        {
+            lane.othersSent(this).thenCompose((done) -> lane.earlier(names())).thenRun(this::start);
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> passable()
+    {
+        return command.passable();
+    }
+
     @Override
     public Object names()
     {
-        return null;
+        return command.names();
     }
 
     @Override
