@@ -78,6 +78,8 @@ public enum Feature
     OVERTAKEN_ORDERS(17),
     /** The map names the shards of a symbol's former bearers, which may have done a command that is repeated. */
     PLACED_NAMESAKES(17),
+    /** For a week, a symbol goes only to an asset on its former bearer's shard, which knows all retries. */
+    BOUND_NAMESAKES(18),
     /** An account that got money on a further shard while it was being closed is suspended instead. */
     REOPENED_ACCOUNTS(18),
     /** A shard may be set to stop trading unless it keeps getting the stops of all others. */

@@ -184,7 +184,9 @@ final class Comparison
         final boolean lacksShares =
             outages.isAnyMissing() && MAY_MOVE.contains(step.kind()) && RejectReason.WRONG_SHARD.name().equals(text);
         if (!isLate && (outages.explains(actual) || lacksShares || wasMoving && isRefusedForMove(actual, haltedIds)) ||
-            RejectReason.ASSET_IS_QUOTE.name().equals(text) && hasFormerQuoteAsset())
+            RejectReason.ASSET_IS_QUOTE.name().equals(text) && hasFormerQuoteAsset() ||
+            RejectReason.WRONG_SHARD.name().equals(text) && AdminCommand.CHANGE_SYMBOL == step.kind() &&
+            single.first().assets().actionLog().oldSymbolCount() > 0)
         {
             note(describe(step.kind(), shards, false) + " is refused: " + text);
             if (HOLD_BACK.contains(step.kind()))

@@ -13,6 +13,7 @@ import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.OwedShares;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.shard.Namesakes;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.CorporateActionBeganEncoder;
@@ -172,7 +173,7 @@ final class ActionCommands
             NONE != asset ? asset :
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             renames.check(assetId, command.symbol());
-        if (context.answer(nextId(), reason))
+        if (context.answer(nextId(), NONE == reason ? Namesakes.check(context, command.symbol(), assetId) : reason))
         {
             begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
             slices.stopTrading();

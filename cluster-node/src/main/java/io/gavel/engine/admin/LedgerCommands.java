@@ -17,6 +17,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 
 import java.math.RoundingMode;
+import java.util.List;
 
 import static io.gavel.schema.RejectReason.*;
 
@@ -190,11 +191,32 @@ final class LedgerCommands
         final long key, final int templateId, final long account, final long amount, final long asset, final long to)
     {
         requestKey = Long.MIN_VALUE == key || context.isCopy() ? 0 : key;
-        digest = SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(
-            amount, SaltedHash.mix(account, templateId))));
+        final long terms = SaltedHash.mix(amount, SaltedHash.mix(account, templateId));
+        digest = SaltedHash.mix(to, SaltedHash.mix(asset, terms));
         keyOwnerId = context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS;
         return requestKey > 0 && (repeatAnswer(venue.requestKeys(keyOwnerId), requestKey) ||
-            repeatAnswer(venue.shards().movedKeys, RequestKeys.movedKey(keyOwnerId, requestKey, digest)));
+            repeatMovedAnswer(terms, (int)asset, to));
+    }
+
+    // A moved key is found by its request's content, and a retry by a reused symbol names another asset.
+    private boolean repeatMovedAnswer(final long terms, final int assetId, final long to)
+    {
+        final RequestKeys moved = venue.shards().movedKeys;
+        if (0 == moved.count())
+        {
+            return false;
+        }
+        final boolean mayBeHeir = venue.behaviour().has(Feature.BOUND_NAMESAKES) && venue.assets().exists(assetId);
+        for (final int id : mayBeHeir ? venue.assets().actionLog().namesakesOf(assetId) : List.of(assetId))
+        {
+            final long content = SaltedHash.mix(to, SaltedHash.mix(id, terms));
+            if (repeatAnswer(moved, RequestKeys.movedKey(keyOwnerId, requestKey, content)))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private boolean repeatAnswer(final RequestKeys keys, final long key)

@@ -19,6 +19,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.shard.Namesakes;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
@@ -72,7 +73,7 @@ final class ListingCommands implements ShardCommands.Listings
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
             assets.symbols().contains(command.buffer(), symbolAt) ? DUPLICATE_SYMBOL :
             command.decimals() > Assets.DECIMALS_MAX ? INVALID_DECIMALS :
-            assets.count() >= Limits.ASSETS_MAX ? TOO_MANY : NONE;
+            assets.count() >= Limits.ASSETS_MAX ? TOO_MANY : Namesakes.check(context, command.symbol(), 0);
         if (context.answer(newIds.next(assets.ids()), reason))
         {
             newIds.prepare(assets.ids());
@@ -123,7 +124,8 @@ final class ListingCommands implements ShardCommands.Listings
                 RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
-            !hasIdsFor(1) || hasFees && !balances.canObtain(feeAccountId, quote) ? TOO_MANY : NONE;
+            !hasIdsFor(1) || hasFees && !balances.canObtain(feeAccountId, quote) ? TOO_MANY :
+            Namesakes.check(context, command.symbol(), base);
         if (context.answer(newIds.next(instruments.ids()), reason))
         {
             prepareIds();

@@ -175,8 +175,9 @@ public final class ShardCommands
     {
         final boolean mayLogAction = venue.behaviour().has(Feature.WHOLE_FILLS) &&
             (AdminCommand.CHANGE_SYMBOL == command || AdminCommand.ADD_ASSET == command);
+        final boolean mayPlace = venue.behaviour().has(Feature.BOUND_NAMESAKES) && AdminCommand.ADD_ASSET == command;
 
-        return (mayLogAction ? 2 : 1) + (0 == venue.lineage().firstId() ? 0 : SKIPS_MAX);
+        return (mayLogAction ? 2 : 1) + (mayPlace ? 1 : 0) + (0 == venue.lineage().firstId() ? 0 : SKIPS_MAX);
     }
 
     /** Keeps what a client's command has changed for the other shards, if they are to get it. */
@@ -215,8 +216,27 @@ public final class ShardCommands
                 // A shard may be younger than the rename that has freed the symbol.
                 final int assetId = venue.assets().ids().id(venue.assets().count());
                 logAction(assetId, venue.assets().actionLog().newestFor(assetId));
+                placeWithFormerBearer(assetId);
             }
         }
+    }
+
+    private void placeWithFormerBearer(final int assetId)
+    {
+        final List<Integer> oldIds = formerBearers(assetId);
+        final int homeId = oldIds.isEmpty() ? 0 : shards.homeOf(oldIds.get(0));
+        if (0 != homeId)
+        {
+            shards.home(assetId, homeId, 0);
+            shards.copies.add(Commands.bytes(Commands.begin(new SetHomeEncoder()).assetId(assetId).shardId(homeId)));
+            tellMap(assetId);
+        }
+    }
+
+    private List<Integer> formerBearers(final int assetId)
+    {
+        return !venue.assets().exists(assetId) ? List.of() :
+            Namesakes.formerBearers(venue, venue.assets().symbols().symbol(assetId));
     }
 
     private void logAction(final int assetId, final long actionId)
@@ -442,6 +462,7 @@ public final class ShardCommands
         final int sourceId = shards.homeOf(assetId);
         final List<Instrument> listed = venue.instruments().listedAnywhere(assetId);
         final boolean isUnused = !context.isCopy() && 0 == sourceId && listed.isEmpty() &&
+            formerBearers(assetId).isEmpty() &&
             0 == venue.accounts().balances().rowCountIn(assetId) && 0 == shards.formerHomesOf(assetId) &&
             (!venue.behaviour().has(Feature.WHOLE_FILLS) || 0 == venue.assets().actionLog().newestToMove(assetId));
         final List<byte[]> timers = context.isCopy() ? List.of() : TimerCopies.before(venue, targetId);

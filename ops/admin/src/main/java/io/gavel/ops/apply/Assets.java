@@ -126,9 +126,18 @@ final class Assets implements Part
         }
         // One that nobody holds is there at once. Else a courier carries the balances.
         plan.add(Stage.SHARDS, entry, "put " + symbol + " on shard " + shardId, operator ->
-            operator.shards().move(symbol, shardId)
+            isPlacedAlready(symbol, shardId) ? null : operator.shards().move(symbol, shardId)
             .thenCompose(report -> report.resultId() == 0 || report.isRejected() ?
             CompletableFuture.completedFuture(report) : operator.shards().settled().thenApply(done -> report)));
+    }
+
+    // The venue puts a new asset on the shard of its symbol's former bearer.
+    private boolean isPlacedAlready(final String symbol, final int shardId) throws InterruptedException
+    {
+        final Placement now = VenueOptions.await(client.shards().freshPlacement());
+        return now.homes().values().stream().anyMatch(home -> home.namesakeShards() != 0) &&
+            VenueOptions.await(client.assets()).stream()
+            .anyMatch(asset -> asset.symbol().equals(symbol) && now.home(asset.assetId()).shardId() == shardId);
     }
 
     private int shardOf(final Asset asset)
