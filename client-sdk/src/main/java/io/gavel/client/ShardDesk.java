@@ -13,6 +13,7 @@ import io.gavel.schema.SettleDebtEncoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -171,10 +172,13 @@ public final class ShardDesk
             .why(why));
     }
 
-    /** The same by the asset's id, which holds if the asset is renamed meanwhile. It never waits. */
+    /** The same for a corporate action, by the asset's id, which outlasts a rename. It never waits. */
     CompletableFuture<AdminReport> move(final Asset asset, final int shardId)
     {
-        return changeMap(message(new MoveAssetEncoder()).assetId(asset.assetId()).shardId(shardId).why(why));
+        final boolean isVisit = shardId == 0 && cores.behaviourVersion() >= Feature.NOTED_VISITS.behaviour();
+
+        return changeMap(message(new MoveAssetEncoder()).assetId(asset.assetId()).shardId(shardId)
+            .visit((short)(isVisit ? 1 : 0)).why(why));
     }
 
     /** Completes once no shard is being filled, none lacks a change of reference data, and no asset moves. */

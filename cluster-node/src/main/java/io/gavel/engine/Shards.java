@@ -43,6 +43,8 @@ public final class Shards
     public long directHaltKey;
     /** By share that has moved here and was fetched since: what was sent less received while all of it was here. */
     public final Long2LongHashMap netSentAtHome = new Long2LongHashMap(Long.MAX_VALUE);
+    /** On shard 0, by asset: the shard that it has left only for a corporate action. */
+    public final Int2IntHashMap visitsFrom = new Int2IntHashMap(0);
     public final ControlTable controls = new ControlTable();
     /** The requests that were done on the shards from which assets have moved here. */
     public final RequestKeys movedKeys = new RequestKeys(MOVED_KEYS_MAX, 0);
@@ -343,6 +345,7 @@ public final class Shards
     {
         final int home = (formerShards & 0xFFFF) * ShardMap.SHARDS_MAX + shardId;
         netSentAtHome.remove(assetId);
+        visitsFrom.remove(assetId);
         if (0 == home)
         {
             homes.remove(assetId);

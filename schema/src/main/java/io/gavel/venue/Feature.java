@@ -78,6 +78,10 @@ public enum Feature
     OVERTAKEN_ORDERS(17),
     /** The map names the shards of a symbol's former bearers, which may have done a command that is repeated. */
     PLACED_NAMESAKES(17),
+    /** Shard 0 notes where an asset belongs that has come only for a corporate action. */
+    NOTED_VISITS(18),
+    /** An instrument keeps the ends of its auctions, which so push no mass cancel out of a shard's memory. */
+    KEPT_AUCTION_ENDS(18),
     /** For a week, a symbol goes only to an asset on its former bearer's shard, which knows all retries. */
     BOUND_NAMESAKES(18),
     /** An account that got money on a further shard while it was being closed is suspended instead. */

@@ -395,6 +395,7 @@
         <field name="shardId" id="3" type="int32"/>
         <field name="why" id="4" type="Why"/>
         <field name="whole" id="30" type="uint8" sinceVersion="16" description="in a copy: 1 where shard 0 began the move under behaviour 15 or later"/>
+        <field name="visit" id="40" type="uint8" sinceVersion="19" description="1 where it comes only for a corporate action, and is to move back"/>
     </sbe:message>
 
     <sbe:message name="SettleDebt" id="51" sinceVersion="10" description="Pays as much of a debt on this shard as is available there; resultId what is left of it">

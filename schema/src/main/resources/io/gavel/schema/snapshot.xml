@@ -127,6 +127,8 @@
         <field name="elsewhere" id="8" type="uint8" sinceVersion="10" description="1 where another shard lists it, 2 where another shard has delisted it"/>
         <field name="leftByMoveId" id="30" type="int64" sinceVersion="16" description="the move that took it from this shard; else 0"/>
         <field name="pausedUntilNs" id="31" type="int64" sinceVersion="16" description="the end of an auction that a move has interrupted; else 0"/>
+        <field name="auctionEndSeq" id="40" type="int64" sinceVersion="19" description="with shards: the event at which an auction last ended; else 0"/>
+        <field name="closeEndSeq" id="41" type="int64" sinceVersion="19" description="the same for a closing auction"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOrders" id="13" description="By ascending instrument, the book before the stops before those at the close before the trailing stops, buys before sells, in priority: best price first, oldest first">
@@ -533,6 +535,7 @@
             <field name="shardId" id="3" type="int32"/>
             <field name="formerShards" id="4" type="int32"/>
             <field name="netSentAtHome" id="9" type="int64" sinceVersion="16" description="sent less received while all of it was here; the largest value where none has left"/>
+            <field name="visitsFrom" id="10" type="int32" sinceVersion="19" description="on shard 0: the shard that it has left only for a corporate action; else 0"/>
         </group>
     </sbe:message>
 

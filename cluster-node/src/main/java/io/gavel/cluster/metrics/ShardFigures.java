@@ -28,6 +28,7 @@ public final class ShardFigures
     private volatile boolean isBehind;
     private volatile long leaseMs;
     private volatile String lease = "";
+    private volatile String moveBack = "";
     private long courierCalls;
 
     private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
@@ -49,6 +50,8 @@ public final class ShardFigures
         leaseMs = TimeUnit.NANOSECONDS.toMillis(shards.lease.durationNs);
         lease = 0 == leaseMs ? "OFF" : shards.lease.isLifted ? "LIFTED" :
             shards.awaitsLease(venue.timeNs()) ? "EXPIRED" : "HELD";
+        moveBack = shards.visitsFrom.isEmpty() ? "" : shards.visitsFrom.keySet().stream().min(Integer::compare)
+            .map((id) -> venue.assets().symbols().symbol(id) + " " + shards.visitsFrom.get(id)).orElseThrow();
         figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
             shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
             venue.accounts().funds().assetsOwed(),
@@ -95,7 +98,7 @@ public final class ShardFigures
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
                 .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
                 .put("controlsHash", now.controlsHash).put("behind", isBehind)
-                .put("lease", lease).put("leaseMs", leaseMs));
+                .put("lease", lease).put("leaseMs", leaseMs).put("moveBack", moveBack));
         }
     }
 

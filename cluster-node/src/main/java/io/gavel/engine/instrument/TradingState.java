@@ -15,6 +15,9 @@ public final class TradingState
     public int tradingDate;
     /** The last event when its day ended last, 0 before the first: orders for the day accepted up to then end. */
     public long dayEndSeq;
+    /** With shards: the events at which any auction, and a closing one, last ended the orders that wait for funds. */
+    public long auctionEndSeq;
+    public long closeEndSeq;
     /** What was published last of the auction that collects. */
     public Indicative indicative = Indicative.NONE;
     /** Whether orders came or went since the auction's price was looked at. */

@@ -78,8 +78,8 @@ public final class MassCancel
         return CancelReason.DAY_ENDED == reason;
     }
 
-    /** Whether it means a waiting order of this kind. The end of an auction leaves those that may rest. */
-    boolean meansKind(final OrderForm form)
+    /** Whether a cause means a waiting order of this kind. The end of an auction leaves those that may rest. */
+    static boolean means(final CancelReason reason, final OrderForm form)
     {
         final boolean isForClose = TimeInForce.AT_THE_CLOSE == form.timeInForce;
 

@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.engine.session.InboundMessage;
@@ -163,8 +164,16 @@ public final class MassCancels
         {
             return;
         }
+        final boolean endsClose = TradingPhase.CLOSING_AUCTION == before || TradingPhase.HALTED == before;
+        if (venue.shards().isSharded() && venue.behaviour().has(Feature.KEPT_AUCTION_ENDS))
+        {
+            final TradingState state = venue.instruments().get(instrumentId).trading();
+            state.auctionEndSeq = venue.eventSeq();
+            state.closeEndSeq = endsClose ? venue.eventSeq() : state.closeEndSeq;
+            return;
+        }
         endWaiting(new MassCancel().instrument(instrumentId).because(ExecType.CANCELED, CancelReason.MARKET_REMAINDER));
-        if (TradingPhase.CLOSING_AUCTION == before || TradingPhase.HALTED == before)
+        if (endsClose)
         {
             endWaiting(
                 new MassCancel().instrument(instrumentId).because(ExecType.CANCELED, CancelReason.AUCTION_ENDED));
@@ -193,16 +202,23 @@ public final class MassCancels
             final MassCancel each = recent.get(i);
             // A first try may have waited behind its sender's own mass cancel.
             final boolean isLater = FundsCodes.FIRST_TRY != order.attempt() || CancelReason.MASS_CANCEL != each.reason;
-            if (0 == i && RECENT_MAX == recent.size() || isLater && each.meansKind(form) && each.matches(
+            if (0 == i && RECENT_MAX == recent.size() || isLater && MassCancel.means(each.reason, form) &&
+                each.matches(
                 venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), form.side))
             {
                 return true;
             }
         }
+        final TradingState state = rows.instrument.trading();
+        if (sinceSeq > 0 && (state.auctionEndSeq > sinceSeq && MassCancel.means(CancelReason.MARKET_REMAINDER, form) ||
+            state.closeEndSeq > sinceSeq && MassCancel.means(CancelReason.AUCTION_ENDED, form)))
+        {
+            return true;
+        }
         // A first try names the last event before it, and a later try its own first rejection.
         final long entrySeq = FundsCodes.FIRST_TRY == order.attempt() ? sinceSeq + 1 : sinceSeq;
 
-        return sinceSeq > 0 && entrySeq <= rows.instrument.trading().dayEndSeq &&
+        return sinceSeq > 0 && entrySeq <= state.dayEndSeq &&
             OrderFlags.endsWithDay(form.timeInForce) && venue.behaviour().has(Feature.OVERTAKEN_ORDERS);
     }
 

@@ -493,6 +493,10 @@ public final class ShardCommands
         // Shard 0 decides for all, as the others may be activated before it.
         final boolean isWhole = context.isCopy() ? 1 == command.whole() : venue.behaviour().has(Feature.WHOLE_MOVES);
         shards.home(assetId, targetId, isUnused ? 0 : shards.formerHomesOf(assetId) | 1 << sourceId);
+        if (1 == command.visit() && 0 == targetId && venue.behaviour().has(Feature.NOTED_VISITS))
+        {
+            shards.visitsFrom.put(assetId, sourceId);
+        }
         if (!context.isCopy())
         {
             context.logCopy(isUnused ?

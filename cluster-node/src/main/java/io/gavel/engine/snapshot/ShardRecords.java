@@ -84,6 +84,7 @@ final class ShardRecords
         final int[] placed = venue.assets().ids().all(shards::isPlaced);
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
+            .visitsFrom(shards.visitsFrom.get(placed[i]))
             .formerShards(shards.formerHomesOf(placed[i])).netSentAtHome(shards.netSentAtHome.get(placed[i])));
     }
 
@@ -232,6 +233,10 @@ final class ShardRecords
         for (final SnapshotHomesDecoder.HomesDecoder row : from.homes())
         {
             shards.home(row.assetId(), row.shardId(), row.formerShards());
+            if (row.visitsFrom() > 0)
+            {
+                shards.visitsFrom.put(row.assetId(), row.visitsFrom());
+            }
             if (Long.MIN_VALUE != row.netSentAtHome() && Long.MAX_VALUE != row.netSentAtHome())
             {
                 shards.netSentAtHome.put(row.assetId(), row.netSentAtHome());

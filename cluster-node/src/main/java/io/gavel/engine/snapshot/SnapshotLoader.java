@@ -421,6 +421,8 @@ public final class SnapshotLoader
             venue.instruments().add(record, BODY + SnapshotInstrumentDecoder.symbolEncodingOffset(),
             from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize()).trading();
         state.leftByMoveId = Math.max(0, from.leftByMoveId());
+        state.auctionEndSeq = Math.max(0, from.auctionEndSeq());
+        state.closeEndSeq = Math.max(0, from.closeEndSeq());
         state.pausedUntilNs = Math.max(0, from.pausedUntilNs());
         state.isDelisted = 1 == from.delisted();
         state.isElsewhere = 1 == from.elsewhere();

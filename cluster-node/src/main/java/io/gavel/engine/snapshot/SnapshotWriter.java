@@ -284,6 +284,7 @@ public final class SnapshotWriter extends RecordWriter
             begin(record).tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
                 .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId())
                 .leftByMoveId(instrument.trading().leftByMoveId).pausedUntilNs(instrument.trading().pausedUntilNs)
+                .auctionEndSeq(instrument.trading().auctionEndSeq).closeEndSeq(instrument.trading().closeEndSeq)
                 .delisted(flag(instrument.trading().isDelisted))
                 .elsewhere(instrument.trading().wasElsewhere ? 2 : flag(instrument.trading().isElsewhere));
             venue.instruments().symbols().encode(id, buffer, BODY + SnapshotInstrumentEncoder.symbolEncodingOffset());

@@ -82,8 +82,11 @@ final class ShardMoveCommand extends VenueCommand
                     output, venue, "Move " + symbol + " to shard " + shardId + ", and cancel its open orders.");
                 AdminReports.accepted(reason.of(client.operator()).shards().move(symbol, shardId));
             }
+            final ShardStatus.Move move = VenueOptions.await(client.shards().status(0)).move();
+            final boolean isMoving = sourceId != shardId || move != null && move.assetId() == assetId;
             ShardCalls.carry(client, output, timeout.duration);
-            output.print(document, symbol + " is on shard " + shardId);
+            output.print(document, symbol + " is on shard " + shardId +
+                (isMoving ? ", and the move has cancelled its open orders" : ""));
             return 0;
         }
     }

@@ -82,10 +82,13 @@ public final class CorporateChanges
     {
         return new Change(sentence, reach, actor ->
         {
+            final int homeId = homeId(actor.client(), asset);
             final CompletableFuture<AdminReport> answer = command.apply(actor.operator().corporateActions());
             explainFunding(actor.client(), asset, VenueOptions.await(answer));
             final long actionId = actor.send(operator -> answer);
-            return awaitEnd(home(actor.client(), asset), asset, actionId);
+            final Outcome outcome = awaitEnd(home(actor.client(), asset), asset, actionId);
+            return homeId == homeId(actor.client(), asset) ? outcome : new Outcome(outcome.document(), outcome.text() +
+                "; it has stayed on shard 0, so give ./gavel shard move " + asset + " " + homeId);
         });
     }
 
@@ -121,9 +124,14 @@ public final class CorporateChanges
     // Each shard counts its own actions.
     private static GavelClient home(final GavelClient client, final String symbol) throws InterruptedException
     {
-        return !client.isSharded() ? client : client.shard(VenueOptions.await(client.assets()).stream()
+        return !client.isSharded() ? client : client.shard(homeId(client, symbol));
+    }
+
+    private static int homeId(final GavelClient client, final String symbol) throws InterruptedException
+    {
+        return !client.isSharded() ? 0 : VenueOptions.await(client.assets()).stream()
             .filter(asset -> asset.symbol().equals(symbol)).findAny()
-            .map(asset -> client.shards().placement().home(asset.assetId()).shardId()).orElse(0));
+            .map(asset -> client.shards().placement().home(asset.assetId()).shardId()).orElse(0);
     }
 
     // A request that is repeated after a move gets the former shard's id, which may be another action's here.

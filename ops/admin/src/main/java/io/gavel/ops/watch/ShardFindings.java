@@ -148,7 +148,7 @@ final class ShardFindings
         return Stream.of(
             map.stream().flatMap((known) -> strangers(known, shards)), restored(led), expired(led), behind(led),
             venue.between().stream(), map.stream().flatMap(ShardFindings::joining), moves(led), debts(led),
-            lifted(led), backups(shards))
+            lifted(led), visits(led), backups(shards))
             .flatMap((found) -> found);
     }
 
@@ -241,6 +241,14 @@ final class ShardFindings
             .distinct()
             .map((asset) -> warning(asset + " is moving to another shard, and does not trade.",
                 "The move of " + asset + " has not ended.", "Let a courier finish, or repeat ./gavel shard move."));
+    }
+
+    private static Stream<Verdict> visits(final List<JsonNode> led)
+    {
+        return led.stream().map((each) -> each.path("moveBack").asText()).filter((move) -> !move.isEmpty())
+            .map((move) -> warning("An asset has come to shard 0 for a split or a dividend, and has not gone back.",
+            "The command of a split or a dividend is still running, or was interrupted.",
+            "See ./gavel corporate-action list, and then give ./gavel shard move " + move + "."));
     }
 
     private static Stream<Verdict> debts(final List<JsonNode> led)
