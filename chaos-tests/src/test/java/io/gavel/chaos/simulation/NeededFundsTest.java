@@ -275,6 +275,24 @@ class NeededFundsTest extends TwoShards
     }
 
     @Test
+    void shouldLetAWaitingOrderOutlastTheAuctionsOfManyInstruments()
+    {
+        for (int i = 0; i < 520; i++)
+        {
+            load.done(load.admin().addInstrument("B" + i, "BBB", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        }
+        load.done(load.admin().day().setPhase(0, TradingPhase.CLOSING_AUCTION));
+        faults.killCourier(0);
+        final CompletableFuture<ExecutionReport> waiting = send(NewOrder.limit("BBB", BUY, 1, "10"));
+        scene.pass(100 * VirtualTime.MILLISECOND);
+        load.done(load.admin().day().setPhase(0, TradingPhase.CONTINUOUS));
+        scene.pass(VirtualTime.SECOND);
+        faults.startCourier(0);
+
+        assertEquals(NONE, await(waiting).rejectReason());
+    }
+
+    @Test
     void shouldLetACancelFollowTheOrderThatWaits()
     {
         faults.killCourier(0);

@@ -1,9 +1,14 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
+import io.gavel.client.RiskLimit;
 import io.gavel.schema.AccountStatus;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,5 +102,43 @@ class ShardCommandOrderTest extends TwoShards
         load.done(closed);
 
         assertEquals(RejectReason.ACCOUNT_CLOSED, await(deposited).rejectReason());
+    }
+
+    @Test
+    void shouldRestrictInTheGivenOrderWhileAnEarlierCommandWaitsForFunds()
+    {
+        sell();
+        withdrawFromAMissingShard();
+        load.admin().withdraw(2, "USD", new BigDecimal("1000000000"));
+        for (final int lots : new int[]{9, 0})
+        {
+            load.admin().risk().setLimit(RiskLimit.of(Scope.ACCOUNT, 1, LimitType.MAX_DAY_LOTS, lots));
+        }
+        load.admin().risk().cancelOrders(GavelOperator.NO_PARTICIPANT, MassCancel.all());
+        load.admin().risk().setAccountStatus(3, AccountStatus.SUSPENDED);
+        scene.pass(SECOND / 10);
+
+        assertEquals(RejectReason.DAY_LOTS_LIMIT, sell());
+        assertEquals(0, first.venue().orders().openCount());
+        assertEquals(AccountStatus.SUSPENDED, first.venue().accounts().status(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetATradersCancelPassHisTransferButNotHisOrder(final boolean hasOrderBetween)
+    {
+        sell();
+        await(trader().shards().moveFunds(1, "USD", BigDecimal.ONE, 0, 1));
+        faults.killCourier(0);
+        trader().transfer(1, 2, "USD", await(trader().account(1)).balance("USD").balance(), 0);
+        scene.pass(SECOND);
+        if (hasOrderBetween)
+        {
+            trader().placeOrder(NewOrder.limit("AAA", Side.SELL, 1, "9").account(1));
+        }
+        trader().massCancel(MassCancel.all());
+        scene.pass(hasOrderBetween ? 10 * SECOND : SECOND);
+
+        assertEquals(0, first.venue().orders().openCount());
     }
 }

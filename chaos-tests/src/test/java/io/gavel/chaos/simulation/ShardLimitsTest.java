@@ -165,27 +165,6 @@ class ShardLimitsTest extends TwoShards
         assertEquals(5, accepted("AAA", 4) + accepted("BBB", 4));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldRefuseARestartedClientsRetryWhoseSymbolHasGoneToAnotherShard(final boolean restartsFirst)
-    {
-        final NewOrder order = sell("BBB").clOrdId("one");
-        assertEquals(NONE, place(order));
-        if (restartsFirst)
-        {
-            restartTrader();
-        }
-        rename("BBB", "OLD");
-        rename("AAA", "BBB");
-        if (!restartsFirst)
-        {
-            restartTrader();
-        }
-
-        assertEquals(DUPLICATE_CL_ORD_ID, place(order));
-        assertEquals(NONE, place(sell("BBB").clOrdId("two")));
-    }
-
     @Test
     void shouldNotRepeatARequestWhileTheShardOfItsSymbolsFormerBearerIsDown()
     {
@@ -372,15 +351,6 @@ class ShardLimitsTest extends TwoShards
             second.close(second.venue().sessions().at(0).sessionId());
         }
         scene.pass(10 * VirtualTime.SECOND);
-    }
-
-    private void restartTrader()
-    {
-        load.clients.get(1).die();
-        load.connect(1, false);
-        load.clients.set(1, load.clients.remove(load.clients.size() - 1));
-        await(trader().listings());
-        await(trader().shards().connected());
     }
 
     private void rename(final String asset, final String symbol)

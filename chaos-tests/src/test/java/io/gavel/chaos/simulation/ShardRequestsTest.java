@@ -4,6 +4,8 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
+import io.gavel.cluster.metrics.ShardFigures;
+import io.gavel.monitoring.JsonObject;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
@@ -118,6 +120,29 @@ class ShardRequestsTest extends TwoShards
         load.done(dividend(ONE));
         assertEquals(0, cash.compareTo(balance(1, "USD")));
         assertEquals(1, first.venue().shards().homeOf(first.venue().corporateAction().terms.assetId()));
+    }
+
+    @Test
+    void shouldSayWhereAShareBelongsWhoseSplitWasInterrupted()
+    {
+        final int id =
+            (int)await(load.admin().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN)).resultId();
+        load.done(
+            load.operator.api().funding().setTerms(
+            new FundingTerms("BBB", id, ZERO, ZERO, null, null, Duration.ZERO, null)));
+        load.done(split("BBB"));
+        assertTrue(first.venue().shards().visitsFrom.isEmpty());
+        split("BBB");
+        scene.until(() -> 0 != first.venue().shards().moveId, () -> "the move");
+        load.operator.die();
+        scene.pass(2 * VirtualTime.SECOND);
+        first.restart();
+
+        final ShardFigures figures = new ShardFigures();
+        final JsonObject status = new JsonObject();
+        figures.look(first.venue());
+        figures.appendTo(status);
+        assertTrue(status.toString().contains("\"moveBack\":\"BBB 1\""), status::toString);
     }
 
     @Test

@@ -230,6 +230,13 @@ class ShardReturnTest extends TwoShards
     }
 
     @Test
+    void shouldTakeNoReasonForAMissedShard()
+    {
+        assertFalse(
+            await(load.admin().because("shard 1 is out of reach").risk().kill(ACCOUNT, 1)).hasMissedShards());
+    }
+
+    @Test
     void shouldOpenForAnOperatorWithoutACourier()
     {
         faults.killCourier(0);

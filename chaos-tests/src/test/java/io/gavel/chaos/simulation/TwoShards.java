@@ -96,4 +96,13 @@ abstract class TwoShards
         shard.restore(backup);
         scene.pass(3 * VirtualTime.SECOND);
     }
+
+    void restartTrader()
+    {
+        load.clients.get(1).die();
+        load.connect(1, false);
+        load.clients.set(1, load.clients.remove(load.clients.size() - 1));
+        await(trader().listings());
+        await(trader().shards().connected());
+    }
 }

@@ -51,7 +51,10 @@ final class Lanes
         void onQueued();
 
         /** Completes once it is sent; null if a control may pass it before that. */
-        CompletableFuture<?> passable();
+        default CompletableFuture<?> passable()
+        {
+            return null;
+        }
 
         /** Sends it. Those behind it wait until the future completes. It must not fail. */
         CompletableFuture<?> start();

@@ -202,8 +202,8 @@ public final class MassCancels
             final MassCancel each = recent.get(i);
             // A first try may have waited behind its sender's own mass cancel.
             final boolean isLater = FundsCodes.FIRST_TRY != order.attempt() || CancelReason.MASS_CANCEL != each.reason;
-            if (0 == i && RECENT_MAX == recent.size() || isLater && MassCancel.means(each.reason, form) &&
-                each.matches(
+            final boolean isMeant = isLater && MassCancel.means(each.reason, form);
+            if (0 == i && RECENT_MAX == recent.size() || isMeant && each.matches(
                 venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), form.side))
             {
                 return true;

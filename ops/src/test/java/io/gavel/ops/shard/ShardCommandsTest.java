@@ -111,7 +111,7 @@ class ShardCommandsTest
         refused("shard move MSFT 1 --now", "repeat ./gavel shard move AAPL 1");
         await().atMost(PATIENCE).untilAsserted(() -> says("status", "The move of AAPL has not ended."));
         says("shard move AAPL 1", "AAPL is on shard 1");
-        says("shard move MSFT 1 --now", "MSFT is on shard 1");
+        says("shard move MSFT 1 --now", "MSFT is on shard 1, and the move has cancelled its open orders");
         says("shard move MSFT 0 --now", "MSFT is on shard 0");
         says("shard move AAPL 1", "AAPL is on shard 1");
 
@@ -183,6 +183,9 @@ class ShardCommandsTest
         Files.writeString(file, done("export").out());
         assertTrue(Files.readString(file).contains("{symbol: IBM, decimals: 0, shard: 1}"));
         says("apply " + file, "nothing to do");
+        done("corporate-action rename IBM BLUE --why test");
+        Files.writeString(file, "instruments:\n  - {symbol: IBM, shard: 1}\n");
+        says("apply " + file, "put IBM on shard 1");
         Files.writeString(file, "instruments:\n  - {symbol: MSFT, shard: 1}\n");
         refused("apply " + file, "./gavel shard move MSFT 1");
         Files.writeString(file, "assets:\n  - {symbol: GBP, decimals: 2, shard: 2}\n");
@@ -208,6 +211,7 @@ class ShardCommandsTest
         second.cluster().stop(0);
         refused("status", "CRITICAL: Shard 1: No node answers");
         refused("shard reconcile", "no answer from shard 1");
+        refused("limit set account 1 MAX_ORDER_LOTS 1000 --why test", "NOT DONE there");
         final Path data = second.cluster().dataDir(0);
         Files.move(data, dir.resolve("lost"));
         says("restore --from " + backup.resolve("shard1") + " --to " + data, "./gavel shard reconcile");
@@ -226,12 +230,18 @@ class ShardCommandsTest
     @Order(7)
     void shouldStopTradingWhileShardZeroIsDown()
     {
+        refused("shard lease 1s --why test", "5 s to 1 h");
+        says("shard lease off --why test", "trades on");
+        says("shard lease 5s --why test", "after 5 s");
         first.cluster().stop(0);
 
         refused("kill participant bob --why test", "not done on shard 0");
         says("halt AAPL --why test", "on shard 1: AAPL is halted");
 
         refused("status", "shard 1\nNODE");
+        await().atMost(PATIENCE).untilAsserted(() -> refused("status", "The lease of shard 1 has run out"));
+        done("shard lift --shard 1 --why test");
+        await().atMost(PATIENCE).untilAsserted(() -> refused("status", "has lifted the lease of shard 1"));
         try (GavelClient shard = second.connectOperator())
         {
             assertTrue(shard.tradingStates().join().instruments().get(0).isHalted());

@@ -28,6 +28,7 @@ final class Assets implements Part
     private final Map<String, String> outsideIdBySymbol = new HashMap<>();
     private final Map<String, String> symbolByOutsideId = new HashMap<>();
     private final int behaviour;
+    private final GavelClient client;
     private final Placement placement;
     // What is listed or was can't move without cancelling orders.
     private final Set<String> everListed = new HashSet<>();
@@ -36,6 +37,7 @@ final class Assets implements Part
 
     Assets(final GavelClient client) throws InterruptedException
     {
+        this.client = client;
         behaviour = client.behaviourVersion();
         placement = client.isSharded() ? client.shards().placement() : Placement.NONE;
         if (client.isSharded())
