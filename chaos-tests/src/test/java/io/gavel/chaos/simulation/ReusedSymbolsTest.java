@@ -44,7 +44,8 @@ class ReusedSymbolsTest extends TwoShards
 
     private RejectReason retryAt(final int shardId)
     {
-        await(trader().listings());
+        await(trader().shard(shardId).listings());
+        await(load.operator.api().shard(shardId).assets());
 
         return await(trader().shard(shardId).placeOrder(order)).rejectReason();
     }

@@ -141,7 +141,7 @@ class ShardLeaseTest extends TwoShards
     void shouldTradeOnOnceTheLeaseIsOff()
     {
         assertEquals(RejectReason.INVALID_TIMEOUT, await(shards().setLease(Duration.ofSeconds(4))).rejectReason());
-        second.goDown(60 * SECOND);
+        second.cutOff((id) -> true, 60 * SECOND);
         scene.pass(11 * SECOND);
         expect(SHARD_NOT_READY, 0);
         assertTrue(await(shards().setLease(Duration.ZERO)).hasMissedShards());

@@ -216,7 +216,8 @@ final class Lanes
         CompletableFuture<?> earlier(final Object names)
         {
             final CompletableFuture<?> answer = names == ALL_ORDERS ?
-                CompletableFuture.allOf(unanswered.values().toArray(CompletableFuture[]::new)) :
+                CompletableFuture.allOf(unanswered.entrySet().stream().filter((each) -> each.getKey() != TRANSFER)
+                .map(Map.Entry::getValue).toArray(CompletableFuture[]::new)) :
                 names == null ? null : unanswered.get(names);
 
             return answer == null || answer.isDone() ? completedFuture(null) :
