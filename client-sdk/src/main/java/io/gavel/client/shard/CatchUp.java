@@ -46,8 +46,10 @@ record CatchUp(ShardLinks links, int targetId)
 
     private CompletableFuture<Void> bringAllFrom(final int sourceId)
     {
-        return copy(sourceId).thenCompose((done) -> new Deliveries(links).allStops(sourceId, targetId))
-            .thenCompose((done) -> copy(sourceId));
+        final CompletableFuture<Void> never = new CompletableFuture<>();
+
+        return copy(sourceId, never).thenCompose((done) -> new Deliveries(links).allStops(sourceId, targetId))
+            .thenCompose((done) -> copy(sourceId, never));
     }
 
     private CompletableFuture<Progress> step(final long value)
