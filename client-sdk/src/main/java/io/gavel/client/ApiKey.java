@@ -3,6 +3,8 @@ package io.gavel.client;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 
+import java.util.regex.Pattern;
+
 /**
  * A key by which gateways know a trader's programs. The venue keeps it; gateways see to what it may do.
  *
@@ -29,10 +31,18 @@ public record ApiKey(
     /** Bytes that the venue keeps of a credential. */
     public static final int CREDENTIAL_LENGTH = 64;
 
+    private static final Pattern ID = Pattern.compile("[\\w.-]{1,32}");
+
     /** A key that may not withdraw. */
     public ApiKey(final String keyId, final int participantId, final KeyKind kind, final KeyRights rights,
         final long expireTimeNs, final String addresses, final byte[] credential)
     {
         this(keyId, participantId, kind, rights, expireTimeNs, addresses, credential, false);
+    }
+
+    /** Whether a key could have a text as its id. */
+    public static boolean isId(final String text)
+    {
+        return ID.matcher(text).matches();
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.client;
 
 import io.gavel.client.query.Futures;
+import io.gavel.client.query.KeyQueries;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardConnections;
@@ -16,6 +17,7 @@ import io.gavel.client.transport.Message;
 import io.gavel.packet.Packets;
 import io.gavel.schema.*;
 import io.gavel.schema.NewOrderSingleEncoder;
+import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
@@ -718,6 +720,46 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<ApiKey>> apiKeys()
     {
         return ask(Queries.apiKeys());
+    }
+
+    /** A page of {@link #apiKeys()}: the first keys above an id, which is empty for the first page. */
+    public CompletableFuture<List<ApiKey>> apiKeysAfter(final String keyId, final int limit)
+    {
+        AdminChecks.check(limit > 0, "the limit must be above 0");
+        return ask(KeyQueries.after(keyId.isEmpty() ? keyId : AdminChecks.name("keyId", keyId), limit));
+    }
+
+    /** Those of {@link #apiKeys()} that a participant has. */
+    public CompletableFuture<List<ApiKey>> apiKeysOf(final int participantId)
+    {
+        if (behaviourVersion() < Feature.KEY_ROWS.behaviour())
+        {
+            return apiKeys().thenApply(
+                (all) -> all.stream().filter((key) -> key.participantId() == participantId).toList());
+        }
+        return ask(KeyQueries.lookUp(participantId, List.of()))
+            .thenApply((own) -> own.stream().map(OwnedKey::key).toList());
+    }
+
+    /** The one of {@link #apiKeys()} that has an id. */
+    public CompletableFuture<Optional<ApiKey>> apiKey(final String keyId)
+    {
+        return apiKeys(List.of(keyId)).thenApply((found) -> found.stream().map(OwnedKey::key).findAny());
+    }
+
+    /** Those of {@link #apiKeys()} that have one of at most {@value OwnedKey#ASKED_MAX} ids. */
+    public CompletableFuture<List<OwnedKey>> apiKeys(final List<String> keyIds)
+    {
+        AdminChecks.check(keyIds.size() <= OwnedKey.ASKED_MAX, "ask for at most " + OwnedKey.ASKED_MAX + " keys");
+        final List<String> ids = keyIds.stream().filter(ApiKey::isId).distinct().sorted().toList();
+        if (behaviourVersion() >= Feature.KEY_ROWS.behaviour())
+        {
+            return ask(KeyQueries.lookUp(-1, ids));
+        }
+        return Futures.all(ids.stream().map((id) -> ask(KeyQueries.from(id))
+            .thenApply((next) -> next.stream().filter((key) -> key.keyId().equals(id)).toList())).toList()).thenApply(
+                (found) -> found.stream().flatMap(List::stream).map((key) -> new OwnedKey(key, Role.NULL_VAL))
+                .toList());
     }
 
     /**

@@ -100,6 +100,8 @@ public enum Feature
     LONG_BACKLOGS(18),
     /** Only fingerprints stay of older finished payments, and only the capacity bounds destinations. */
     FORGOTTEN_PAYMENTS(18),
+    /** The capacity bounds the API keys, expired ones make room for new ones, and a key can be asked for by its id. */
+    KEY_ROWS(18),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
     /** Staff can ask what a participant pays, and remove its own rates. */

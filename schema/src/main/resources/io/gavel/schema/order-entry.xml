@@ -411,6 +411,14 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="ApiKeyLookup" id="125" sinceVersion="19" description="Answered by one ApiKeyReply, with those of the keys that exist and that the asker may see">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="participantId" id="2" type="int32" description="whose keys are wanted, where no ids are given"/>
+        <group name="keys" id="3" dimensionType="groupSizeEncoding" description="at most 32">
+            <field name="keyId" id="4" type="Name"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="ApiKeyReply" id="65" description="One page of API keys">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="nextKeyId" id="2" type="Name" description="ask again after this; empty at the end"/>
@@ -423,6 +431,7 @@
             <field name="addresses" id="9" type="Addresses"/>
             <field name="credential" id="10" type="Credential"/>
             <field name="mayWithdraw" id="11" type="uint8" sinceVersion="11"/>
+            <field name="ownerRole" id="12" type="Role" sinceVersion="19"/>
         </group>
     </sbe:message>
 

@@ -350,26 +350,7 @@ public final class Queries
     /** The API keys that the asker may see. */
     public static Query<?, ?, List<ApiKey>> apiKeys()
     {
-        // The cursor is an id: the number only says whether there is one.
-        final String[] afterKeyId = {""};
-        return new Query<ApiKeyReplyDecoder, ApiKey, List<ApiKey>>(
-            "the query for the API keys", 0,
-            (id, after) -> message(new ApiKeyQueryEncoder()).correlationId(id).afterKeyId(afterKeyId[0]),
-            new ApiKeyReplyDecoder(),
-            (reply, instruments, rows) ->
-            {
-                for (final ApiKeyReplyDecoder.KeysDecoder row : reply.keys())
-                {
-                    final byte[] credential = new byte[ApiKey.CREDENTIAL_LENGTH];
-                    row.getCredential(credential, 0, credential.length);
-                    rows.add(new ApiKey(row.keyId(), row.participantId(), WireEnum.KEY_KIND.get(row.kindRaw()),
-                        WireEnum.KEY_RIGHTS.get(row.rightsRaw()), row.expireTimeNs(), row.addresses(), credential,
-                        row.mayWithdraw() == 1));
-                }
-                afterKeyId[0] = reply.nextKeyId();
-                return afterKeyId[0].isEmpty() ? 0 : 1;
-            },
-            List::copyOf);
+        return KeyQueries.after("", Integer.MAX_VALUE);
     }
 
     /** Who is asking. */

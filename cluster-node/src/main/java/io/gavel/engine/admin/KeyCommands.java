@@ -7,17 +7,26 @@ import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.shard.Commands;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 
 import static io.gavel.schema.RejectReason.*;
 
 /** The commands on API keys: an operator's on those of every trader, a trader's on his own. */
 final class KeyCommands
 {
+    // For so long the holder of an expired key is told that, and not that it is unknown.
+    private static final long EXPIRED_KEPT_NS = 7 * 86_400_000_000_000L;
+    // More than one, so that expired keys go faster than new ones come.
+    private static final int FORGOTTEN_PER_KEY = 2;
+
     private final CommandContext context;
     private final Venue venue;
     private final ApiKeys keys;
@@ -45,7 +54,7 @@ final class KeyCommands
             Role.TRADER != owner.role() && (key.mayWithdraw() || !Roles.isOutsideSystem(owner.role())) ? INVALID_ROLE :
             owner.isDisabled() ? PARTICIPANT_DISABLED :
             hasExpired(key) ? INVALID_EXPIRE_TIME :
-            keys.hasRoomFor(owner.participantId()) ? NONE : TOO_MANY;
+            hasRoomFor(key) || null != replacedBy(key) ? NONE : TOO_MANY;
         if (context.answer(0, reason))
         {
             add(key);
@@ -68,11 +77,50 @@ final class KeyCommands
         return !context.isCopy() && key.hasExpired(venue.timeNs());
     }
 
-    /** Emits ApiKeyAdded. */
+    /** Emits ApiKeyRevoked for each expired key that it removes, and ApiKeyAdded. */
     void add(final ApiKey key)
     {
+        if (forgetsExpired())
+        {
+            forget(hasRoomFor(key) ? null : replacedBy(key));
+            for (int i = 0; i < FORGOTTEN_PER_KEY; i++)
+            {
+                forget(keys.firstExpired(venue.timeNs() - EXPIRED_KEPT_NS));
+            }
+        }
         keys.add(key);
         context.events.begin(new ApiKeyAddedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+    }
+
+    private boolean hasRoomFor(final ApiKey key)
+    {
+        return keys.hasRoomFor(key.participantId(), venue.behaviour());
+    }
+
+    // The shards' clocks differ, so shard 0 decides, and the others get a revocation.
+    private boolean forgetsExpired()
+    {
+        return venue.behaviour().has(Feature.KEY_ROWS) && !context.isCopy();
+    }
+
+    // An expired key of the same owner, or null.
+    private ApiKey replacedBy(final ApiKey key)
+    {
+        final List<ApiKey> own = keys.of(key.participantId());
+        own.removeIf((each) -> !hasExpired(each));
+        return forgetsExpired() && !own.isEmpty() ? own.get(0) : null;
+    }
+
+    private void forget(final ApiKey key)
+    {
+        if (null != key)
+        {
+            revoke(key);
+            if (venue.shards().isSharded())
+            {
+                venue.shards().copies.add(Commands.bytes(Commands.begin(new RevokeApiKeyEncoder()).keyId(key.keyId())));
+            }
+        }
     }
 
     // Whether the sender may see to the keys of a participant.
@@ -95,13 +143,9 @@ final class KeyCommands
     /** Emits ApiKeyRevoked for each key of a participant. */
     void revokeAllOf(final int participantId)
     {
-        for (int place = keys.count() - 1; place >= 0; place--)
-        {
-            if (participantId == keys.at(place).participantId())
-            {
-                revoke(keys.at(place));
-            }
-        }
+        final List<ApiKey> own = keys.of(participantId);
+        Collections.reverse(own);
+        own.forEach(this::revoke);
     }
 
     private void revoke(final ApiKey key)
@@ -121,7 +165,9 @@ final class KeyCommands
         final boolean isAsRead = null != key && Arrays.equals(key.terms(), at, at + length, replaced, 0, length);
         if (context.answer(0, isAsRead ? NONE : ALREADY_SO))
         {
+            keys.remove(key);
             command.getCredential(key.terms(), at, length);
+            keys.add(key);
             context.events.begin(new ApiKeyResealedEncoder()).participantId(key.participantId()).keyId(key.keyId());
         }
     }

@@ -72,8 +72,8 @@ final class OnboardingCommands
         }
         final RejectReason form =
             keys.checkNew(key, command.buffer(), command.offset() + OnboardTraderDecoder.keyIdEncodingOffset());
-        final boolean hasRoom = venue.mayAdd(Role.TRADER) &&
-            venue.accounts().count() < venue.accountsMax() && participants.apiKeys().hasRoomFor(key.participantId());
+        final boolean hasRoom = venue.mayAdd(Role.TRADER) && venue.accounts().count() < venue.accountsMax() &&
+            participants.apiKeys().hasRoomFor(key.participantId(), venue.behaviour());
         final RejectReason reason = NONE != form ? form :
             keys.hasExpired(key) ? RejectReason.INVALID_EXPIRE_TIME : hasRoom ? NONE : RejectReason.TOO_MANY;
         if (context.answer(RowTable.key(participantId, newIds.next(venue.accounts().ids())), reason))

@@ -3,6 +3,7 @@ package io.gavel.engine.capacity;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
@@ -196,9 +197,16 @@ public final class Capacity
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
             (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES + venue.shards().copies.backlogBytes() +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
-            (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES +
+            keyBytes(venue) + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : (long)venue.participants().count() * Table.VOLUMES_BYTES) +
             custodyBytes(venue);
+    }
+
+    private static long keyBytes(final Venue venue)
+    {
+        final ApiKeys keys = venue.participants().apiKeys();
+        return venue.behaviour().has(Feature.KEY_ROWS) ?
+            (long)keys.count() * Table.KEY_ROW_BYTES + keys.addressBytes() : (long)keys.count() * Table.API_KEY_BYTES;
     }
 
     private static long custodyBytes(final Venue venue)

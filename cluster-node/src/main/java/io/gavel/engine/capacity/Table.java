@@ -42,6 +42,7 @@ public enum Table
     public static final int CONTROL_BYTES = 320;
     public static final int LIMIT_BYTES = 320;
     public static final int API_KEY_BYTES = 512;
+    public static final int KEY_ROW_BYTES = 176;
     public static final int REQUEST_KEY_BYTES = 112;
     public static final int ACTION_BYTES = 96;
     public static final int OLD_SYMBOL_BYTES = 112;

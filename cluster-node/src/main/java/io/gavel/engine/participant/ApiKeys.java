@@ -1,13 +1,18 @@
 package io.gavel.engine.participant;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.row.SortedBytes;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.SnapshotApiKeyDecoder;
+import io.gavel.venue.Feature;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +20,7 @@ import java.util.List;
 /** The keys by which gateways know the programs of traders, by ascending id. Gateways see to what each may do. */
 public final class ApiKeys
 {
-    /** Keys of the venue, and of one participant. */
+    /** Keys of a venue without {@link Feature#KEY_ROWS}, and of one participant. */
     public static final int KEYS_MAX = 65_536;
     public static final int KEYS_PER_PARTICIPANT_MAX = 32;
 
@@ -70,63 +75,132 @@ public final class ApiKeys
         }
     }
 
-    private final List<ApiKey> sorted = new ArrayList<>();
-    private final Int2IntCounterMap countByParticipant = new Int2IntCounterMap(0);
+    private static final byte[][] NO_ROWS = {};
 
-    /** How many keys have an id below this one: the place of the key where it is there. */
-    public int countBelow(final String keyId)
+    private final Ids owners;
+    // Invariant: these three share the same rows. The last has only those that expire.
+    private final SortedBytes byId = new SortedBytes(KeyRow.BY_ID);
+    private final PagedRows<byte[][]> byOwner = new PagedRows<>();
+    private final SortedBytes byExpiry = new SortedBytes(KeyRow.BY_EXPIRY);
+    private long addressBytes;
+
+    ApiKeys(final Ids owners)
     {
-        int from = 0;
-        int to = sorted.size();
-        while (from < to)
-        {
-            final int middle = from + to >>> 1;
-            final boolean isBelow = sorted.get(middle).keyId().compareTo(keyId) < 0;
-            from = isBelow ? middle + 1 : from;
-            to = isBelow ? to : middle;
-        }
-        return from;
+        this.owners = owners;
     }
 
     /** A key, or null where there is none. */
     public ApiKey get(final String keyId)
     {
-        final int at = countBelow(keyId);
-        return at < count() && sorted.get(at).keyId().equals(keyId) ? sorted.get(at) : null;
+        final byte[] row = byId.get(KeyRow.ofId(keyId));
+        return null == row ? null : KeyRow.key(row);
     }
 
-    /** A key by its place in the order of ids, from 0. */
+    /** A key by its place in the order of ids, from 0. It is quick for a walk. */
     public ApiKey at(final int place)
     {
-        return sorted.get(place);
+        return KeyRow.key(byId.at(place));
+    }
+
+    /** The first keys above an id. */
+    public List<ApiKey> after(final String keyId, final int max)
+    {
+        return keys(byId.after(KeyRow.ofId(keyId), max));
+    }
+
+    /** A participant's keys by ascending id, in a new list. */
+    public List<ApiKey> of(final int participantId)
+    {
+        return keys(Arrays.asList(rowsOf(participantId)));
+    }
+
+    /** The key that expires first, if it has by a log time; else null. */
+    public ApiKey firstExpired(final long timeNs)
+    {
+        return 0 == byExpiry.count() || KeyRow.expireTimeNs(byExpiry.at(0)) > timeNs ? null :
+            KeyRow.key(byExpiry.at(0));
     }
 
     public int count()
     {
-        return sorted.size();
+        return byId.count();
     }
 
-    /** Whether a participant may have one more. */
-    public boolean hasRoomFor(final int participantId)
+    /** What the addresses of all keys take. */
+    public long addressBytes()
     {
-        return count() < KEYS_MAX && countByParticipant.get(participantId) < KEYS_PER_PARTICIPANT_MAX;
+        return addressBytes;
+    }
+
+    /** Whether a participant may have one more. The capacity is not asked. */
+    public boolean hasRoomFor(final int participantId, final Behaviour behaviour)
+    {
+        return (count() < KEYS_MAX || behaviour.has(Feature.KEY_ROWS)) &&
+            rowsOf(participantId).length < KEYS_PER_PARTICIPANT_MAX;
     }
 
     /** Adds a key, whose id must be free. */
     public void add(final ApiKey key)
     {
-        if (null != get(key.keyId()) || !hasRoomFor(key.participantId()))
+        final byte[] row = KeyRow.of(key);
+        final byte[][] own = rowsOf(key.participantId());
+        if (null != byId.get(row) || !owners.has(key.participantId()) || own.length >= KEYS_PER_PARTICIPANT_MAX)
         {
-            throw new InvariantViolation("API key: expected room and an id that is free, actual " + key.keyId());
+            throw new InvariantViolation("API key: expected an owner with room and a free id, actual " + key.keyId());
         }
-        sorted.add(countBelow(key.keyId()), key);
-        countByParticipant.incrementAndGet(key.participantId());
+        byId.add(row);
+        byOwner.set(owners.index(key.participantId()), SortedBytes.with(own, row, KeyRow.BY_ID));
+        addressBytes += KeyRow.addressBytes(row);
+        if (0 != KeyRow.expireTimeNs(row))
+        {
+            byExpiry.add(row);
+        }
     }
 
     /** Removes a key that is there. */
     public void remove(final ApiKey key)
     {
-        sorted.remove(countBelow(key.keyId()));
-        countByParticipant.decrementAndGet(key.participantId());
+        final byte[] row = KeyRow.of(key);
+        final byte[][] left = SortedBytes.without(rowsOf(key.participantId()), row, KeyRow.BY_ID);
+        byId.remove(row);
+        byOwner.set(owners.index(key.participantId()), 0 == left.length ? null : left);
+        addressBytes -= KeyRow.addressBytes(row);
+        if (0 != KeyRow.expireTimeNs(row))
+        {
+            byExpiry.remove(row);
+        }
+    }
+
+    /** The keys as they are now, by ascending id. Another thread may walk them while the venue goes on. */
+    public List<ApiKey> freeze()
+    {
+        final SortedBytes rows = byId.freeze();
+        return new AbstractList<>()
+        {
+            @Override
+            public ApiKey get(final int place)
+            {
+                return KeyRow.key(rows.at(place));
+            }
+
+            @Override
+            public int size()
+            {
+                return rows.count();
+            }
+        };
+    }
+
+    private byte[][] rowsOf(final int participantId)
+    {
+        final byte[][] rows = owners.has(participantId) ? byOwner.get(owners.index(participantId)) : null;
+        return null == rows ? NO_ROWS : rows;
+    }
+
+    private static List<ApiKey> keys(final List<byte[]> rows)
+    {
+        final List<ApiKey> keys = new ArrayList<>();
+        rows.forEach((row) -> keys.add(KeyRow.key(row)));
+        return keys;
     }
 }

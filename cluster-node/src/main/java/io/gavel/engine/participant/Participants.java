@@ -43,7 +43,7 @@ public final class Participants
     // It is only appended to, so a snapshot shares it.
     private Participant[] participants = new Participant[16];
     private int count;
-    private final ApiKeys apiKeys = new ApiKeys();
+    private final ApiKeys apiKeys = new ApiKeys(ids);
     private final IdBlocks idBlocks = new IdBlocks();
     private final DayIds dayIds = new DayIds(idBlocks);
     private final MovedIds movedIds = new MovedIds(idBlocks, new IdTable(idBlocks, 2));

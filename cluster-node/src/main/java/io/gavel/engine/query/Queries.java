@@ -25,7 +25,6 @@ import io.gavel.engine.order.CustomerOrders;
 import io.gavel.engine.order.ExitReserve;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
-import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.InboundMessage;
@@ -38,6 +37,7 @@ import io.gavel.schema.AccountQueryDecoder;
 import io.gavel.schema.AccountReplyEncoder;
 import io.gavel.schema.ActionLogQueryDecoder;
 import io.gavel.schema.ActionLogReplyEncoder;
+import io.gavel.schema.ApiKeyLookupDecoder;
 import io.gavel.schema.ApiKeyQueryDecoder;
 import io.gavel.schema.ApiKeyReplyEncoder;
 import io.gavel.schema.AssetQueryDecoder;
@@ -75,7 +75,6 @@ import io.gavel.schema.ParticipantReplyEncoder;
 import io.gavel.schema.PaymentQueryDecoder;
 import io.gavel.schema.PaymentReplyEncoder;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.SelfQueryDecoder;
 import io.gavel.schema.SelfReplyEncoder;
@@ -102,7 +101,6 @@ public final class Queries
 {
     /** Rows of a page. */
     public static final int PAGE_ROWS = 64;
-    private static final int PAGE_KEYS = 32;
 
     /** Slots of orders that one page looks at, so that no query holds trading up for long. */
     private static final int PAGE_SLOTS = 8_192;
@@ -179,7 +177,7 @@ public final class Queries
             case CorporateActionQueryDecoder.TEMPLATE_ID -> onCorporateActionQuery();
             case ActionLogQueryDecoder.TEMPLATE_ID -> onActionLogQuery(message.decode(new ActionLogQueryDecoder()));
             case FeeTableQueryDecoder.TEMPLATE_ID -> onFeeTableQuery(message.decode(new FeeTableQueryDecoder()));
-            case ApiKeyQueryDecoder.TEMPLATE_ID -> onApiKeyQuery(message.decode(new ApiKeyQueryDecoder()));
+            case ApiKeyQueryDecoder.TEMPLATE_ID, ApiKeyLookupDecoder.TEMPLATE_ID -> onKeyQuery();
             case FeeTierQueryDecoder.TEMPLATE_ID -> onFeeTierQuery();
             case FundingTermsQueryDecoder.TEMPLATE_ID -> send(new FundingQueries(venue, asker).terms(
                 message.decode(new FundingTermsQueryDecoder()).afterAssetId(), begin(new FundingTermsReplyEncoder())));
@@ -495,34 +493,16 @@ public final class Queries
         send(reply);
     }
 
-    /** A page of API keys by ascending id, which may be empty although more follow. */
-    private void onApiKeyQuery(final ApiKeyQueryDecoder query)
+    private void onKeyQuery()
     {
-        final boolean seesKeys = Role.OPERATOR == asker.role() || Role.GATEWAY == asker.role();
-        if (!seesKeys && Role.TRADER != asker.role())
+        final KeyQueries keys = new KeyQueries(venue.participants(), asker);
+        final RejectReason reason = keys.find(message);
+        if (RejectReason.NONE != reason)
         {
-            reject(RejectReason.NOT_PERMITTED);
+            reject(reason);
             return;
         }
-        final ApiKeys keys = venue.participants().apiKeys();
-        final String after = query.afterKeyId();
-        int place = keys.countBelow(after) + (null == keys.get(after) ? 0 : 1);
-        final int stop = Math.min(keys.count(), place + PAGE_SLOTS);
-        final ApiKeyReplyEncoder reply = begin(new ApiKeyReplyEncoder());
-        final ApiKeyReplyEncoder.KeysEncoder rows = reply.keysCount(PAGE_KEYS);
-        for (int count = 0; place < stop && count < PAGE_KEYS; place++)
-        {
-            final ApiKeys.ApiKey key = keys.at(place);
-            if (seesKeys || key.participantId() == asker.participantId())
-            {
-                final int row = reply.limit();
-                rows.next().keyId(key.keyId()).participantId(key.participantId()).mayWithdraw(flag(key.mayWithdraw()));
-                buffer.putBytes(row + ApiKeyReplyEncoder.KeysEncoder.kindEncodingOffset(), key.terms());
-                count++;
-            }
-        }
-        rows.resetCountToIndex();
-        send(reply.nextKeyId(place == keys.count() ? "" : keys.at(place - 1).keyId()));
+        send(keys.page(begin(new ApiKeyReplyEncoder())));
     }
 
     private void onTradingStateQuery(final TradingStateQueryDecoder query)

@@ -183,6 +183,7 @@ public final class InboundMessage
 
         return switch (form.templateId)
         {
+            case ApiKeyLookupDecoder.TEMPLATE_ID -> groupEnd(at, 0, ApiKeyLookupDecoder.KeysDecoder.sbeBlockLength());
             case ReceiveFundsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveFundsDecoder.RowsDecoder.sbeBlockLength());
             case ReceiveDebtsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveDebtsDecoder.DebtsDecoder.sbeBlockLength());
             case ReceiveVolumesDecoder.TEMPLATE_ID ->

@@ -14,7 +14,6 @@ import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
-import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.OutcomeWindow;
@@ -24,7 +23,6 @@ import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
-import io.gavel.schema.SnapshotApiKeyEncoder;
 import io.gavel.schema.SnapshotAssetEncoder;
 import io.gavel.schema.SnapshotCapacityEncoder;
 import io.gavel.schema.SnapshotConnectionEncoder;
@@ -153,7 +151,7 @@ public final class SnapshotWriter extends RecordWriter
         }
         venue.participants().active().forEach((each) -> writeRequestKeys(each.participantId()));
         sections.accept(() -> tables.writeTrades());
-        writeApiKeys();
+        sections.accept(() -> tables.writeApiKeys());
         writeTraderTimers();
         sections.accept(() -> tables.writeBrackets());
         if (0 != venue.corporateAction().actionId)
@@ -429,19 +427,6 @@ public final class SnapshotWriter extends RecordWriter
             {
                 send(begin(new SnapshotNextIdEncoder()).nextId(nextId).kind(kind));
             }
-        }
-    }
-
-    private void writeApiKeys()
-    {
-        final SnapshotApiKeyEncoder record = new SnapshotApiKeyEncoder();
-        final ApiKeys keys = venue.participants().apiKeys();
-        for (int i = 0; i < keys.count(); i++)
-        {
-            begin(record).keyId(keys.at(i).keyId()).participantId(keys.at(i).participantId())
-                .mayWithdraw(flag(keys.at(i).mayWithdraw()));
-            buffer.putBytes(BODY + SnapshotApiKeyEncoder.kindEncodingOffset(), keys.at(i).terms());
-            send(record);
         }
     }
 

@@ -13,6 +13,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.engine.trade.TradeHistory;
@@ -20,6 +21,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.SnapshotAccountsEncoder;
+import io.gavel.schema.SnapshotApiKeyEncoder;
 import io.gavel.schema.SnapshotBalancesEncoder;
 import io.gavel.schema.SnapshotBracketsEncoder;
 import io.gavel.schema.SnapshotDayTradedEncoder;
@@ -53,6 +55,7 @@ final class TableWriter extends RecordWriter
     private final OrderPool pool;
     private final Orders orders;
     private final TradeHistory trades;
+    private final List<ApiKey> apiKeys;
     private final Exposures accountExposures;
     private final Exposures participantExposures;
     private final ActionLog.Rows actions;
@@ -72,11 +75,23 @@ final class TableWriter extends RecordWriter
         pool = tables.pool();
         orders = tables.orders();
         trades = tables.trades();
+        apiKeys = venue.participants().apiKeys().freeze();
         accountExposures = tables.accountExposures();
         participantExposures = tables.participantExposures();
         actions = venue.assets().actionLog().freeze();
         takeBooks(venue);
         owners = new OwnerWriter(venue, tables.idBlocks(), this);
+    }
+
+    void writeApiKeys()
+    {
+        final SnapshotApiKeyEncoder record = new SnapshotApiKeyEncoder();
+        for (final ApiKey key : apiKeys)
+        {
+            begin(record).keyId(key.keyId()).participantId(key.participantId()).mayWithdraw(flag(key.mayWithdraw()));
+            buffer.putBytes(BODY + SnapshotApiKeyEncoder.kindEncodingOffset(), key.terms());
+            send(record);
+        }
     }
 
     private void takeBooks(final Venue venue)

@@ -94,11 +94,19 @@ public final class KeyCommand extends CommandGroup
             return owner == null ? client.participantId() : Participants.idOf(client, owner, output, "--for");
         }
 
-        List<ApiKey> keys(final GavelClient client) throws InterruptedException
+        List<ApiKey> keys(final GavelClient client, final String afterKeyId, final int limit)
+            throws InterruptedException
+        {
+            return owner == null ? VenueOptions.await(client.apiKeysAfter(afterKeyId, limit)) :
+                VenueOptions.await(client.apiKeysOf(ownerId(client))).stream()
+                .filter(key -> key.keyId().compareTo(afterKeyId) > 0).limit(limit).toList();
+        }
+
+        Optional<ApiKey> key(final GavelClient client, final String keyId) throws InterruptedException
         {
             final int ownerId = ownerId(client);
-            return VenueOptions.await(client.apiKeys()).stream()
-                .filter(key -> owner == null || key.participantId() == ownerId).toList();
+            return VenueOptions.await(client.apiKey(keyId))
+                .filter(key -> owner == null || key.participantId() == ownerId);
         }
     }
 
@@ -205,23 +213,37 @@ public final class KeyCommand extends CommandGroup
     @Command(name = "list", description = "List a trader's API keys; with --participant operator, everybody's.")
     static final class ListAll extends OnKeys
     {
+        private static final int LIMIT_MAX = 65_536;
+
+        @Option(names = "--after", paramLabel = "KEY", description = "Begin behind this key.")
+        private String afterKeyId = "";
+
+        @Option(names = "--limit", paramLabel = "N", defaultValue = "" + LIMIT_MAX,
+            description = "List at most so many keys (default: ${DEFAULT-VALUE}).")
+        private int limit;
+
         @Override
         public Integer call() throws IOException, InterruptedException
         {
+            output.checkValue("--after", afterKeyId, afterKeyId.isEmpty() || ApiKey.isId(afterKeyId), "an API key");
+            output.checkValue("--limit", limit, limit > 0 && limit <= LIMIT_MAX, "1 to " + LIMIT_MAX);
             try (GavelClient client = connect())
             {
                 final ObjectNode document = Output.object();
                 final ArrayNode rows = document.putArray("keys");
                 final Table table = new Table("API KEY", "PARTICIPANT", "KIND", "RIGHTS", "EXPIRES", "ADDRESSES");
                 final Map<Integer, String> names = Participants.names(client);
-                for (final ApiKey key : keys(client))
+                final List<ApiKey> keys = keys(client, afterKeyId, limit + 1);
+                for (final ApiKey key : keys.subList(0, Math.min(limit, keys.size())))
                 {
                     rows.add(document(key).put("participant", names.get(key.participantId())));
                     table.row(key.keyId(), Participants.shown(names, key.participantId()), key.kind(),
                         EnumNames.of(key.rights()) + (key.mayWithdraw() ? ",WITHDRAW" : ""), expireTime(key),
                         key.addresses().isEmpty() ? null : key.addresses());
                 }
-                output.print(document, table.toString());
+                final String next = keys.size() > limit ? keys.get(limit - 1).keyId() : null;
+                output.print(next == null ? document : document.put("next", next),
+                    table + (next == null ? "" : "\nMore keys follow: go on with --after " + next));
                 return 0;
             }
         }
@@ -238,7 +260,7 @@ public final class KeyCommand extends CommandGroup
         {
             try (GavelClient client = connect())
             {
-                final ApiKey key = keys(client).stream().filter(each -> each.keyId().equals(keyId)).findAny()
+                final ApiKey key = key(client, keyId)
                     .orElseThrow(() -> new CommandFailure(
                         "the participant has no key " + keyId + ": see ./gavel key list, or name its owner by --for"));
                 AdminReports.doneEverywhere(client.revokeApiKey(keyId));

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 final class RotateMasterCommand extends OperatorCommand
 {
     private static final int PASSES_MAX = 5;
+    private static final int PAGE_KEYS = 64;
     private static final int NAMED_MAX = 10;
 
     @Option(names = "--from", required = true, paramLabel = "FILE", description = "The master key that is given up.")
@@ -109,7 +110,19 @@ final class RotateMasterCommand extends OperatorCommand
         int count = 0;
         opened = 0;
         unopened.clear();
-        for (final ApiKey key : VenueOptions.await(client.apiKeys()))
+        List<ApiKey> page = VenueOptions.await(client.apiKeysAfter("", PAGE_KEYS));
+        while (!page.isEmpty())
+        {
+            count += reseal(page, operator);
+            page = VenueOptions.await(client.apiKeysAfter(page.get(page.size() - 1).keyId(), PAGE_KEYS));
+        }
+        return count;
+    }
+
+    private int reseal(final List<ApiKey> keys, final GavelOperator operator) throws InterruptedException
+    {
+        int count = 0;
+        for (final ApiKey key : keys)
         {
             final byte[] credential = key.kind() == KeyKind.HMAC_SHA256 ? resealed(key) : key.credential();
             if (!Arrays.equals(credential, key.credential()))

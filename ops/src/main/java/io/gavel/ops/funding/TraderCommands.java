@@ -31,8 +31,8 @@ final class TraderCommands
     /** The trader's key with the right to withdraw that lasts longest. The venue checks that it has not expired. */
     static String keyToWithdraw(final GavelClient client) throws InterruptedException
     {
-        return VenueOptions.await(client.apiKeys()).stream()
-            .filter(key -> key.mayWithdraw() && key.participantId() == client.participantId())
+        return VenueOptions.await(client.apiKeysOf(client.participantId())).stream()
+            .filter(ApiKey::mayWithdraw)
             .max(Comparator.comparingLong(key -> key.expireTimeNs() == 0 ? Long.MAX_VALUE : key.expireTimeNs()))
             .map(ApiKey::keyId).orElseThrow(() -> new CommandFailure(
                 "this participant has no API key that may withdraw: a trader makes one by ./gavel key new --withdraw"));
