@@ -168,8 +168,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
             {
                 relay = new SdkRelay(settings, settings.sdkPort, Members.parse(settings.logon.members()));
             }
-            settings.newestKeys = service.subscriptions()::newestKeys;
-            final WebServer server = new WebServer(settings, marketData, service.keys()::find, requests ->
+            settings.keyFetch = service.keys()::fetch;
+            final WebServer server = new WebServer(settings, marketData, service.keys()::known, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 final List<Dialect> dialects = new ArrayList<>(List.of(

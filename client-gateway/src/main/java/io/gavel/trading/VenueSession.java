@@ -72,7 +72,7 @@ final class VenueSession implements AutoCloseable
     private volatile TradingService service;
 
     /**
-     * Logs on, reads the keys, and begins to follow the venue.
+     * Logs on, tries the master key, and begins to follow the venue.
      *
      * @throws IOException    where the directory can't be used.
      * @throws GavelException where the venue does not let the service in, or does not answer.
@@ -116,7 +116,8 @@ final class VenueSession implements AutoCloseable
             if (keys.isMasterKeyWrong() && !settings.acceptsUnopenedKeys)
             {
                 throw new GavelException("the master key opens none of the venue's " + keys.unopened() + " HMAC " +
-                    "keys: give the one that they were sealed for. If it is lost, start with --accept-unopened-keys");
+                    "keys that were tried: give the one that they were sealed for. If it is lost, start with " +
+                    "--accept-unopened-keys");
             }
         }
         catch (final IOException | RuntimeException e)

@@ -7,8 +7,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 public final class Outbox
 {
     private static final int TEXT_LENGTH_MAX = 500;
+    private static final String LAST_LETTER = Character.toString(Character.MAX_CODE_POINT);
 
     private final Store store;
     private final Queues queues;
@@ -51,9 +54,33 @@ public final class Outbox
     /** The cursors of all sources whose names begin so. */
     public Map<String, Long> cursors(final String prefix)
     {
-        return store.run(sql -> sql.list(row -> Map.entry(row.getString(1), row.getLong(2)),
-            "SELECT source, place FROM notifier_cursors WHERE substr(source, 1, ?) = ?", prefix.length(), prefix))
-            .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return cursors(prefix, "", Integer.MAX_VALUE);
+    }
+
+    /** A page of those: the first ones behind a source, which is empty for the first page. */
+    public NavigableMap<String, Long> cursors(final String prefix, final String afterSource, final int max)
+    {
+        return store.run(sql -> cursors(sql, "notifier_cursors WHERE %1$s " + (afterSource.isEmpty() ? ">=" : ">") +
+            " ? AND %1$s < ? ORDER BY %1$s LIMIT ?", afterSource.isEmpty() ? prefix : afterSource,
+            prefix + LAST_LETTER, max));
+    }
+
+    /** The cursors of all sources whose names begin in one of some ways. */
+    public Map<String, Long> cursorsOfAny(final List<String> prefixes)
+    {
+        return store.run(sql -> cursors(sql, (sql.isPostgres() ? "unnest(?) AS p (value)" : "json_each(?) AS p") +
+            " CROSS JOIN notifier_cursors WHERE %1$s >= p.value AND %1$s < p.value || ?", sql.texts(prefixes),
+            LAST_LETTER));
+    }
+
+    // The format's argument is the source, in the order of its bytes.
+    private static NavigableMap<String, Long> cursors(final Transaction sql, final String from, final Object... values)
+        throws SQLException
+    {
+        final NavigableMap<String, Long> found = new TreeMap<>();
+        sql.list(row -> found.put(row.getString(1), row.getLong(2)), "SELECT source, place FROM " +
+            from.formatted(sql.isPostgres() ? "source COLLATE \"C\"" : "source"), values);
+        return found;
     }
 
     /** Gives a source a cursor unless it has one, and returns where its cursor is. */

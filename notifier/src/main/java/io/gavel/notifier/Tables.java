@@ -79,6 +79,15 @@ final class Tables
                 "sent INTEGER NOT NULL, PRIMARY KEY (person, channel))",
             "CREATE TABLE notifier_mailbox (id TEXT PRIMARY KEY, person TEXT NOT NULL, number BIGINT NOT NULL, " +
                 "letter TEXT NOT NULL)",
-            "CREATE INDEX notifier_letters ON notifier_mailbox (person, number)")));
+            "CREATE INDEX notifier_letters ON notifier_mailbox (person, number)"),
+            indexes(database)));
+    }
+
+    private static Migration indexes(final Database database)
+    {
+        final String paces = "CREATE INDEX notifier_pace_ends ON notifier_paces (channel, until_ms)";
+        // A search by prefix needs the order of bytes, which SQLite's primary key has.
+        return !database.isShared() ? Migration.additive(paces) :
+            Migration.additive(paces, "CREATE INDEX notifier_sources ON notifier_cursors (source COLLATE \"C\")");
     }
 }

@@ -91,6 +91,8 @@ class QueuesTest
             assertEquals(100, both.stream().flatMap(rig -> rig.posts.stream())
                 .map(post -> post.headers().get("webhook-id") + post.text()).distinct().count());
             assertEquals(Map.of("source", 100L), second.notifier.outbox().cursors("sou"));
+            assertEquals(Map.of("source", 100L), second.notifier.outbox().cursorsOfAny(List.of("sou", "Sou", "x")));
+            assertEquals(Map.of(), second.notifier.outbox().cursors("sou", "source", 1));
         }
     }
 

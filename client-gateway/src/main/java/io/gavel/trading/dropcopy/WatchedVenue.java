@@ -1,5 +1,6 @@
 package io.gavel.trading.dropcopy;
 
+import io.gavel.cache.RecentMap;
 import io.gavel.client.ShardDesk;
 import io.gavel.events.EventSource;
 import io.gavel.events.Listings;
@@ -39,6 +40,9 @@ import java.util.function.Supplier;
  */
 final class WatchedVenue implements EventSource, ShardSources
 {
+    // Open logons are checked at each change, so only one that is under way needs older changes.
+    private static final int CHANGES_MAX = 65_536;
+
     // About what an event takes in a recording.
     private static final int EVENT_BYTES = 48;
 
@@ -47,8 +51,8 @@ final class WatchedVenue implements EventSource, ShardSources
     final Set<Runnable> logonChecks = ConcurrentHashMap.newKeySet();
 
     // The id of the newest such event, by participant.
-    private final Map<Integer, Long> changedIds = new ConcurrentHashMap<>();
-    private final Map<Integer, Long> disabledIds = new ConcurrentHashMap<>();
+    private final Map<Integer, Long> changedIds = RecentMap.of(CHANGES_MAX);
+    private final Map<Integer, Long> disabledIds = RecentMap.of(CHANGES_MAX);
     private final Supplier<EventFeed.Context> feeds;
     private final LongFunction<Checkpoint> firstPlace;
     private final TypedEvents notes = listings.listener()

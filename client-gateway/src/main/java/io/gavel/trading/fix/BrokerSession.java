@@ -213,7 +213,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         {
             watchNs = nowNs + WATCH_NS;
             final Key key = proof.key();
-            if (key != null && (key.isExpired() || service.keys().find(key.keyId()) != key))
+            if (key != null && (key.isExpired() || service.keys().known(key.keyId()) != key))
             {
                 link.logOut("the API key has expired, or was revoked");
             }

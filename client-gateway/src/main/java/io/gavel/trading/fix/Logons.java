@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -77,14 +78,29 @@ final class Logons
         }
     }
 
+    private Key find(final String keyId, final SessionDefinition session, final String password)
+    {
+        try
+        {
+            return keys.apply(keyId);
+        }
+        catch (final CompletionException e)
+        {
+            // The session's own password works with any Username, also while the venue is away.
+            expect(session.hasPassword(password), e.getCause().getMessage());
+            return null;
+        }
+    }
+
     private Proof prove(final SessionDefinition session, final Message logon, final InetAddress address)
         throws FieldNotFound
     {
         final boolean isRaw = !logon.isSetField(Password.FIELD) && logon.isSetField(RawData.FIELD);
         final String password = logon.getString(isRaw ? RawData.FIELD : Password.FIELD);
         final int colon = isRaw ? password.indexOf(':') : -1;
-        final Key key = colon >= 0 ? keys.apply(password.substring(0, colon)) :
-            logon.getOptionalString(Username.FIELD).map(keys).orElse(null);
+        final String keyId =
+            colon >= 0 ? password.substring(0, colon) : logon.getOptionalString(Username.FIELD).orElse(null);
+        final Key key = keyId == null ? null : find(keyId, session, password);
         if (key == null)
         {
             expect(session.hasPassword(password), "wrong password, or unknown API key");

@@ -1,10 +1,9 @@
 package io.gavel.trading.groups;
 
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,8 +16,8 @@ import java.util.stream.Stream;
 public final class ParticipantSet
 {
     private static final Pattern TERM = Pattern.compile("all|([0-9]{1,5})/([0-9]{1,5})|([+-]?)([0-9]{1,10})");
-    // As many as a venue can have. Higher ids come only after a restore.
-    private static final int PARTICIPANTS_MAX = 65_536;
+    // Sets are compared by these ids. Each share has two of them at least, as a divisor has five digits.
+    private static final int LOW_IDS = 200_000;
     private static final int TEXT_LENGTH_MAX = 64 * 1024;
     private static final int SHOWN_LENGTH_MAX = 40;
 
@@ -26,9 +25,9 @@ public final class ParticipantSet
     public static final ParticipantSet ALL = parse("all");
 
     private final String text;
-    // The ids below PARTICIPANTS_MAX. The terms decide about higher ones.
+    // The ids below LOW_IDS. The terms decide about higher ones.
     private final BitSet ids = new BitSet();
-    private final Set<Share> shares = new HashSet<>();
+    private final List<Share> shares = new ArrayList<>();
     // Whether an id that a term names is in the set.
     private final NavigableMap<Integer, Boolean> named = new TreeMap<>();
     private final boolean isAll;
@@ -44,8 +43,8 @@ public final class ParticipantSet
         {
             add(term.strip());
         }
-        named.headMap(PARTICIPANTS_MAX).forEach(ids::set);
-        isAll = PARTICIPANTS_MAX == ids.cardinality() && !named.containsValue(false);
+        named.headMap(LOW_IDS).forEach(ids::set);
+        isAll = LOW_IDS == ids.cardinality() && !named.containsValue(false);
     }
 
     /**
@@ -92,8 +91,12 @@ public final class ParticipantSet
         {
             throw wrong(term, "a remainder below its divisor: the shares of three groups are 0/3, 1/3 and 2/3");
         }
+        if (shares.contains(new Share(remainder, divisor)))
+        {
+            return;
+        }
         shares.add(new Share(remainder, divisor));
-        for (int id = remainder; id < PARTICIPANTS_MAX; id += divisor)
+        for (int id = remainder; id < LOW_IDS; id += divisor)
         {
             ids.set(id);
         }
@@ -114,13 +117,17 @@ public final class ParticipantSet
     public boolean has(final int participantId)
     {
         return participantId < 0 || isAll ||
-            (participantId < PARTICIPANTS_MAX ? ids.get(participantId) : hasHigh(participantId));
+            (participantId < LOW_IDS ? ids.get(participantId) : hasHigh(participantId));
     }
 
     private boolean hasHigh(final int id)
     {
-        final Boolean isNamedIn = named.get(id);
-        return null != isNamedIn ? isNamedIn : shares.stream().anyMatch(each -> id % each.divisor == each.remainder);
+        boolean isInShare = false;
+        for (int i = 0; i < shares.size() && !isInShare; i++)
+        {
+            isInShare = id % shares.get(i).divisor == shares.get(i).remainder;
+        }
+        return named.isEmpty() ? isInShare : named.getOrDefault(id, isInShare);
     }
 
     public boolean isAll()

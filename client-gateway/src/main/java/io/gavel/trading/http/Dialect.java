@@ -46,7 +46,8 @@ public interface Dialect extends AutoCloseable
         return List.of();
     }
 
-    /** Another group's gateway has done what a request asked. The client gets its answer once this completes. */
+    /** @deprecated it is not called, as a gateway fetches a new key at its first use. */
+    @Deprecated
     default CompletableFuture<?> onForwarded(final String method, final String path, final int participantId)
     {
         return CompletableFuture.completedFuture(null);

@@ -28,7 +28,7 @@ import java.util.function.Function;
  */
 final class DirectPosts extends Handler.Wrapper
 {
-    private static final String FAILURE = DirectPosts.class.getName();
+    static final String FAILURE = DirectPosts.class.getName();
     private static final HttpField JSON = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "application/json");
     private static final HttpField NO_STORE = new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
 
@@ -57,7 +57,7 @@ final class DirectPosts extends Handler.Wrapper
     public boolean handle(final Request request, final Response response, final Callback callback) throws Exception
     {
         final Function<Post, CompletableFuture<?>> route = routes.get(request.getHttpURI().getPath());
-        if (route == null || !isPlainPost(request))
+        if (route == null || request.getAttribute(FAILURE) != null || !isPlainPost(request))
         {
             return super.handle(request, response, callback);
         }

@@ -5,7 +5,6 @@ import io.gavel.gateway.republish.ApiException;
 import org.eclipse.jetty.client.ByteBufferRequestContent;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.proxy.ProxyHandler;
@@ -22,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -133,28 +131,6 @@ final class GroupProxy extends Handler.Wrapper
         return dialects.stream().filter(dialect -> dialect.serves(request.getHttpURI().getPath())).findFirst();
     }
 
-    /** Holds the other gateway's answer back until this one has learnt what the request has changed. */
-    private Response afterLearning(final Attempt attempt, final Request request, final Response response)
-    {
-        return new Response.Wrapper(request, response)
-        {
-            private CompletableFuture<?> learnt;
-
-            @Override
-            public void write(final boolean isLast, final ByteBuffer content, final Callback written)
-            {
-                if (learnt == null)
-                {
-                    learnt = !HttpStatus.isSuccess(getStatus()) ? CompletableFuture.completedFuture(null) :
-                        requests.patiently(dialectOf(request).orElseThrow().onForwarded(
-                            request.getMethod(), request.getHttpURI().getPath(), attempt.route.participantId()));
-                }
-                // Where that fails, the events tell this gateway a moment later.
-                learnt.whenComplete((done, failure) -> super.write(isLast, content, written));
-            }
-        };
-    }
-
     private void begin(
         final OtherGroups.Route route, final Request request, final Response response, final Callback callback)
     {
@@ -170,7 +146,7 @@ final class GroupProxy extends Handler.Wrapper
             Promise.Invocable.from(Invocable.InvocationType.NON_BLOCKING, body ->
             {
                 attempt.body = body;
-                tryNext(attempt, request, afterLearning(attempt, request, response), callback);
+                tryNext(attempt, request, response, callback);
             }, failure -> own.refuse(failure instanceof IllegalStateException ?
                 Requests.bodyTooLarge() : Requests.brokenBody(), request, response, callback)));
     }

@@ -1,6 +1,7 @@
 package io.gavel.trading.http;
 
-import io.gavel.trading.keys.Key;
+import io.gavel.client.query.Futures;
+import io.gavel.gateway.http.ClientLimits;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -9,55 +10,66 @@ import org.eclipse.jetty.util.Callback;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
-/**
- * Holds a request that names an unknown API key until the gateway has read the venue's newest keys. So a key works at
- * once at every gateway, whichever has made it.
- */
+/** Holds a request until the API key that it names is fetched. So a key works at once at every gateway. */
 final class NewKeys extends Handler.Wrapper
 {
-    private static final long WAIT_MS_MAX = 2_000;
-
     private final List<String> headers;
-    private final Function<String, Key> keys;
-    private final Supplier<CompletableFuture<?>> newestKeys;
+    private final BiFunction<String, Runnable, CompletableFuture<?>> fetch;
+    private final Requests requests;
+    private final ClientLimits limits;
 
-    NewKeys(final List<Dialect> dialects, final Function<String, Key> keys,
-        final Supplier<CompletableFuture<?>> newestKeys, final Handler next)
+    NewKeys(final List<Dialect> dialects, final BiFunction<String, Runnable, CompletableFuture<?>> fetch,
+        final Requests requests, final ClientLimits limits, final Handler next)
     {
         super(next);
         headers = dialects.stream().map(Dialect::keyHeader).filter(Objects::nonNull).distinct().toList();
-        this.keys = keys;
-        this.newestKeys = newestKeys;
+        this.fetch = fetch;
+        this.requests = requests;
+        this.limits = limits;
     }
 
     @Override
     public boolean handle(final Request request, final Response response, final Callback callback) throws Exception
     {
-        if (newestKeys == null || !namesUnknownKey(request))
+        final CompletableFuture<?> fetched = Futures.attempt(() -> fetchKeys(request));
+        if (fetched.isDone() && !fetched.isCompletedExceptionally())
         {
             return super.handle(request, response, callback);
         }
-        // Where the venue is away, the request is answered by the keys that are known.
-        newestKeys.get().completeOnTimeout(null, WAIT_MS_MAX, TimeUnit.MILLISECONDS)
-            .whenCompleteAsync((read, failure) -> goOn(request, response, callback), request.getContext());
+        fetched.whenCompleteAsync((done, failure) ->
+        {
+            if (failure != null)
+            {
+                request.setAttribute(DirectPosts.FAILURE, Futures.cause(failure));
+            }
+            goOn(request, response, callback);
+        }, request.getContext());
         return true;
     }
 
-    private boolean namesUnknownKey(final Request request)
+    // Of all headers, as the first need not be the one that the request's dialect reads.
+    private CompletableFuture<Void> fetchKeys(final Request request)
     {
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (final String header : headers)
         {
             final String keyId = request.getHeaders().get(header);
             if (keyId != null)
             {
-                return keys.apply(keyId) == null;
+                all = CompletableFuture.allOf(all, fetch.apply(keyId, () -> requireWithinLimit(request)));
             }
         }
-        return false;
+        return all;
+    }
+
+    // The request itself is counted later.
+    private void requireWithinLimit(final Request request)
+    {
+        final String client = ClientLimits.client(requests.address(request));
+        limits.request(client);
+        limits.giveBack(client);
     }
 
     private void goOn(final Request request, final Response response, final Callback callback)

@@ -231,7 +231,7 @@ public final class Peer
         }
     }
 
-    private void serve(final boolean isCounted, final Runnable request)
+    void serve(final boolean isCounted, final Runnable request)
     {
         try
         {

@@ -1,6 +1,5 @@
 package io.gavel.trading.http;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
@@ -43,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -111,6 +111,8 @@ public final class WebServer implements AutoCloseable
         public List<String> gatewayTokens = List.of();
         /** What a request with an unknown API key waits for, as the key may be new; null for nothing. */
         public Supplier<CompletableFuture<?>> newestKeys;
+        /** As {@link io.gavel.trading.keys.Keys#fetch}, which takes the place of {@link #newestKeys}; may be null. */
+        public BiFunction<String, Runnable, CompletableFuture<?>> keyFetch;
         /** How long a request waits for the venue. */
         public Duration patience = Duration.ofSeconds(10);
         /** How long a client may take to send its next request, or to read an answer. */
@@ -159,7 +161,7 @@ public final class WebServer implements AutoCloseable
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
         groups = new OtherGroups(settings, keys);
-        requests = new Requests(settings, keys, limits, server.threads(), this::withGroups, groups::isFileWrong);
+        requests = new Requests(settings, keys, limits, server.threads(), this::withKeys, groups::isFileWrong);
         this.dialects = dialects.apply(requests);
         try
         {
@@ -181,16 +183,24 @@ public final class WebServer implements AutoCloseable
         return OtherGroups.read(settings);
     }
 
-    private Consumer<String> withGroups(final Peer peer, final Consumer<String> own)
+    private CompletableFuture<?> fetchKey(final String keyId, final Runnable ifUnknown)
+    {
+        if (settings.keyFetch != null)
+        {
+            return settings.keyFetch.apply(keyId, ifUnknown);
+        }
+        return settings.newestKeys == null || keys.apply(keyId) != null ? CompletableFuture.completedFuture(null) :
+            settings.newestKeys.get().orTimeout(2, TimeUnit.SECONDS).exceptionally(away -> null);
+    }
+
+    private Consumer<String> withKeys(final Peer peer, final Consumer<String> own)
     {
         // What was forwarded goes no further, so files that disagree make no loop.
-        if (!groups.areKnown() || peer.context().session.getUpgradeRequest().getHeader(OtherGroups.FORWARDED) != null)
-        {
-            return own;
-        }
-        return new GroupSockets(groups,
-            dialects.stream().flatMap(dialect -> dialect.keyFields().stream()).map(JsonPointer::compile).toList(),
-            peer, own);
+        final boolean forwards =
+            groups.areKnown() && peer.context().session.getUpgradeRequest().getHeader(OtherGroups.FORWARDED) == null;
+        // The message has been counted against its address.
+        return new KeyedMessages(dialects, keyId -> fetchKey(keyId, () -> {}), peer, server.threads(),
+            forwards ? new GroupSockets(groups, peer, own) : (message, keyIds) -> own.accept(message));
     }
 
     private void configure(final JavalinConfig config)
@@ -204,7 +214,7 @@ public final class WebServer implements AutoCloseable
         });
         // A request is looked at once its body is there, or more than a body may have.
         underWay.setHandler(new EagerContentHandler(
-            new NewKeys(dialects, keys, settings.newestKeys, new GroupProxy(groups, dialects, requests, limits,
+            new NewKeys(dialects, this::fetchKey, requests, limits, new GroupProxy(groups, dialects, requests, limits,
                 new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
                 settings.patience.toMillis())),
             new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));

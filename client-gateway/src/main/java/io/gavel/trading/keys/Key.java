@@ -154,6 +154,12 @@ public final class Key
         return key.kind() == KeyKind.HMAC_SHA256 && sealingKey() == null;
     }
 
+    /** The same without trying. */
+    boolean hasFailedToOpen()
+    {
+        return allowed != null && isUnopened();
+    }
+
     /** What its secret was sealed with; null where it has none that opens. */
     String sealingKey()
     {

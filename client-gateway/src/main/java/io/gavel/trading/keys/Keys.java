@@ -5,47 +5,34 @@ import io.gavel.client.ApiKey;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
+import io.gavel.client.OwnedKey;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
-import io.gavel.trading.link.Coalesced;
+import io.gavel.venue.Feature;
 
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
- * The gateway's copy of the venue's API keys. It is read again when the records tell of a change, and twice a minute
- * in case that they are behind. For any thread.
+ * The venue's API keys, as a gateway sees them. A key is fetched at its first use. It is asked for again when the
+ * records tell of a change, and within half a minute of use in case that they are behind. For any thread.
  */
 public final class Keys implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Keys.class.getName());
     private static final long REFRESH_SECONDS = 30;
-    private static final int EVERYBODY = -1;
-    private static final int ROLES_AT_ONCE = 32;
 
     private final GavelClient client;
     private final MasterKey masterKey;
     private final Clock clock;
-    private final Map<String, Entry> byId = new ConcurrentHashMap<>();
-    private final Set<Integer> staleOwners = ConcurrentHashMap.newKeySet();
-    // One at a time, so that an older answer can't bring a revoked key back.
-    private final Coalesced<Void> loads = new Coalesced<>(this::load);
+    private final KeyFetcher fetcher = new KeyFetcher(new VenueKeys(), System::nanoTime);
+    private final Seals seals;
     private volatile boolean isClosed;
     private CompletableFuture<Void> timer;
-
-    /** A key as callers hold it, and as the venue has it now. They differ after a rotation of the master key. */
-    private record Entry(Key held, Key current)
-    {
-    }
 
     /** A key, and its secret for its owner's eyes. */
     public record Shown(Key key, String secret)
@@ -57,20 +44,41 @@ public final class Keys implements AutoCloseable
         }
     }
 
-    /** Knows none before the first refresh. */
+    /** Knows nothing of how secrets are sealed before {@link #refreshAll}. */
     public Keys(final GavelClient gateway, final MasterKey masterKey, final Clock clock)
     {
         this.clock = clock;
         client = gateway;
         this.masterKey = masterKey;
+        seals = new Seals(gateway, masterKey, fetcher.cache);
         refreshLater();
     }
 
-    /** Null where there is none. It is the same object for as long as the key is not revoked. */
+    /** Waits for {@link #fetch}, and gives what is {@link #known} then. */
     public Key find(final String keyId)
     {
-        final Entry entry = byId.get(keyId);
-        return entry == null ? null : entry.held;
+        fetch(keyId, () -> {}).join();
+        return known(keyId);
+    }
+
+    /**
+     * A key that was fetched, or null. It does not wait. A caller who asks every few seconds gets the same object for
+     * as long as the key is not revoked.
+     */
+    public Key known(final String keyId)
+    {
+        return fetcher.known(keyId);
+    }
+
+    /**
+     * Completes once {@link #known} is right about a key, which mostly is at once. It fails with {@code NOT_READY}
+     * where the key is unknown and the venue does not answer.
+     *
+     * @param ifUnknown runs before the venue is asked for an unknown key, and may forbid that by throwing.
+     */
+    public CompletableFuture<Void> fetch(final String keyId, final Runnable ifUnknown)
+    {
+        return fetcher.fetch(keyId, ifUnknown);
     }
 
     /**
@@ -79,16 +87,7 @@ public final class Keys implements AutoCloseable
      */
     public String sealingKey()
     {
-        String previous = null;
-        for (final Entry entry : byId.values())
-        {
-            if (masterKey.sealingKey().equals(entry.current.sealingKey()))
-            {
-                return masterKey.sealingKey();
-            }
-            previous = previous == null ? entry.current.sealingKey() : previous;
-        }
-        return previous == null ? masterKey.sealingKey() : previous;
+        return seals.sealingKey();
     }
 
     /** The public half of the newest master key. */
@@ -97,16 +96,16 @@ public final class Keys implements AutoCloseable
         return masterKey.sealingKey();
     }
 
-    /** How many keys have a secret that the master key does not open. */
+    /** How many keys have a secret that the master key does not open: of a sample, and of those that were used. */
     public long unopened()
     {
-        return byId.values().stream().filter(entry -> entry.current.isUnopened()).count();
+        return seals.unopened();
     }
 
     /** Whether there are secrets, and the master key opens none of them. */
     public boolean isMasterKeyWrong()
     {
-        return unopened() > 0 && byId.values().stream().allMatch(entry -> entry.current.sealingKey() == null);
+        return seals.isMasterKeyWrong();
     }
 
     /** A trader's keys, asked of the venue. */
@@ -119,7 +118,7 @@ public final class Keys implements AutoCloseable
     /** Adds a key to the venue. This gateway takes it once the future is complete. */
     public CompletableFuture<Key> add(final ApiKey key)
     {
-        return change(key.participantId(), client.onBehalfOf(key.participantId()).addApiKey(key))
+        return change(key.keyId(), client.onBehalfOf(key.participantId()).addApiKey(key))
             .thenApply(added -> new Key(key, masterKey, clock));
     }
 
@@ -150,9 +149,9 @@ public final class Keys implements AutoCloseable
      */
     public CompletableFuture<Shown> show(final int participantId, final FirstKey first)
     {
-        return refresh(participantId).thenApply(refreshed ->
+        return fetcher.reload(first.key().keyId()).thenApplyAsync(fetched ->
         {
-            final Key key = find(first.key().keyId());
+            final Key key = known(first.key().keyId());
             if (key == null || key.participantId() != participantId)
             {
                 throw new ApiException(503, "NOT_READY", "the gateway has not found the new key: send it again");
@@ -168,37 +167,37 @@ public final class Keys implements AutoCloseable
     /** Revokes a trader's key. It fails with {@code ALREADY_SO} where he has none such. */
     public CompletableFuture<Void> revoke(final int participantId, final String keyId)
     {
-        if (!keyId.matches("[\\w.-]{1,32}"))
+        if (!ApiKey.isId(keyId))
         {
             throw new IllegalArgumentException("keyId: expected 1 to 32 letters, digits, '.', '_' and '-'");
         }
-        return change(participantId, client.onBehalfOf(participantId).revokeApiKey(keyId));
+        return change(keyId, client.onBehalfOf(participantId).revokeApiKey(keyId));
     }
 
-    private CompletableFuture<Void> change(final int participantId, final CompletableFuture<AdminReport> command)
+    private CompletableFuture<Void> change(final String keyId, final CompletableFuture<AdminReport> command)
     {
         return command.thenCompose(answer -> answer.isRejected() ? CompletableFuture.failedFuture(
             new CommandRejectedException("the venue refuses it: " + answer.rejectReason(), answer.rejectReason())) :
-            refresh(participantId));
+            fetcher.reload(keyId));
     }
 
-    /** Reads a trader's keys again. */
+    /** Asks again for a trader's known keys. Below 0, it is {@link #refreshAll}. */
     public CompletableFuture<Void> refresh(final int participantId)
     {
-        staleOwners.add(participantId);
-        return loads.ask();
+        final CompletableFuture<Void> asked = fetcher.onChange(Math.max(participantId, KeyFetcher.EVERYBODY));
+        return participantId < 0 || seals.dependsOn(participantId) ? asked.thenCompose(done -> seals.read()) : asked;
     }
 
     /** Completes once the keys are read that were to be read again at the call. */
     public CompletableFuture<Void> refreshed()
     {
-        return loads.ask();
+        return fetcher.settled();
     }
 
-    /** Reads all keys again. */
+    /** Has each key asked for again at its next use, and looks how secrets are sealed. */
     public CompletableFuture<Void> refreshAll()
     {
-        return refresh(EVERYBODY);
+        return refresh(KeyFetcher.EVERYBODY);
     }
 
     private synchronized void refreshLater()
@@ -214,7 +213,7 @@ public final class Keys implements AutoCloseable
     {
         if (!isClosed)
         {
-            refreshAll().whenComplete((done, failure) ->
+            seals.read().whenComplete((done, failure) ->
             {
                 if (failure != null && !isClosed)
                 {
@@ -225,47 +224,28 @@ public final class Keys implements AutoCloseable
         }
     }
 
-    private CompletableFuture<Void> load()
+    private final class VenueKeys implements KeyFetcher.Source
     {
-        final List<Integer> owners = List.copyOf(staleOwners);
-        if (owners.isEmpty())
+        @Override
+        public int idsPerQuery()
         {
-            return CompletableFuture.completedFuture(null);
+            return client.behaviourVersion() < Feature.KEY_ROWS.behaviour() ? 1 : OwnedKey.ASKED_MAX;
         }
-        owners.forEach(staleOwners::remove);
-        final int owner = owners.size() == 1 ? owners.get(0) : EVERYBODY;
-        // The venue does not answer for who is disabled, or is no trader any more: then all keys are read. Opening
-        // secrets takes too long for the client's thread.
-        return (owner == EVERYBODY ? client : client.onBehalfOf(owner)).apiKeys().exceptionallyCompose(
-            failure -> owner == EVERYBODY ? CompletableFuture.failedFuture(failure) : client.apiKeys())
-            .thenComposeAsync(keys ->
+
+        @Override
+        public CompletableFuture<List<OwnedKey>> lookUp(final List<String> keyIds)
         {
-            final Set<String> ids = keys.stream().map(ApiKey::keyId).collect(Collectors.toSet());
-            byId.values().removeIf(entry ->
-                (owner == EVERYBODY || owner == entry.held.participantId()) && !ids.contains(entry.held.keyId()));
-            final List<ApiKey> news = keys.stream().filter(this::isNews).toList();
-            CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-            for (int from = 0; from < news.size(); from += ROLES_AT_ONCE)
-            {
-                final List<ApiKey> some = news.subList(from, Math.min(news.size(), from + ROLES_AT_ONCE));
-                last = last.thenCompose(before -> putAll(some));
-            }
-            return last;
-        });
-    }
+            return client.apiKeys(keyIds);
+        }
 
-    private boolean isNews(final ApiKey key)
-    {
-        final Entry known = byId.get(key.keyId());
-        return known == null || !known.current.isSame(key);
-    }
-
-    private CompletableFuture<Void> putAll(final List<ApiKey> keys)
-    {
-        final Map<Integer, CompletableFuture<Role>> roles = new HashMap<>();
-        keys.forEach(key -> roles.computeIfAbsent(key.participantId(), this::roleOf));
-        return CompletableFuture.allOf(roles.values().toArray(CompletableFuture[]::new))
-            .thenRunAsync(() -> keys.forEach(key -> put(key, roles.get(key.participantId()).join())));
+        @Override
+        public CompletableFuture<Key> keyOf(final OwnedKey found)
+        {
+            return found.ownerRole() != Role.NULL_VAL ?
+                CompletableFuture.completedFuture(new Key(found.key(), found.ownerRole(), masterKey, clock)) :
+                roleOf(found.key().participantId())
+                .thenApplyAsync(role -> role == Role.NULL_VAL ? null : new Key(found.key(), role, masterKey, clock));
+        }
     }
 
     /** The null value where the venue no longer answers for the owner. It has revoked his keys then. */
@@ -275,21 +255,6 @@ public final class Keys implements AutoCloseable
         return (client.isSharded() ? owner.shard(0) : owner).self().thenApply(Identity::role)
             .exceptionallyCompose(failure -> failure.getCause() instanceof QueryRejectedException ?
             CompletableFuture.completedFuture(Role.NULL_VAL) : CompletableFuture.failedFuture(failure));
-    }
-
-    private void put(final ApiKey key, final Role role)
-    {
-        if (role == Role.NULL_VAL)
-        {
-            byId.remove(key.keyId());
-            return;
-        }
-        final Entry known = byId.get(key.keyId());
-        final Key current = new Key(key, role, masterKey, clock);
-        // Opens it, so that no request has to.
-        current.sealingKey();
-        byId.put(key.keyId(),
-            new Entry(known != null && known.held.isResealedAs(current) ? known.held : current, current));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Tells the holders of an asset of its new symbol. That changes no balance, so the records have no row of it. All
@@ -23,6 +24,7 @@ final class SymbolChanges implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(SymbolChanges.class.getName());
     private static final String SOURCE = "symbol changes";
+    private static final int PAGE_CURSORS = 1_000;
     private static final long POLL_SECONDS = 5;
 
     private final Outbox outbox;
@@ -69,7 +71,9 @@ final class SymbolChanges implements AutoCloseable
 
     private List<Notice> notices(final CorporateActionNotice change)
     {
-        return outbox.cursors(Notices.PERSON_PREFIX).keySet().stream()
+        return Stream.iterate(outbox.cursors(Notices.PERSON_PREFIX, "", PAGE_CURSORS), page -> !page.isEmpty(),
+            page -> outbox.cursors(Notices.PERSON_PREFIX, page.lastKey(), PAGE_CURSORS))
+            .flatMap(page -> page.keySet().stream())
             .filter(person -> outbox.topics(person).contains(Topic.CORPORATE_ACTION) && holds(person, change.assetId()))
             .map(person -> new Notices(person).ofSymbolChange(change)).toList();
     }

@@ -1,11 +1,14 @@
 package io.gavel.trading.notices;
 
+import io.gavel.cache.RecentMap;
+import io.gavel.client.QueryRejectedException;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.notifier.Notice;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;
 import io.gavel.process.Threads;
+import io.gavel.schema.RejectReason;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.NewDestination;
@@ -23,7 +26,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,21 +36,25 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BinaryOperator;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Tells traders what the records have of them. A trader who has chosen a topic has a <em>cursor</em> in the notifier's
- * database: the id of the last event that was told. Every gateway that serves him follows his updates from there, and
- * the first to move the cursor stores the notices. One thread does all that waits for that database.
+ * database: the id of the last event that was told. Every gateway that serves him follows his updates while he is
+ * among the {@link ActiveTraders}, and the first to move the cursor stores the notices. One thread does all that waits
+ * for that database.
  */
 public final class TraderNotices implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(TraderNotices.class.getName());
     private static final long POLL_SECONDS = 5;
-    // Updates that are not told move a cursor only this often, as each move is a commit.
-    private static final int POLLS_PER_QUIET_MOVE = 120;
+    private static final long WALK_MS = 250;
+    private static final int WALKED_PAGES_MAX = 16;
+    // A quiet trader is followed for so many polls, unless others need the room.
+    private static final int QUIET_POLLS = 12;
+    private static final int FOLLOWERS_MAX = 10_000;
+    private static final int LAST_TOLD_MAX = 65_536;
     // Gathers a busy trader's notices, so that they share a commit.
     private static final long GATHER_MS = 20;
     private static final int UNSTORED_MAX = 500;
@@ -66,9 +72,14 @@ public final class TraderNotices implements AutoCloseable
     // The fields from here on are the thread's own.
     private final Map<String, Follower> followers = new HashMap<>();
     // A restore of one shard gives new ids to the other shards' later events. Their times show which were told.
-    private final Map<String, Instant> toldBeforeRestore = new HashMap<>();
+    private final Map<String, Told> lastTold = RecentMap.of(LAST_TOLD_MAX);
+    private final ActiveTraders active;
     private long polls;
     private long nextWarningNs = System.nanoTime();
+
+    private record Told(int epoch, Instant time)
+    {
+    }
 
     /** Begins to follow the served traders who have chosen a topic or do so later, and custodians with a webhook. */
     public TraderNotices(final Notifier notifier, final Subscriptions subscriptions, final Lookups lookups,
@@ -79,7 +90,9 @@ public final class TraderNotices implements AutoCloseable
         this.subscriptions = subscriptions;
         this.lookups = lookups;
         this.served = served;
+        active = new ActiveTraders(outbox, subscriptions, served, this::follow);
         notifier.api().onChoices(this::onChoices);
+        thread.scheduleWithFixedDelay(() -> attempt(this::walk), 0, WALK_MS, TimeUnit.MILLISECONDS);
         thread.scheduleWithFixedDelay(() -> attempt(this::poll), 0, POLL_SECONDS, TimeUnit.SECONDS);
         symbolChanges = new SymbolChanges(outbox, lookups);
     }
@@ -107,7 +120,7 @@ public final class TraderNotices implements AutoCloseable
             }
             final long newestSeq = subscriptions.eventSeq().join();
             final long cursor = outbox.begin(person, subscriptions.epochs().id(newestSeq));
-            thread.execute(() -> attempt(() -> follow(person, cursor)));
+            thread.execute(() -> attempt(() -> follow(person, cursor, cursor)));
         }
     }
 
@@ -117,29 +130,34 @@ public final class TraderNotices implements AutoCloseable
         return topics.stream().anyMatch(topic -> Topic.ALERT != topic);
     }
 
-    private void poll()
+    private void walk()
     {
-        final Map<String, Long> cursors = outbox.cursors(Notices.PERSON_PREFIX);
-        final boolean movesQuietOnes = ++polls % POLLS_PER_QUIET_MOVE == 0;
-        for (final Follower follower : List.copyOf(followers.values()))
+        if (followers.size() >= FOLLOWERS_MAX)
         {
-            if (!cursors.containsKey(follower.person))
-            {
-                follower.end();
-            }
-            else
-            {
-                attempt(() -> follower.tend(movesQuietOnes));
-            }
+            List.copyOf(followers.values()).forEach(follower -> attempt(() -> follower.leaveIfTold(0)));
         }
-        cursors.forEach(this::follow);
+        boolean hasMore = true;
+        for (int i = 0; i < WALKED_PAGES_MAX && hasMore && followers.size() < FOLLOWERS_MAX; i++)
+        {
+            hasMore = active.walk(lookups.recordsEventSeq());
+        }
     }
 
-    private void follow(final String person, final long cursor)
+    private void poll()
+    {
+        polls++;
+        for (final Follower follower : List.copyOf(followers.values()))
+        {
+            attempt(null == follower.failure ? () -> follower.leaveIfTold(QUIET_POLLS) : follower::beginAnew);
+        }
+        active.onTold(followers.values().stream().mapToLong(each -> each.toldId).min().orElse(Long.MAX_VALUE));
+    }
+
+    private void follow(final String person, final long cursor, final long toldId)
     {
         if (served.has(Notices.participantId(person)) && !followers.containsKey(person))
         {
-            new Follower(person, cursor).start(cursor);
+            new Follower(person, cursor).start(toldId);
         }
     }
 
@@ -178,6 +196,9 @@ public final class TraderNotices implements AutoCloseable
         private CompletableFuture<Updates.Subscription> subscription;
         // As last seen. Another gateway may have moved it since.
         private long cursor;
+        // He has nothing untold up to this event. The cursor moves only with a notice, as each move is a commit.
+        private long toldId;
+        private long toldAtPoll = polls;
         private Instant newestTold = Instant.EPOCH;
         private volatile Epochs epochs;
         private volatile Throwable failure;
@@ -197,13 +218,12 @@ public final class TraderNotices implements AutoCloseable
         /** Of an event that a restore has lost, it goes on behind the last that was kept. Later ids are higher. */
         void start(final long afterId)
         {
+            toldId = afterId;
             add(afterId, List.of());
             subscription = subscriptions.eventSeq().thenCompose(newest ->
             {
                 final Epochs known = subscriptions.epochs();
-                final boolean isRestoredSince =
-                    !known.restores().isEmpty() && afterId < Epochs.id(known.current(), known.afterSeq());
-                return (isRestoredSince ? requireSameName() : completedFuture(null))
+                return (ActiveTraders.isRestoredSince(afterId, known) ? requireSameName() : completedFuture(null))
                     .thenCompose(same -> subscriptions.follow(participantId, known.id(known.seq(afterId)), this));
             });
             followers.put(person, this);
@@ -219,7 +239,9 @@ public final class TraderNotices implements AutoCloseable
             final CompletableFuture<Boolean> isKept = lookups.isLost(participantId).thenCompose(isLost -> isLost ?
                 completedFuture(false) :
                 lookups.identityNow(participantId).thenApply(now -> person.equals(person(participantId, now.name()))));
-            return isKept.thenAccept(isSame ->
+            // The venue has a trader who is disabled, but does not tell his name.
+            return isKept.exceptionallyCompose(refusal -> refusal.getCause() instanceof QueryRejectedException e &&
+                RejectReason.NOT_PERMITTED == e.reason() ? completedFuture(true) : isKept).thenAccept(isSame ->
             {
                 if (!isSame)
                 {
@@ -302,52 +324,69 @@ public final class TraderNotices implements AutoCloseable
 
         private void tendSoon()
         {
-            thread.schedule(() -> attempt(() -> tend(false)), GATHER_MS, TimeUnit.MILLISECONDS);
+            thread.schedule(() -> attempt(this::tend), GATHER_MS, TimeUnit.MILLISECONDS);
         }
 
-        /** Stores what has come, and ends after a failure. The next poll then begins anew at the cursor. */
-        void tend(final boolean movesQuietOne)
+        private void tend()
         {
-            final Throwable cause = failure;
-            if (followers.get(person) != this)
+            if (followers.get(person) == this && failure instanceof NotKeptException)
             {
-                return;
+                beginAnew();
             }
-            if (cause instanceof VenueRestoredException)
+            else if (followers.get(person) == this && null == failure)
             {
-                toldBeforeRestore.merge(person, newestTold, BinaryOperator.maxBy(Comparator.naturalOrder()));
+                store();
             }
-            else
+        }
+
+        /** Stores what has come, and ends if he has been quiet for so many polls. */
+        void leaveIfTold(final int quietPolls)
+        {
+            if (null == failure && subscription.isDone() && !subscription.isCompletedExceptionally())
             {
-                store(movesQuietOne);
+                final long deliveredSeq = subscription.join().deliveredSeq();
+                store();
+                toldId = Math.max(toldId, deliveredSeq < 0 ? 0 : epochs.id(deliveredSeq));
+                if (toldId >= active.walkedId() && polls - toldAtPoll >= quietPolls)
+                {
+                    end();
+                }
             }
-            if (cause instanceof NotKeptException)
+        }
+
+        /** Has another take its place after a failure. */
+        void beginAnew()
+        {
+            if (!(failure instanceof VenueRestoredException))
+            {
+                store();
+            }
+            if (failure instanceof NotKeptException)
             {
                 skipWhatIsNotKept();
             }
-            else if (null != cause)
+            else
             {
-                warn("the notices of participant " + participantId + " begin anew behind event " + cursor + ": " +
-                    cause);
-                end();
+                warn("the notices of participant " + participantId + " begin anew behind event " + toldId + ": " +
+                    failure);
             }
+            final OptionalLong now = outbox.cursor(person);
+            end();
+            now.ifPresent(place -> follow(person, place, Math.max(place, toldId)));
         }
 
         private void skipWhatIsNotKept()
         {
-            final long keptId = epochs.id(subscriptions.keptAfter(participantId, epochs.seq(cursor)).join());
-            if (keptId > cursor)
+            final long keptId = epochs.id(subscriptions.keptAfter(participantId, epochs.seq(toldId)).join());
+            if (keptId > toldId)
             {
-                warn("the records do not keep all events from " + (cursor + 1) + " to " + keptId + ", so participant " +
+                warn("the records do not keep all events from " + (toldId + 1) + " to " + keptId + ", so participant " +
                     participantId + " gets no notices of them. The same may hold for others");
+                toldId = keptId;
             }
-            end();
-            final Follower next = new Follower(person, cursor);
-            next.start(Math.max(cursor, keptId));
-            next.store(true);
         }
 
-        private void store(final boolean movesQuietOne)
+        private void store()
         {
             final List<Notices.OfEvent> taken;
             final long toId;
@@ -356,13 +395,12 @@ public final class TraderNotices implements AutoCloseable
                 taken = List.copyOf(unstored);
                 toId = reachedId;
             }
-            final Instant toldUpTo = toldBeforeRestore.getOrDefault(person, Instant.EPOCH);
-            while (cursor < toId && (movesQuietOne || !taken.isEmpty()))
+            while (cursor < toId && !taken.isEmpty())
             {
                 final long fromId = cursor;
                 final List<Notice> notices =
                     taken.stream().filter(each -> each.eventId() > fromId).map(this::completed)
-                    .filter(notice -> notice.time().isAfter(toldUpTo)).toList();
+                    .filter(notice -> notice.time().isAfter(toldBeforeRestore())).toList();
                 final OptionalLong now =
                     outbox.post(person, fromId, toId, notices) ? OptionalLong.of(toId) : outbox.cursor(person);
                 if (now.isEmpty())
@@ -372,6 +410,8 @@ public final class TraderNotices implements AutoCloseable
                 }
                 cursor = now.getAsLong();
             }
+            toldId = Math.max(toldId, toId);
+            toldAtPoll = taken.isEmpty() ? toldAtPoll : polls;
             newestTold = taken.isEmpty() ? newestTold : taken.get(taken.size() - 1).notice().time();
             synchronized (this)
             {
@@ -383,8 +423,18 @@ public final class TraderNotices implements AutoCloseable
             }
         }
 
+        private Instant toldBeforeRestore()
+        {
+            final Told told = lastTold.get(person);
+            return null != told && told.epoch < epochs.current() ? told.time : Instant.EPOCH;
+        }
+
         void end()
         {
+            if (null != epochs && newestTold.isAfter(toldBeforeRestore()))
+            {
+                lastTold.put(person, new Told(epochs.current(), newestTold));
+            }
             followers.remove(person, this);
             subscription.thenAccept(Updates.Subscription::close);
         }

@@ -22,6 +22,7 @@ final class Blocks
     static final String HAS_KEY_CHANGE = IS_RARE + " AND (kinds & 4) > 0";
 
     private static final String SELECT = "SELECT id, last_id, participant_id, body FROM record_blocks WHERE ";
+    private static final int ACTIVE_BLOCKS = 1_024;
     private static final int ROWS_MAX = 256;
     private static final int FIRST_PAGE_BLOCKS = 2;
     private static final int PAGE_BLOCKS_MAX = 128;
@@ -173,6 +174,22 @@ final class Blocks
     List<Block> newest(final long fromId, final long toId, final int limit)
     {
         return list(SELECT + "id >= ? AND id < ? ORDER BY id DESC LIMIT ?", fromId, toId, limit);
+    }
+
+    /** The id up to which about a thousand more blocks reach, in whole batches; 0 where none follows. */
+    long pageEnd(final long afterId)
+    {
+        final long someId = sql.number("SELECT MAX(id) FROM (SELECT id FROM record_blocks WHERE id > ? AND " +
+            "last_id > ? ORDER BY id LIMIT " + ACTIVE_BLOCKS + ") AS next", batchEndBefore(afterId + 1), afterId);
+        return 0 == someId ? 0 : batchEndFrom(someId);
+    }
+
+    /** Whose blocks meet a condition, and reach between two ids. The first id is left out. */
+    List<Integer> owners(final long afterId, final long toId, final String condition)
+    {
+        return sql.list(row -> row.getInt(1), "SELECT participant_id FROM record_blocks WHERE " + condition +
+            " AND id > ? AND id <= ? AND last_id > ?", batchEndBefore(afterId + 1), toId, afterId)
+            .stream().distinct().toList();
     }
 
     long lastId()

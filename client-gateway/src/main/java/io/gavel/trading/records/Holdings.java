@@ -311,6 +311,20 @@ final class Holdings
         onFeeAccount(UNKNOWN);
     }
 
+    /** Keeps the memory within its bound during a transaction that touches every account. */
+    void flushIfFull()
+    {
+        if (isFull())
+        {
+            flush();
+        }
+    }
+
+    private boolean isFull()
+    {
+        return owners.size() + balances.size() + positions.size() > CACHED_MAX;
+    }
+
     void flush()
     {
         final Statements sql = tables.now();
@@ -327,7 +341,7 @@ final class Holdings
             positions.get(key).averageTicks().toString()}).toList();
         changedBalances.clear();
         changedPositions.clear();
-        if (owners.size() + balances.size() + positions.size() > CACHED_MAX)
+        if (isFull())
         {
             evict();
         }

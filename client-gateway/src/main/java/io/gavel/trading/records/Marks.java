@@ -16,6 +16,8 @@ import org.agrona.collections.IntHashSet;
  */
 final class Marks
 {
+    private static final int TRADERS_MAX = 65_536;
+
     // The traders who have sent a mass cancel since an operator last did.
     private final IntHashSet traders = new IntHashSet();
     private boolean hasOperatorSent;
@@ -35,10 +37,12 @@ final class Marks
 
     void onCommand(final CommandReportDecoder answer)
     {
-        if (MassCancelRequestDecoder.TEMPLATE_ID == answer.commandTemplateId() &&
+        if (hasOperatorSent && MassCancelRequestDecoder.TEMPLATE_ID == answer.commandTemplateId() &&
             RejectReason.NONE.value() == answer.rejectReasonRaw())
         {
             traders.add(answer.participantId());
+            // After so many others, the operator's has long ended.
+            hasOperatorSent = traders.size() < TRADERS_MAX;
         }
     }
 

@@ -34,6 +34,7 @@ final class OrderIndex
     private static final int FAN_IN = 32;
     private static final int PART_ENTRIES = 400;
     private static final int RECENT_CELLS_MAX = 4 << 20;
+    private static final int PARTICIPANTS_MAX = 131_072;
     private static final long ID_MASK = -1L >>> Short.SIZE;
     private static final String RUNS =
         "SELECT last_id, level, parts FROM record_index WHERE participant_id = ? AND part = 0 AND ";
@@ -195,6 +196,11 @@ final class OrderIndex
     /** Writes the runs that are due after new blocks. */
     void onAppended(final List<Block> appended, final List<Row> rows)
     {
+        if (unindexed.size() > PARTICIPANTS_MAX)
+        {
+            unindexed.clear();
+            forgetRecent();
+        }
         remember(rows);
         final Map<Integer, Integer> counts = new HashMap<>();
         appended.forEach(block -> counts.merge(block.participantId(), 1, Integer::sum));

@@ -293,8 +293,32 @@ public final class RecordsReader
     /** The participants whose keys changed behind an event, and perhaps just before it. */
     List<Integer> keyChanges(final long afterSeq)
     {
-        return sql.list(row -> row.getInt(1), "SELECT DISTINCT participant_id FROM record_blocks WHERE " +
-            Blocks.HAS_KEY_CHANGE + " AND last_id > ?", Tables.lastId(afterSeq));
+        final long afterId = Tables.lastId(afterSeq);
+        final long toId = store.blocks.pageEnd(afterId);
+        return 0 != toId && toId < store.blocks.lastId() ? List.of(Updates.ANYBODY) :
+            store.blocks.owners(afterId, toId, Blocks.HAS_KEY_CHANGE);
+    }
+
+    /**
+     * The participants who may have updates in some events.
+     *
+     * @param toSeq  the last of those events.
+     * @param hasGap whether some of those events are not kept.
+     */
+    public record Active(List<Integer> participantIds, int epoch, long toSeq, boolean hasGap)
+    {
+    }
+
+    /** The next thousand or so behind an event. */
+    public Active activeAfter(final long afterSeq)
+    {
+        final Extent extent = extent();
+        final long afterId = Tables.lastId(Math.max(afterSeq, extent.forgottenSeq()));
+        final long toId = store.blocks.pageEnd(afterId);
+        final long toSeq = 0 == toId ? extent.reachedSeq() : Tables.eventSeq(toId);
+        return new Active(store.blocks.owners(afterId, Tables.lastId(toSeq), Blocks.ANY).stream()
+            .map(id -> PaymentRows.isShadow(id) ? PaymentRows.shadow(id) : id).distinct().toList(),
+            extent.epoch(), toSeq, afterSeq < extent.forgottenSeq());
     }
 
     /** A visitor that adds wanted rows to a list until that has so many. */

@@ -69,6 +69,7 @@ final class RecordsWriter implements ProjectionWriter
     // A trader's read waits for the commit under way, and then for that of his own rows. So both stay small.
     private static final int RIPE_ROWS = 4_096;
     private static final int CACHED_ORDERS_MAX = 50_000;
+    private static final int LAST_SEQS_MAX = 65_536;
     private static final Changes NO_CHANGES = new Changes();
 
     private final Database database;
@@ -645,6 +646,12 @@ final class RecordsWriter implements ProjectionWriter
     {
         changes.hasShards = hasShards;
         changes.add(new Row(id, participantId, hasShards ? eventNs : newestNs, orderId, body), young);
+        if (lastSeqs.size() >= LAST_SEQS_MAX)
+        {
+            // Everybody's next read waits for this one commit.
+            sharedSeq = Math.max(sharedSeq, eventSeq);
+            lastSeqs.clear();
+        }
         lastSeqs.put(participantId, eventSeq);
     }
 

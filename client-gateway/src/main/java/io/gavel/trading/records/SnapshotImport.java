@@ -54,15 +54,10 @@ final class SnapshotImport
     private final Map<Integer, List<Lot>> lotsByAsset = new HashMap<>();
     private final LongHashSet entrySeqs = new LongHashSet();
     private final List<ExecutionBody> orders = new ArrayList<>();
-    private final Map<Held, Long> balances = new HashMap<>();
     private Epochs epochs = Epochs.NONE;
     // The snapshots of several shards follow each other, and so do the numbers that their orders get here.
     private long firstSeq;
     private long endSeq;
-
-    private record Held(long accountId, int assetId)
-    {
-    }
 
     private record Bracket(long parentOrderId, long takeProfitTicks, long stopLossTicks, long stopLossLimitTicks)
     {
@@ -82,17 +77,13 @@ final class SnapshotImport
     /** Returns the open orders, oldest first. */
     List<ExecutionBody> read()
     {
+        holdings.onGap();
         new TypedEvents()
             .on(new SnapshotEpochDecoder(), restore -> epochs = epochs.then(restore.epoch(), restore.afterSeq()))
             .on(new SnapshotVenueDecoder(), this::onShard)
-            .on(new SnapshotBalancesDecoder(), record -> record.rows()
-            .forEach(row -> balances.merge(new Held(row.accountId(), row.assetId()), row.balanceMinor(), Long::sum)))
-            .on(new SnapshotFundsDecoder(), record -> record.rows().forEach(
-                row -> balances.merge(
-                new Held(row.accountId(), row.assetId()), row.sentLow() - row.receivedLow(), Long::sum)))
             .on(new SnapshotMarketDecoder(), market -> holdings.onFeeAccount(market.feeAccountId()))
             .on(new SnapshotAccountsDecoder(), record -> record.accounts()
-                .forEach(row -> holdings.onOwner(row.accountId(), row.participantId(), true)))
+                .forEach(row -> onAccount(row.accountId(), row.participantId())))
             .on(new SnapshotInstrumentDecoder(), record -> lotsByAsset
                 .computeIfAbsent(record.baseAssetId(), id -> new ArrayList<>())
                 .add(new Lot(record.instrumentId(), record.lotSize())))
@@ -105,9 +96,12 @@ final class SnapshotImport
             .onSnapshot(snapshot);
 
         // These depend on records that come behind them.
-        balances.forEach(this::onBalance);
         endSeq = 0;
         new TypedEvents()
+            .on(new SnapshotBalancesDecoder(), record -> record.rows()
+                .forEach(row -> add(row.accountId(), row.assetId(), row.balanceMinor())))
+            .on(new SnapshotFundsDecoder(), record -> record.rows()
+                .forEach(row -> add(row.accountId(), row.assetId(), row.sentLow() - row.receivedLow())))
             .on(new SnapshotVenueDecoder(), this::onShard)
             .on(new SnapshotOrdersDecoder(), record -> record.orders()
                 .forEach(row -> onOrder(record.instrumentId(), row)))
@@ -128,14 +122,22 @@ final class SnapshotImport
         endSeq += shard.eventSeq();
     }
 
-    private void onBalance(final Held held, final long balanceMinor)
+    private void onAccount(final long accountId, final int participantId)
     {
-        holdings.onBalance(held.accountId, held.assetId, balanceMinor);
-        for (final Lot lot : lotsByAsset.getOrDefault(held.assetId, List.of()))
+        holdings.flushIfFull();
+        holdings.onOwner(accountId, participantId, true);
+    }
+
+    /** A balance is the sum of its parts on all shards and in transit. */
+    private void add(final long accountId, final int assetId, final long minor)
+    {
+        holdings.flushIfFull();
+        final long sumMinor = holdings.add(accountId, assetId, minor);
+        for (final Lot lot : lotsByAsset.getOrDefault(assetId, List.of()))
         {
-            if (balanceMinor >= lot.minor())
+            if (Holdings.UNKNOWN != sumMinor && Math.max(sumMinor, sumMinor - minor) >= lot.minor())
             {
-                holdings.onHeldAtUnknownPrice(held.accountId, lot.instrumentId(), balanceMinor / lot.minor());
+                holdings.onHeldAtUnknownPrice(accountId, lot.instrumentId(), Math.max(0, sumMinor) / lot.minor());
             }
         }
     }

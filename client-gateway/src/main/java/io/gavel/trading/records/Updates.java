@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.cache.RecentMap;
 import io.gavel.client.ExecutionReport;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
@@ -39,6 +40,9 @@ import java.util.function.IntConsumer;
  */
 public final class Updates implements AutoCloseable
 {
+    /** In place of a participant whose keys have changed, where there is too much to look through. */
+    public static final int ANYBODY = -1;
+
     private static final Logger LOGGER = System.getLogger(Updates.class.getName());
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int CLOSE_TIMEOUT_MS = 5_000;
@@ -54,6 +58,7 @@ public final class Updates implements AutoCloseable
     // News for more participants than this has piled up, because the senders leave the thread too little time.
     private static final int CROWD_PARTICIPANTS = 128;
     private static final long HOLD_MS_MAX = 100;
+    private static final int PACES_MAX = 65_536;
 
     private final Records records;
     private final LiveRows live;
@@ -62,7 +67,7 @@ public final class Updates implements AutoCloseable
     private final SeenIds seenIds = new SeenIds();
     private final Sleeper sleeper = new Sleeper().alertedBy(() -> 0);
     private final Queue<Held> held = new ConcurrentLinkedQueue<>();
-    private final Map<Integer, Pace> paces = new ConcurrentHashMap<>();
+    private final Map<Integer, Pace> paces = RecentMap.of(PACES_MAX);
     // Invariant: no set stays empty. Other threads read only the keys.
     private final Map<Integer, Set<Subscriber>> subscribers = new ConcurrentHashMap<>();
     // Subscriptions that were opened or closed. The fields below it are the thread's own.
@@ -151,6 +156,12 @@ public final class Updates implements AutoCloseable
     /** A listener's place in the updates. */
     public interface Subscription extends AutoCloseable
     {
+        /** Any thread: an event up to which the listener has got all updates; below 0 while that is not known. */
+        default long deliveredSeq()
+        {
+            return -1;
+        }
+
         /** Any thread: ends it. A call of the listener that is under way still completes. */
         @Override
         void close();
@@ -160,6 +171,7 @@ public final class Updates implements AutoCloseable
      * Starts the thread.
      *
      * @param onKeysChanged gets a participant's id after his keys, or his right to have any, changed; must not block.
+     *                      It may get {@link #ANYBODY}.
      */
     public Updates(final Records records, final IntConsumer onKeysChanged)
     {
@@ -439,6 +451,7 @@ public final class Updates implements AutoCloseable
         private final AtomicBoolean isClosed = new AtomicBoolean();
         private long afterSeq;
         private boolean isBehind;
+        private volatile boolean isCaughtUp;
 
         private Subscriber(final int participantId, final int epoch, final long afterSeq, final Listener listener)
         {
@@ -473,6 +486,20 @@ public final class Updates implements AutoCloseable
             }
         }
 
+        private boolean onCaughtUp()
+        {
+            isCaughtUp = true;
+            return listener.onCaughtUp(tailSeq);
+        }
+
+        @Override
+        public long deliveredSeq()
+        {
+            // It falls behind, or ends, before the tail passes a row that it lacks.
+            final long seq = isCaughtUp ? tailSeq : -1;
+            return isCaughtUp && !isClosed.get() ? seq : -1;
+        }
+
         private void onMarkedRow()
         {
             if (listener instanceof Watcher)
@@ -496,6 +523,7 @@ public final class Updates implements AutoCloseable
             if (!isBehind)
             {
                 isBehind = true;
+                isCaughtUp = false;
                 behind.add(this);
             }
         }
@@ -649,7 +677,7 @@ public final class Updates implements AutoCloseable
             try
             {
                 final int work = tail() + catchUp();
-                caughtUp.removeIf(each -> each.isClosed.get() || each.isBehind || each.listener.onCaughtUp(tailSeq));
+                caughtUp.removeIf(each -> each.isClosed.get() || each.isBehind || each.onCaughtUp());
                 release();
                 if (work > 0 && !(behind.isEmpty() && caughtUp.isEmpty()))
                 {

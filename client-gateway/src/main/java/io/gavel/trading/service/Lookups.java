@@ -1,5 +1,6 @@
 package io.gavel.trading.service;
 
+import io.gavel.cache.RecentMap;
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.CommandRejectedException;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -40,7 +40,9 @@ public final class Lookups
     /** Begins the message of an {@code UNKNOWN_ORDER} where the records have lost old orders. A time follows. */
     public static final String ORDER_NOT_KEPT = "you have no such order, or it is not kept here as it ended before ";
 
-    private final Map<Integer, Long> mainAccountIds = new ConcurrentHashMap<>();
+    private static final int ACCOUNT_IDS_MAX = 131_072;
+
+    private final Map<Integer, Long> mainAccountIds = RecentMap.of(ACCOUNT_IDS_MAX);
     private final VenueLink link;
     private final Records records;
     private final long patienceNs;

@@ -3,7 +3,6 @@ package io.gavel.trading.service;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.trading.keys.Keys;
-import io.gavel.trading.link.Coalesced;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
@@ -14,11 +13,9 @@ import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -28,13 +25,16 @@ public final class Subscriptions implements AutoCloseable
     /** To follow nothing from before the call. */
     public static final long FROM_NOW = -1;
 
+    private static final int COUNTERS = 16_384;
+
     final Updates updates;
 
-    private final Map<Integer, Long> accessChanges = new ConcurrentHashMap<>();
+    // Participants share these counters, which only has a few of them ask the venue in vain. The last is everybody's.
+    private final AtomicLongArray accessChanges = new AtomicLongArray(COUNTERS + 1);
     private final VenueLink link;
     final Records records;
     private final long patienceNs;
-    private final Coalesced<Void> newestKeys;
+    private final Keys keys;
 
     /** Begins to follow the records. It has a participant's keys read anew whenever his access changes. */
     public Subscriptions(final VenueLink link, final Records records, final Keys keys)
@@ -44,19 +44,17 @@ public final class Subscriptions implements AutoCloseable
         patienceNs = link.patience().toNanos();
         updates = new Updates(records, participantId ->
         {
-            accessChanges.merge(participantId, 1L, Long::sum);
+            accessChanges.incrementAndGet(participantId < 0 ? COUNTERS : participantId % COUNTERS);
             keys.refresh(participantId);
         });
-        newestKeys = new Coalesced<>(() -> link.self()
-            .thenCompose(self -> records.askBehind(self.eventSeq(), patienceNs, reader -> self.eventSeq()))
-            .thenCompose(updates::reached).thenCompose(reached -> keys.refreshed())
-            .orTimeout(patienceNs, TimeUnit.NANOSECONDS));
+        this.keys = keys;
     }
 
-    /** Completes once the gateway knows the API keys that the venue had at the call. */
+    /** @deprecated a key is fetched at its first use: see {@link Keys#fetch}. */
+    @Deprecated
     public CompletableFuture<?> newestKeys()
     {
-        return newestKeys.ask();
+        return keys.refreshAll();
     }
 
     /**
@@ -105,6 +103,12 @@ public final class Subscriptions implements AutoCloseable
         return records.askBehind(0, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
     }
 
+    /** As {@link RecordsReader#activeAfter}, of what is committed. */
+    public CompletableFuture<RecordsReader.Active> activeAfter(final long afterSeq)
+    {
+        return records.ask(0, 0, reader -> reader.activeAfter(afterSeq));
+    }
+
     /** As {@link RecordsReader#addedKeyId}, once that event is committed. */
     public CompletableFuture<Optional<String>> addedKeyId(final long eventSeq)
     {
@@ -139,7 +143,7 @@ public final class Subscriptions implements AutoCloseable
     /** Grows whenever the participant may have lost the right to be served. {@link Lookups#identity} tells. */
     public long accessChanges(final int participantId)
     {
-        return accessChanges.getOrDefault(participantId, 0L);
+        return accessChanges.get(Math.floorMod(participantId, COUNTERS)) + accessChanges.get(COUNTERS);
     }
 
     @Override

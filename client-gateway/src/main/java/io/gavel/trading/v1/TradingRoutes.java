@@ -194,14 +194,6 @@ public final class TradingRoutes implements Dialect
         return "Gavel-Key";
     }
 
-    /** A client may use a new key at once, and this gateway must know it to forward that. */
-    @Override
-    public CompletableFuture<?> onForwarded(final String method, final String path, final int participantId)
-    {
-        return POST.name().equals(method) && "/v1/keys".equals(path) ?
-            service.keys().refresh(participantId) : completedFuture(null);
-    }
-
     @Override
     public List<String> keyFields()
     {

@@ -9,6 +9,7 @@ import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
+import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Passes;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
@@ -18,6 +19,7 @@ import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.Records;
+import io.gavel.trading.service.Subscriptions;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,8 +48,6 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -153,6 +155,32 @@ class ToldOnceTest
         fill(3);
         fills.add(3);
         awaitTold(fills);
+    }
+
+    @Test
+    void shouldFollowOnlyTradersWithNewsOnceTheGroupHasACursor() throws Exception
+    {
+        start(new TradedVenue(new SandboxCore()));
+        final Subscriptions subscriptions = venue.gateway().service().subscriptions();
+        final String person = TraderNotices.person(buyer.participantId(), "t1");
+        try (ClientGateway first = launch("own"))
+        {
+            choose(first, "{\"FILL\":[\"WEBHOOK\"]}");
+            final Outbox outbox = first.notifier().orElseThrow().outbox();
+            await().atMost(LONG).until(() -> outbox.cursors("group:").values().stream().anyMatch(id -> id > 0));
+        }
+        fill(1);
+        try (Notifier notifier = Notifier.open(notifier()))
+        {
+            IntStream.range(10, 100).forEach(id -> notifier.outbox().begin(TraderNotices.person(id, "idle"), 1));
+            final List<String> followed = new CopyOnWriteArrayList<>();
+            final ActiveTraders active = new ActiveTraders(
+                notifier.outbox(), subscriptions, ParticipantSet.ALL, (name, cursor, toldId) -> followed.add(name));
+            await().atMost(LONG).until(() -> !active.walk(Long.MAX_VALUE) && !followed.isEmpty());
+            assertEquals(List.of(person), followed.stream().distinct().toList());
+        }
+        launch("own");
+        awaitTold(List.of(1));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gavel.gateway.http;
 
+import io.gavel.cache.RecentMap;
 import io.gavel.gateway.republish.ApiException;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
@@ -9,9 +10,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -32,25 +31,8 @@ public final class ClientLimits
 
     private final HttpSettings.Limits limits;
     private final ConcurrentMap<String, Integer> connections = new ConcurrentHashMap<>();
-    private final Map<String, Bucket> requests = Collections.synchronizedMap(new Newest());
+    private final Map<String, Bucket> requests = RecentMap.of(CLIENTS_MAX);
     private final AtomicLong refused = new AtomicLong();
-
-    /** The clients that were there last. */
-    private static final class Newest extends LinkedHashMap<String, Bucket>
-    {
-        private static final long serialVersionUID = 1L;
-
-        Newest()
-        {
-            super(16, 0.75f, true);
-        }
-
-        @Override
-        protected boolean removeEldestEntry(final Map.Entry<String, Bucket> eldest)
-        {
-            return size() > CLIENTS_MAX;
-        }
-    }
 
     /** Limits of which 0 is any number. */
     public ClientLimits(final HttpSettings.Limits limits)
