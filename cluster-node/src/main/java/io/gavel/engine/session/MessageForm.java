@@ -33,7 +33,8 @@ final class MessageForm
             new InstrumentQueryDecoder(), new ParticipantQueryDecoder(), new AssetQueryDecoder(),
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder(), new ApiKeyLookupDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new ApiKeyLookupDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new ShardMapQueryDecoder(), new ShardStatusQueryDecoder(), new CopyQueryDecoder(), new ApplyCopiesDecoder(),
