@@ -252,7 +252,6 @@ public final class SandboxGateways implements AutoCloseable
     {
         final NewKey key = Keys.obtain(sandbox, name, id, mayWithdraw);
         trading.service().keys().refresh(id).join();
-        trading.service().keys().find(key.key().keyId());
         return new Access(url(), key.key().keyId(), key.secret(),
             fixCompId == null ? null : URI.create(url()).getHost() + ":" + fixPort(), fixCompId);
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.TradedVenue.done;
 import static org.awaitility.Awaitility.await;
@@ -33,6 +34,8 @@ class ManyKeysTest
         {
             final TradedVenue.Trader asks = venue.trader();
             final TradedVenue.Trader listens = venue.trader();
+            Stream.of(asks, listens).forEach(each -> IntStream.range(0, 31).forEach(
+                i -> done(each.sdk().addApiKey(key(each.participantId() + "-" + i, each.participantId(), 0)))));
             try (ClientGateway gateway = venue.launch(settings -> {}))
             {
                 assertEquals(200,

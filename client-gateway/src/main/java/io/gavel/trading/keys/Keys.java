@@ -185,7 +185,14 @@ public final class Keys implements AutoCloseable
     public CompletableFuture<Void> refresh(final int participantId)
     {
         final CompletableFuture<Void> asked = fetcher.onChange(Math.max(participantId, KeyFetcher.EVERYBODY));
-        return participantId < 0 || seals.dependsOn(participantId) ? asked.thenCompose(done -> seals.read()) : asked;
+        return participantId < 0 || seals.dependsOn(participantId) ? asked.thenCompose(done -> readSeals()) : asked;
+    }
+
+    // A small venue's keys are fetched before their first use, which may fall into an election.
+    private CompletableFuture<Void> readSeals()
+    {
+        return seals.read().thenCompose(read -> CompletableFuture.allOf(seals.fewKeyIds().stream()
+            .filter(keyId -> known(keyId) == null).map(fetcher::reload).toArray(CompletableFuture[]::new)));
     }
 
     /** Completes once the keys are read that were to be read again at the call. */

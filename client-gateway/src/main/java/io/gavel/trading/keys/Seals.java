@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,11 +67,19 @@ final class Seals
         });
     }
 
-    /** Whether a change of a participant's keys may begin a rotation, or end a key that does not open. */
+    /** The ids of all keys, where the venue has less than a page of them; else none. */
+    Set<String> fewKeyIds()
+    {
+        final Set<String> ids = sample.keySet();
+        return ids.size() < PAGE_KEYS ? ids : Set.of();
+    }
+
+    /** Whether a change of a participant's keys may add to a few, begin a rotation, or end a key that does not open. */
     boolean dependsOn(final int participantId)
     {
-        return unopened.containsValue(participantId) || !sealingKey().equals(masterKey.sealingKey()) &&
+        final boolean mayRotate = !sealingKey().equals(masterKey.sealingKey()) &&
             sample.values().stream().anyMatch(key -> key.participantId() == participantId);
+        return sample.size() < PAGE_KEYS || mayRotate || unopened.containsValue(participantId);
     }
 
     String sealingKey()

@@ -14,7 +14,6 @@ import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 
 import static io.gavel.schema.RejectReason.*;
@@ -144,8 +143,10 @@ final class KeyCommands
     void revokeAllOf(final int participantId)
     {
         final List<ApiKey> own = keys.of(participantId);
-        Collections.reverse(own);
-        own.forEach(this::revoke);
+        for (int place = own.size() - 1; place >= 0; place--)
+        {
+            revoke(own.get(place));
+        }
     }
 
     private void revoke(final ApiKey key)

@@ -12,10 +12,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The keys by which gateways know the programs of traders, by ascending id. Gateways see to what each may do. */
 public final class ApiKeys
@@ -72,6 +72,18 @@ public final class ApiKeys
         private static int at(final int snapshotOffset)
         {
             return snapshotOffset - SnapshotApiKeyDecoder.kindEncodingOffset();
+        }
+    }
+
+    /** The keys of one moment. */
+    public record Frozen(SortedBytes rows)
+    {
+        public void forEach(final Consumer<ApiKey> visitor)
+        {
+            for (int place = 0; place < rows.count(); place++)
+            {
+                visitor.accept(KeyRow.key(rows.at(place)));
+            }
         }
     }
 
@@ -172,23 +184,9 @@ public final class ApiKeys
     }
 
     /** The keys as they are now, by ascending id. Another thread may walk them while the venue goes on. */
-    public List<ApiKey> freeze()
+    public Frozen freeze()
     {
-        final SortedBytes rows = byId.freeze();
-        return new AbstractList<>()
-        {
-            @Override
-            public ApiKey get(final int place)
-            {
-                return KeyRow.key(rows.at(place));
-            }
-
-            @Override
-            public int size()
-            {
-                return rows.count();
-            }
-        };
+        return new Frozen(byId.freeze());
     }
 
     private byte[][] rowsOf(final int participantId)

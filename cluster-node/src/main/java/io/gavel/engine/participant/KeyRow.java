@@ -1,13 +1,12 @@
 package io.gavel.engine.participant;
 
 import io.gavel.engine.participant.ApiKeys.ApiKey;
+import io.gavel.engine.row.SortedBytes.Order;
 import io.gavel.schema.SnapshotApiKeyDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Comparator;
 
 /** An API key in one array. Its addresses come last and without their padding, as most keys have none. */
 final class KeyRow
@@ -23,8 +22,9 @@ final class KeyRow
     private static final int CREDENTIAL = KIND + ADDRESSES_IN_TERMS;
     private static final int ADDRESSES = CREDENTIAL + SnapshotApiKeyDecoder.credentialLength();
 
-    static final Comparator<byte[]> BY_ID = (one, other) -> Arrays.compareUnsigned(one, 0, OWNER, other, 0, OWNER);
-    static final Comparator<byte[]> BY_EXPIRY = Comparator.comparingLong(KeyRow::expireTimeNs).thenComparing(BY_ID);
+    static final Order BY_ID = (one, other) -> Arrays.compareUnsigned(one, 0, OWNER, other, 0, OWNER);
+    static final Order BY_EXPIRY = (one, other) -> expireTimeNs(one) == expireTimeNs(other) ?
+        BY_ID.compare(one, other) : Long.compare(expireTimeNs(one), expireTimeNs(other));
 
     private KeyRow()
     {
@@ -45,24 +45,29 @@ final class KeyRow
     {
         final byte[] terms = key.terms();
         final int addressBytes = unpadded(terms, ADDRESSES_IN_TERMS, CREDENTIAL_IN_TERMS);
-        return ByteBuffer.allocate(ADDRESSES + addressBytes).put(ofId(key.keyId())).putInt(key.participantId())
-            .put((byte)(key.mayWithdraw() ? 1 : 0)).put(terms, 0, ADDRESSES_IN_TERMS)
-            .put(terms, CREDENTIAL_IN_TERMS, ADDRESSES - CREDENTIAL).put(terms, ADDRESSES_IN_TERMS, addressBytes)
-            .array();
+        final UnsafeBuffer row = new UnsafeBuffer(Arrays.copyOf(ofId(key.keyId()), ADDRESSES + addressBytes));
+        row.putInt(OWNER, key.participantId());
+        row.putByte(MAY_WITHDRAW, (byte)(key.mayWithdraw() ? 1 : 0));
+        row.putBytes(KIND, terms, 0, ADDRESSES_IN_TERMS);
+        row.putBytes(CREDENTIAL, terms, CREDENTIAL_IN_TERMS, ADDRESSES - CREDENTIAL);
+        row.putBytes(ADDRESSES, terms, ADDRESSES_IN_TERMS, addressBytes);
+        return row.byteArray();
     }
 
     static ApiKey key(final byte[] row)
     {
-        final byte[] terms = ByteBuffer.allocate(ApiKeys.TERMS_LENGTH).put(row, KIND, ADDRESSES_IN_TERMS)
-            .put(row, ADDRESSES, addressBytes(row)).put(CREDENTIAL_IN_TERMS, row, CREDENTIAL, ADDRESSES - CREDENTIAL)
-            .array();
-        return new ApiKey(new String(row, 0, unpadded(row, 0, OWNER), StandardCharsets.US_ASCII),
-            ByteBuffer.wrap(row).getInt(OWNER), terms, 1 == row[MAY_WITHDRAW]);
+        final UnsafeBuffer fields = new UnsafeBuffer(row);
+        final byte[] terms = new byte[ApiKeys.TERMS_LENGTH];
+        fields.getBytes(KIND, terms, 0, ADDRESSES_IN_TERMS);
+        fields.getBytes(ADDRESSES, terms, ADDRESSES_IN_TERMS, addressBytes(row));
+        fields.getBytes(CREDENTIAL, terms, CREDENTIAL_IN_TERMS, ADDRESSES - CREDENTIAL);
+        return new ApiKey(fields.getStringWithoutLengthAscii(0, unpadded(row, 0, OWNER)), fields.getInt(OWNER), terms,
+            1 == row[MAY_WITHDRAW]);
     }
 
     static long expireTimeNs(final byte[] row)
     {
-        return ByteBuffer.wrap(row).order(ByteOrder.LITTLE_ENDIAN).getLong(CREDENTIAL - Long.BYTES);
+        return new UnsafeBuffer(row).getLong(CREDENTIAL - Long.BYTES, ByteOrder.LITTLE_ENDIAN);
     }
 
     static int addressBytes(final byte[] row)

@@ -12,7 +12,6 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Answers one query for API keys. Operators and gateways see all keys, and a trader his own. */
@@ -56,7 +55,7 @@ final class KeyQueries
         found.addAll(0 == ids.count() ? keys.of(query.participantId()) : List.of());
         ids.forEach((each) -> found.add(keys.get(each.keyId())));
         found.removeIf((key) -> null == key || !seesAll && key.participantId() != asker.participantId());
-        found.sort(Comparator.comparing(ApiKey::keyId));
+        found.sort((one, other) -> one.keyId().compareTo(other.keyId()));
         return RejectReason.NONE;
     }
 

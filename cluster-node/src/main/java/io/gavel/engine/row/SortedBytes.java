@@ -4,7 +4,6 @@ import io.gavel.engine.Ints;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -15,7 +14,7 @@ public final class SortedBytes
 {
     private static final int LEAF_ROWS_MAX = 256;
 
-    private final Comparator<byte[]> order;
+    private final Order order;
     // Invariant: there is a leaf, and only a sole leaf may be empty.
     private final List<byte[][]> leaves;
     private int count;
@@ -23,12 +22,18 @@ public final class SortedBytes
     private int walkedLeaf;
     private int walkedPlace;
 
-    public SortedBytes(final Comparator<byte[]> order)
+    /** Compares the keys of two rows. */
+    public interface Order
+    {
+        int compare(byte[] one, byte[] other);
+    }
+
+    public SortedBytes(final Order order)
     {
         this(order, List.<byte[][]>of(new byte[0][]), 0);
     }
 
-    private SortedBytes(final Comparator<byte[]> order, final List<byte[][]> leaves, final int count)
+    private SortedBytes(final Order order, final List<byte[][]> leaves, final int count)
     {
         this.order = order;
         this.leaves = new ArrayList<>(leaves);
@@ -50,7 +55,7 @@ public final class SortedBytes
     public byte[] get(final byte[] key)
     {
         final byte[][] leaf = leaves.get(leafOf(key));
-        final int at = Arrays.binarySearch(leaf, key, order);
+        final int at = Arrays.binarySearch(leaf, key, order::compare);
         return at < 0 ? null : leaf[at];
     }
 
@@ -75,7 +80,7 @@ public final class SortedBytes
         for (int number = leafOf(key); number < leaves.size() && rows.size() < max; number++)
         {
             final byte[][] leaf = leaves.get(number);
-            final int from = Math.abs(Arrays.binarySearch(leaf, key, order) + 1);
+            final int from = Math.abs(Arrays.binarySearch(leaf, key, order::compare) + 1);
             rows.addAll(Arrays.asList(leaf).subList(from, Math.min(leaf.length, from + max - rows.size())));
         }
         return rows;
@@ -96,9 +101,9 @@ public final class SortedBytes
     }
 
     /** A copy of sorted rows, with one more. */
-    public static byte[][] with(final byte[][] rows, final byte[] row, final Comparator<byte[]> order)
+    public static byte[][] with(final byte[][] rows, final byte[] row, final Order order)
     {
-        final int at = -Arrays.binarySearch(rows, row, order) - 1;
+        final int at = -Arrays.binarySearch(rows, row, order::compare) - 1;
         final byte[][] more = Arrays.copyOf(rows, rows.length + 1);
         System.arraycopy(rows, at, more, at + 1, rows.length - at);
         more[at] = row;
@@ -106,9 +111,9 @@ public final class SortedBytes
     }
 
     /** A copy of sorted rows, without one of them. */
-    public static byte[][] without(final byte[][] rows, final byte[] row, final Comparator<byte[]> order)
+    public static byte[][] without(final byte[][] rows, final byte[] row, final Order order)
     {
-        final int at = Arrays.binarySearch(rows, row, order);
+        final int at = Arrays.binarySearch(rows, row, order::compare);
         final byte[][] fewer = Arrays.copyOf(rows, rows.length - 1);
         System.arraycopy(rows, at + 1, fewer, at, fewer.length - at);
         return fewer;

@@ -13,7 +13,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.order.Orders;
-import io.gavel.engine.participant.ApiKeys.ApiKey;
+import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.engine.trade.TradeHistory;
@@ -55,7 +55,7 @@ final class TableWriter extends RecordWriter
     private final OrderPool pool;
     private final Orders orders;
     private final TradeHistory trades;
-    private final List<ApiKey> apiKeys;
+    private final ApiKeys.Frozen apiKeys;
     private final Exposures accountExposures;
     private final Exposures participantExposures;
     private final ActionLog.Rows actions;
@@ -86,12 +86,12 @@ final class TableWriter extends RecordWriter
     void writeApiKeys()
     {
         final SnapshotApiKeyEncoder record = new SnapshotApiKeyEncoder();
-        for (final ApiKey key : apiKeys)
+        apiKeys.forEach((key) ->
         {
             begin(record).keyId(key.keyId()).participantId(key.participantId()).mayWithdraw(flag(key.mayWithdraw()));
             buffer.putBytes(BODY + SnapshotApiKeyEncoder.kindEncodingOffset(), key.terms());
             send(record);
-        }
+        });
     }
 
     private void takeBooks(final Venue venue)

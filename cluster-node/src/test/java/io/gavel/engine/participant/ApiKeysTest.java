@@ -28,7 +28,7 @@ class ApiKeysTest
         final TreeMap<String, ApiKey> model = new TreeMap<>();
         for (int round = 0; round < 20; round++)
         {
-            final List<ApiKey> frozen = keys.freeze();
+            final ApiKeys.Frozen frozen = keys.freeze();
             final List<String> before = texts(model.values().stream());
             for (int i = 0; i < 500; i++)
             {
@@ -44,7 +44,9 @@ class ApiKeysTest
             final List<ApiKey> next = keys.after(some.keyId(), 400);
             assertEquals(texts(model.tailMap(some.keyId(), false).values().stream().limit(400)), texts(next.stream()));
             next.forEach((key) -> keys.remove(model.remove(key.keyId())));
-            assertEquals(before, texts(frozen.stream()));
+            final Stream.Builder<ApiKey> kept = Stream.builder();
+            frozen.forEach(kept);
+            assertEquals(before, texts(kept.build()));
         }
         model.values().forEach((each) -> keys.remove(keys.firstExpired(Long.MAX_VALUE)));
         assertEquals(0, keys.count());
