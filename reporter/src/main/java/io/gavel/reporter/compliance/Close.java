@@ -5,9 +5,11 @@ import io.gavel.schema.Liquidity;
 import io.gavel.schema.Side;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -28,13 +30,18 @@ final class Close
     private final Thresholds thresholds;
     // Newest first.
     private final Deque<Slice> slices = new ArrayDeque<>();
+    // A copy as of each close, for the participants that are examined after the day's other events.
+    private final List<Close> past = new ArrayList<>(0);
+    private long sliceCount;
+    private long closeNs;
     private long auctionNs = NEVER;
     private long lastTicks;
 
     /** A stretch of trades, with the price before them. */
     private static final class Slice
     {
-        private final Map<Conduct, Share> shares = new HashMap<>();
+        private Map<Conduct, Share> shares = new HashMap<>();
+        private long number;
         private long beginNs;
         private long endNs;
         private long beforeTicks;
@@ -78,10 +85,34 @@ final class Close
         final boolean isBuy = Side.BUY == report.side();
         lastTicks = report.lastPxTicks();
         slice.volumeLots += isBuy ? report.lastQtyLots() : 0;
+        addShare(slice, conduct, report);
+    }
+
+    /** That of the newest trade. */
+    long sliceNumber()
+    {
+        return sliceCount;
+    }
+
+    /** Names the conduct of a trade that {@link #onTrade} has got without one. */
+    void onPastTrade(final Conduct conduct, final ExecutionReportDecoder report, final long sliceNumber)
+    {
+        past.stream().flatMap(close -> close.slices.stream()).filter(slice -> slice.number == sliceNumber)
+            .forEach(slice -> addShare(slice, conduct, report));
+    }
+
+    /** Judges those trades. */
+    void judgePast()
+    {
+        past.forEach(Close::judgeShares);
+    }
+
+    private static void addShare(final Slice slice, final Conduct conduct, final ExecutionReportDecoder report)
+    {
         if (null != conduct && Liquidity.MAKER != report.liquidity())
         {
             final Share share = slice.shares.computeIfAbsent(conduct, absent -> new Share());
-            share.netLots += isBuy ? report.lastQtyLots() : -report.lastQtyLots();
+            share.netLots += Side.BUY == report.side() ? report.lastQtyLots() : -report.lastQtyLots();
             share.evidence.add(report.orderId());
         }
     }
@@ -93,6 +124,7 @@ final class Close
         {
             forgetBeforeWindow(nowNs);
             final Slice slice = new Slice();
+            slice.number = ++sliceCount;
             slice.beginNs = nowNs;
             slice.endNs = nowNs + thresholds.closeNs() / SLICES;
             slice.beforeTicks = 0 == lastTicks ? priceTicks : lastTicks;
@@ -110,10 +142,27 @@ final class Close
         }
     }
 
-    /** The instrument has closed: looks at the last slice, then at the last two, and so on. */
-    void judge(final long closeNs)
+    /** The instrument has closed. */
+    void judge(final long nowNs)
     {
-        forgetBeforeWindow(closeNs);
+        forgetBeforeWindow(nowNs);
+        if (!slices.isEmpty())
+        {
+            final Close copy = new Close(thresholds);
+            copy.slices.addAll(slices);
+            copy.closeNs = nowNs;
+            copy.auctionNs = auctionNs;
+            copy.lastTicks = lastTicks;
+            copy.judgeShares();
+            past.add(copy);
+        }
+        slices.clear();
+        auctionNs = NEVER;
+    }
+
+    /** Looks at the last slice, then at the last two, and so on. Then it forgets the shares. */
+    private void judgeShares()
+    {
         final Map<Conduct, Long> netLots = new HashMap<>();
         final Set<Conduct> found = new HashSet<>();
         long volumeLots = 0;
@@ -129,17 +178,15 @@ final class Close
                     final long lots = net.getValue() * Long.signum(movedTicks);
                     if (lots * PERCENT >= volumeLots * thresholds.closePercent() && found.add(net.getKey()))
                     {
-                        report(net.getKey(), slice, lots, volumeLots, closeNs);
+                        report(net.getKey(), slice, lots, volumeLots);
                     }
                 }
             }
         }
-        slices.clear();
-        auctionNs = NEVER;
+        slices.forEach(slice -> slice.shares = new HashMap<>());
     }
 
-    private void report(
-        final Conduct conduct, final Slice first, final long lots, final long volumeLots, final long closeNs)
+    private void report(final Conduct conduct, final Slice first, final long lots, final long volumeLots)
     {
         final Finding finding = conduct.finding(Finding.Type.MARKING_THE_CLOSE, first.beginNs);
         slices.stream().filter(slice -> slice.beginNs >= first.beginNs && slice.shares.containsKey(conduct))

@@ -32,8 +32,8 @@ final class Conduct
     /** The sizes of orders. Their geometric mean is not carried off by a few huge ones. */
     static final class Sizes
     {
-        private long count;
-        private double logSum;
+        long count;
+        double logSum;
 
         void add(final double logOfLots)
         {

@@ -49,6 +49,9 @@ public final class OrderTrail implements Report
     private long sellShownLots;
     // An order's report does not say who asked for a mass cancel, so the newest request counts.
     private boolean isOperatorsMassCancel;
+    // The times of the newest report of any kind, and of the newest that was asked for.
+    private long newestNs;
+    private long meantNs = -1;
 
     @Override
     public List<String> columns()
@@ -81,9 +84,17 @@ public final class OrderTrail implements Report
                 CancelOrdersDecoder.TEMPLATE_ID == event.commandTemplateId() && isDone(event.rejectReasonRaw()))
             .on(new CommandReportDecoder(), event -> isOperatorsMassCancel &=
                 !(MassCancelRequestDecoder.TEMPLATE_ID == event.commandTemplateId() && isDone(event.rejectReasonRaw())))
+            .on(new AdminReportDecoder(), event -> newestNs = event.timeNs())
             .on(new EpochBeganDecoder(), this::onRestore)
-            .on(new SnapshotOrdersDecoder(), held -> held.orders().forEach(order -> bringForward(held, order))));
+            .on(new SnapshotOrdersDecoder(), held -> held.orders().forEach(order -> bringForward(held, order))),
+            this::awaitsMore);
         flush();
+    }
+
+    // A report's public events have its time, except that an order for the close joins the book later.
+    private boolean awaitsMore()
+    {
+        return newestNs == meantNs || !atTheClose.isEmpty();
     }
 
     private static boolean isDone(final int rejectReason)
@@ -120,6 +131,7 @@ public final class OrderTrail implements Report
         {
             return;
         }
+        newestNs = event.timeNs();
         flush();
         if (!isAsked(event.instrumentId(), event.orderId()) ||
             !selection.includes(event.participantId(), event.accountId(), event.timeNs()))
@@ -131,6 +143,7 @@ public final class OrderTrail implements Report
         final Steps units = steps.get(event.instrumentId());
         final ExecutionReport report = MessageAdapter.report(event, null == units ? null : units.listing());
         rowReport = report;
+        meantNs = report.timeNs();
         row = new TrailRow(report.timeNs(), report.eventSeq(), event(report), units).order(report).execution(report)
             .set(Column.PARTICIPANT, selection.participant(report.participantId(), report.timeNs()));
         if (event.senderId() != report.participantId() && !selection.isForTrader())

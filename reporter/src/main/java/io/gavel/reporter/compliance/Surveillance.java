@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Signs of abuse, and everybody's ratios of orders to trades. Each day is examined by itself, so a range has the rows
- * of its days' files. Where a day has more than fits into memory, a row says so, and the report goes on.
+ * of its days' files. Where a day has more open orders than fit into memory, a row says so, and the report goes on.
  */
 public final class Surveillance implements Report
 {
@@ -29,7 +29,7 @@ public final class Surveillance implements Report
     private Watch watch;
     private long alarms;
 
-    /** With room for 100,000 pairs of participant and instrument a day, and for 500,000 open orders. */
+    /** Holds 500,000 open orders, and 100,000 pairs of participant and instrument. Further pairs wait on the disk. */
     public Surveillance()
     {
         this(CONDUCTS_MAX, ORDERS_MAX);
@@ -55,6 +55,18 @@ public final class Surveillance implements Report
         rows = sink;
         thresholds = Thresholds.of(selection.query());
         watch = new Watch(selection, thresholds, conductsMax, ordersMax);
+        try
+        {
+            writeDays();
+        }
+        finally
+        {
+            watch.clear();
+        }
+    }
+
+    private void writeDays()
+    {
         final TypedEvents events = watch.events().on(new EpochBeganDecoder(), this::onRestore);
         for (int dayId = selection.range().firstDayId(); dayId < selection.range().endDayId(); dayId++)
         {
@@ -80,21 +92,31 @@ public final class Surveillance implements Report
 
     private void writeFindings()
     {
-        if (watch.unexamined() > 0)
+        final long unexamined = watch.unexamined();
+        writeIncomplete(unexamined);
+        writeFindings(true);
+        // The pairs on the disk have been examined only now.
+        writeIncomplete(watch.unexamined() - unexamined);
+        writeFindings(false);
+        watch.clear();
+    }
+
+    private void writeIncomplete(final long events)
+    {
+        if (events > 0)
         {
             alarms++;
-            rows.add(day.name(), ALARM, "INCOMPLETE", null, null, null, watch.unexamined(), null, null,
-                "So many events were not fully examined: there is room for " + conductsMax + " pairs of participant " +
-                "and instrument, and for " + ordersMax + " open orders. Ask for one symbol or participant.", null);
+            rows.add(day.name(), ALARM, "INCOMPLETE", null, null, null, events, null, null,
+                "So many events were not fully examined: there is room for " + ordersMax + " open orders. " +
+                "Ask for one symbol or participant.", null);
         }
-        final List<Conduct> conducts = watch.conducts();
-        for (final boolean isAlarm : List.of(true, false))
-        {
-            conducts.forEach(conduct -> conduct.findings.keySet().stream()
-                .filter(type -> conduct.isAlarm(type, thresholds) == isAlarm)
-                .forEach(type -> write(conduct, type, isAlarm)));
-        }
-        watch.clear();
+    }
+
+    private void writeFindings(final boolean isAlarm)
+    {
+        watch.conducts(conduct -> conduct.findings.keySet().stream()
+            .filter(type -> conduct.isAlarm(type, thresholds) == isAlarm)
+            .forEach(type -> write(conduct, type, isAlarm)));
     }
 
     private void write(final Conduct conduct, final Finding.Type type, final boolean isAlarm)

@@ -2,14 +2,13 @@ package io.gavel.reporter.compliance;
 
 import io.gavel.client.query.WireEnum;
 import io.gavel.events.TypedEvents;
+import io.gavel.reporter.report.DiskSort;
 import io.gavel.reporter.report.Selection;
 import io.gavel.schema.*;
-import io.gavel.schema.DayClosedDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
-import java.util.Comparator;
-import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** Examines a day's events. Only the participants and accounts of the selection are suspects: the rest is market. */
@@ -22,7 +21,10 @@ final class Watch
     private final Int2ObjectHashMap<Market> markets = new Int2ObjectHashMap<>();
     // By instrument and participant.
     private final Long2ObjectHashMap<Conduct> conducts = new Long2ObjectHashMap<>();
-    private final Layering layering;
+    // The reports of the pairs beyond those, under the same keys.
+    private final DiskSort deferred = new DiskSort();
+    private final int ordersMax;
+    private Layering layering;
     private Execution previous = new Execution();
     private long icebergId;
     private long peakLots;
@@ -58,6 +60,7 @@ final class Watch
         this.selection = selection;
         this.thresholds = thresholds;
         this.conductsMax = conductsMax;
+        this.ordersMax = ordersMax;
         instruments = selection.instruments();
         layering = new Layering(thresholds, ordersMax);
     }
@@ -76,11 +79,43 @@ final class Watch
             .on(new AdminReportDecoder(), this::onAdminReport);
     }
 
-    /** By instrument and participant. */
-    List<Conduct> conducts()
+    /** By instrument and participant. No more events may come before {@link #clear()}. */
+    void conducts(final Consumer<Conduct> consumer)
     {
-        return conducts.values().stream().sorted(Comparator.comparingInt((Conduct each) -> each.listing.instrumentId())
-            .thenComparingInt(each -> each.participantId)).toList();
+        final DiskSort.Cursor<Deferred> reports = deferred.sorted(row -> Deferred.of(row.getBytes(2)));
+        for (final long key : conducts.keySet().stream().sorted().toList())
+        {
+            while (null != reports.peek() && key(reports.peek().report()) < key)
+            {
+                consumer.accept(examineNextPair(reports));
+            }
+            consumer.accept(conducts.get(key));
+        }
+        while (null != reports.peek())
+        {
+            consumer.accept(examineNextPair(reports));
+        }
+    }
+
+    private Conduct examineNextPair(final DiskSort.Cursor<Deferred> reports)
+    {
+        final ExecutionReportDecoder first = reports.peek().report();
+        final Conduct conduct = newConduct(first);
+        final Close close = market(first.instrumentId()).close;
+        unexamined = unexamined();
+        layering = new Layering(thresholds, ordersMax);
+        previous = new Execution();
+        reports.takeWhile(each -> key(each.report()) == key(first), each ->
+        {
+            if (ExecType.TRADE == each.report().execType())
+            {
+                close.onPastTrade(conduct, each.report(), each.sliceNumber());
+                findSelfTrade(conduct, each.report());
+            }
+            follow(conduct, each.report(), each.marketSizes(), each.peakLots());
+        });
+        close.judgePast();
+        return conduct;
     }
 
     /** Events of orders that there was no room to examine. */
@@ -94,6 +129,7 @@ final class Watch
     {
         markets.clear();
         conducts.clear();
+        deferred.close();
         layering.clear();
         previous = new Execution();
         unexamined = 0;
@@ -159,15 +195,12 @@ final class Watch
         }
         timeNs = report.timeNs();
         final Market market = market(report.instrumentId());
-        final Conduct conduct = conduct(report);
+        final boolean isSuspect = selection.includes(report.participantId(), report.accountId(), timeNs);
+        final Conduct conduct = isSuspect ? conduct(report) : null;
+        final long ownPeakLots = icebergId == report.orderId() ? peakLots : 0;
         if (ExecType.NEW == type)
         {
-            final double logOfLots = Math.log(report.orderQtyLots());
-            market.sizes.add(logOfLots);
-            if (null != conduct)
-            {
-                conduct.sizes.add(logOfLots);
-            }
+            market.sizes.add(Math.log(report.orderQtyLots()));
         }
         else if (ExecType.TRADE == type)
         {
@@ -176,7 +209,12 @@ final class Watch
         }
         if (null != conduct)
         {
-            follow(conduct, report, type, market);
+            follow(conduct, report, market.sizes, ownPeakLots);
+        }
+        else if (isSuspect)
+        {
+            final long sliceNumber = market.close.sliceNumber();
+            deferred.add(key(report), new Deferred(report, market.sizes, sliceNumber, ownPeakLots).bytes());
         }
     }
 
@@ -189,39 +227,48 @@ final class Watch
         };
     }
 
-    // Null where the report's owner is not examined.
+    private static long key(final ExecutionReportDecoder report)
+    {
+        return (long)report.instrumentId() << Integer.SIZE | report.participantId();
+    }
+
+    // Null where there is no room for it.
     private Conduct conduct(final ExecutionReportDecoder report)
     {
-        if (!selection.includes(report.participantId(), report.accountId(), timeNs))
-        {
-            return null;
-        }
-        final long key = (long)report.instrumentId() << Integer.SIZE | report.participantId();
-        Conduct conduct = conducts.get(key);
+        Conduct conduct = conducts.get(key(report));
         if (null == conduct && conducts.size() < conductsMax)
         {
-            conduct = new Conduct(report.participantId(), selection.participant(report.participantId(), timeNs),
-                selection.catalog().instrument(report.instrumentId()), timeNs);
-            conducts.put(key, conduct);
+            conduct = newConduct(report);
+            conducts.put(key(report), conduct);
         }
-        unexamined += null == conduct ? 1 : 0;
         return conduct;
     }
 
-    private void follow(
-        final Conduct conduct, final ExecutionReportDecoder report, final ExecType type, final Market market)
+    private Conduct newConduct(final ExecutionReportDecoder report)
     {
+        return new Conduct(report.participantId(), selection.participant(report.participantId(), report.timeNs()),
+            selection.catalog().instrument(report.instrumentId()), report.timeNs());
+    }
+
+    private void follow(
+        final Conduct conduct, final ExecutionReportDecoder report, final Conduct.Sizes market, final long ownPeakLots)
+    {
+        final ExecType type = report.execType();
+        if (ExecType.NEW == type)
+        {
+            conduct.sizes.add(Math.log(report.orderQtyLots()));
+        }
         final CancelReason reason = WireEnum.CANCEL_REASON.get(report.cancelReasonRaw());
         conduct.count(report, type, reason);
         if (ExecType.NEW == type || ExecType.REPLACED == type)
         {
-            layering.onPlaced(conduct, report, icebergId == report.orderId() ? peakLots : 0);
+            layering.onPlaced(conduct, report, ownPeakLots);
             return;
         }
         layering.onLess(conduct, report, type, reason);
         if (ExecType.TRADE == type)
         {
-            layering.onTrade(conduct, report, market.sizes);
+            layering.onTrade(conduct, report, market);
         }
     }
 
@@ -232,7 +279,7 @@ final class Watch
         {
             final boolean isOneAccount = previous.accountId == report.accountId();
             final Finding finding = suspect.finding(
-                isOneAccount ? Finding.Type.SELF_TRADE_ACCOUNT : Finding.Type.SELF_TRADE_PARTICIPANT, timeNs);
+                isOneAccount ? Finding.Type.SELF_TRADE_ACCOUNT : Finding.Type.SELF_TRADE_PARTICIPANT, report.timeNs());
             finding.add(previous.orderId);
             finding.add(report.orderId());
             if (1 == ++finding.cases)

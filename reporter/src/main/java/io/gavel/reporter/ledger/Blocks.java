@@ -6,11 +6,11 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.trading.records.Statements;
 import io.gavel.venue.PackedEvents;
 import io.gavel.venue.SchemaVersion;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -33,6 +33,7 @@ final class Blocks
     private static final int DELETED_MAX = 200;
 
     private final Statements sql;
+    private final BlockOwners owners;
     private final ExpandableArrayBuffer events = new ExpandableArrayBuffer(2 * BLOCK_BYTES);
     private final byte[] compressed = new byte[4 * BLOCK_BYTES];
     private final PackedEvents packing = new PackedEvents();
@@ -68,6 +69,7 @@ final class Blocks
     Blocks(final Statements sql)
     {
         this.sql = sql;
+        owners = new BlockOwners(sql);
         nextId = nextId(sql);
         storedBytes = sql.number("SELECT block_bytes FROM report_state");
     }
@@ -135,6 +137,7 @@ final class Blocks
             packing.begin(0);
         }
         dayId = eventDayId;
+        owners.onMessage(buffer, offset);
         if (packs)
         {
             packing.add(buffer, offset, eventLength);
@@ -169,6 +172,7 @@ final class Blocks
             }
             final byte[] body = Arrays.copyOf(compressed, bodyLength);
             deflater.end();
+            owners.onWritten(nextId);
             sql.update("INSERT INTO report_blocks VALUES (?, ?, ?, ?)", nextId++, dayId,
                 isPacked ? -bytes : bytes, body);
             storedBytes += body.length;
@@ -192,6 +196,7 @@ final class Blocks
                 return;
             }
             sql.update("DELETE FROM report_blocks WHERE id = ?", oldest.get().id);
+            owners.onDeleted(oldest.get().id);
             storedBytes -= oldest.get().bytes;
             save();
         }

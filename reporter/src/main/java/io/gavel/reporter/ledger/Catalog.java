@@ -36,7 +36,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The names and units that ids stand for, as they were at the end of a day. For one thread. */
+/**
+ * The names and units that ids stand for, as they were at the end of a day. It looks participants up when it is asked,
+ * so its reader must still be open. For one thread.
+ */
 public final class Catalog
 {
     /** Owns the accounts of the participants that a restore has lost, as their ids are given out again. */
@@ -49,15 +52,15 @@ public final class Catalog
     private final Map<String, Map<Integer, Long>> symbolEnds = new HashMap<>();
     private final Map<Integer, Listing> instruments = new TreeMap<>();
     private final Map<String, Set<Integer>> formerInstrumentIds = new HashMap<>();
-    private final Map<Integer, Participant> participants = new HashMap<>();
-    // Each is lost until the changes take it out, which they do unless a restore has lost its event.
-    private final Set<Integer> lostParticipantIds = new HashSet<>();
+    // By shard.
+    private final List<Participants> participants;
     private final Set<Long> feeAccountIds = new HashSet<>();
     private final DayEnds dayEnds = new DayEnds();
     // From which date on each holds, so that a new zone moves no earlier sale into another year.
     private final NavigableMap<LocalDate, Optional<ZoneId>> zones =
         new TreeMap<>(Map.of(LocalDate.MIN, Optional.empty()));
     private long feeAccountId;
+    private boolean hasLostFeeAccount;
     private Shard shard = new Shard(0, 0, 0);
 
     // These apply even where a restore has lost them, as lost entries still need their names.
@@ -69,15 +72,14 @@ public final class Catalog
             asset(added.baseAssetId()), asset(added.quoteAssetId()), added.tickSize(), added.lotSize())))
         .on(new SnapshotInstrumentDecoder(), held -> add(new Listing(held.instrumentId(), held.symbol(),
             asset(held.baseAssetId()), asset(held.quoteAssetId()), held.tickSize(), held.lotSize())))
-        .on(new ParticipantAddedDecoder(), added -> add(added.participantId(), added.name(), added.timeNs()))
-        .on(new ParticipantAddedDecoder(), added -> lostParticipantIds.add(added.participantId()))
-        .on(new SnapshotParticipantDecoder(), held -> add(held.participantId(), held.name(), 0L))
+        // These are only stored.
+        .on(new ParticipantAddedDecoder(), added -> {})
+        .on(new SnapshotParticipantDecoder(), held -> {})
         .on(new FeeAccountSetDecoder(), set -> feeAccountIds.add(set.accountId()))
         .on(new SnapshotMarketDecoder(), market -> feeAccountIds.add((long)market.feeAccountId()));
     private final TypedEvents changes = dayEnds.listen(new TypedEvents())
         .on(new FeeAccountSetDecoder(), set -> feeAccountId = set.accountId())
         .on(new SnapshotMarketDecoder(), market -> feeAccountId = market.feeAccountId())
-        .on(new ParticipantAddedDecoder(), added -> lostParticipantIds.remove(added.participantId()))
         .on(new ShardsChangedDecoder(), map -> shard = new Shard(map.shardId(), map.shardCount(), map.firstVenueId()))
         .on(new SnapshotShardsDecoder(), held -> shard = new Shard(held.shardId(), 0, 0))
         .on(new SnapshotShardDecoder(), held -> shard =
@@ -119,23 +121,24 @@ public final class Catalog
             each.symbolEnds.forEach(symbolEnds::putIfAbsent);
             each.instruments.forEach(instruments::putIfAbsent);
             each.formerInstrumentIds.forEach(formerInstrumentIds::putIfAbsent);
-            each.participants.forEach(participants::putIfAbsent);
+            hasLostFeeAccount |= each.hasLostFeeAccount;
             feeAccountIds.addAll(each.feeAccountIds);
         }
-        lostParticipantIds.addAll(byShard.get(0).lostParticipantIds);
+        participants = byShard.stream().flatMap(each -> each.participants.stream()).toList();
         shard = byShard.get(0).shard;
     }
 
     /** Reads what the days before one have told. */
     Catalog(final Statements sql, final int endDayId)
     {
-        add(0, "operator", 0L);
-        add(LOST_PARTICIPANT_ID, "(lost)", 0L);
+        participants = List.of(new Participants(sql, endDayId));
+        final TypedEvents feeAccounts = new TypedEvents().on(new FeeAccountSetDecoder(), set -> {});
         final List<Row> rows = sql.list(row -> new Row(row.getBytes(1), row.getInt(2), row.getString(3)),
-            "SELECT body, lost_day_id, date FROM report_catalog JOIN report_days ON report_days.id = day_id " +
-            "WHERE day_id < ? ORDER BY report_catalog.id", endDayId);
+            "SELECT body, lost_day_id, date FROM report_names JOIN report_days ON report_days.id = day_id " +
+            "WHERE participant IS NULL AND day_id < ? ORDER BY report_names.id", endDayId);
         for (final Row row : rows)
         {
+            hasLostFeeAccount |= 0 != row.lostDayId && feeAccounts.takes(new UnsafeBuffer(row.body), 0);
             final Optional<ZoneId> before = dayEnds.zone();
             apply(new UnsafeBuffer(row.body), 0, 0 != row.lostDayId && row.lostDayId < endDayId);
             if (!before.equals(dayEnds.zone()))
@@ -182,11 +185,6 @@ public final class Catalog
         assetIds.put(symbol, assetId);
     }
 
-    private void add(final int participantId, final String name, final long addedNs)
-    {
-        participants.put(participantId, new Participant(participantId, name, addedNs));
-    }
-
     private void add(final Listing listing)
     {
         instruments.put(listing.instrumentId(), listing);
@@ -228,14 +226,22 @@ public final class Catalog
     /** Null where there is none. */
     public Participant participant(final int participantId)
     {
-        return participants.get(participantId);
+        for (final Participants ofShard : participants)
+        {
+            final Optional<Participants.Row> row = ofShard.of(participantId);
+            if (row.isPresent())
+            {
+                return row.get().participant();
+            }
+        }
+        return null;
     }
 
     /** Since what log time an id means its present owner; Long.MAX_VALUE where the ledger knows of none. */
     public long ownedSinceNs(final int participantId)
     {
-        return null == participant(participantId) || lostParticipantIds.contains(participantId) ?
-            Long.MAX_VALUE : participant(participantId).addedNs;
+        final boolean isLost = participants.get(0).of(participantId).filter(Participants.Row::isLost).isPresent();
+        return isLost || null == participant(participantId) ? Long.MAX_VALUE : participant(participantId).addedNs;
     }
 
     /** By id. */
@@ -279,8 +285,8 @@ public final class Catalog
 
     public Optional<Participant> participant(final String name)
     {
-        return participants.values().stream().filter(participant -> participant.name.equals(name))
-            .max(Comparator.comparingLong(Participant::addedNs));
+        return participants.stream().flatMap(ofShard -> ofShard.candidates(name)).map(this::participant)
+            .filter(participant -> participant.name.equals(name)).max(Comparator.comparingLong(Participant::addedNs));
     }
 
     public Shard shard()
@@ -295,7 +301,7 @@ public final class Catalog
 
     boolean hasEarnedFees(final long accountId)
     {
-        return accountId < 0 || feeAccountIds.contains(accountId);
+        return accountId < 0 ? hasLostFeeAccount : feeAccountIds.contains(accountId);
     }
 
     /** The log time at which the date ends that another one lies in. */

@@ -1,5 +1,6 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.gateway.projection.Migration;
 import io.gavel.schema.Liquidity;
 import io.gavel.trading.records.Statements;
 
@@ -8,8 +9,12 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -21,6 +26,23 @@ final class Entries
     /** A query has to repeat the condition of a partial index to use it. */
     static final String IS_RARE = "kind <> 'TRADE'";
 
+    /** The kinds that reports seek in an account's whole past. A released step names them, so they never change. */
+    static final List<Entry.Kind> SOUGHT = List.of(Entry.Kind.BUST, Entry.Kind.CORRECTION, Entry.Kind.TRANSFER,
+        Entry.Kind.DEPOSIT_REVERSED, Entry.Kind.DEBT, Entry.Kind.DEBT_PAID);
+
+    private static final String IS_SOUGHT =
+        SOUGHT.stream().map(kind -> "kind = '" + kind + "'").collect(Collectors.joining(" OR "));
+    private static final String IS_SPLIT = "kind = 'SPLIT' AND is_lost = 0 AND reverses_id = 0";
+
+    /** The table has each account's segments before the end. An older build leaves the end where it is. */
+    static final Migration INDEX_STEP = Migration.additive(
+        "CREATE TABLE report_segments (account_id BIGINT, segment BIGINT, PRIMARY KEY (account_id, segment))",
+        "CREATE TABLE report_segments_end (segment BIGINT NOT NULL)",
+        "INSERT INTO report_segments_end VALUES (0)",
+        "CREATE INDEX report_entries_sought_to ON report_entries (to_account_id, kind, id) WHERE " + IS_SOUGHT,
+        "CREATE INDEX report_entries_sought_from ON report_entries (from_account_id, kind, id) WHERE " + IS_SOUGHT,
+        "CREATE INDEX report_entries_splits ON report_entries (match_id, id) WHERE " + IS_SPLIT);
+
     private static final String SELECT = "SELECT * FROM report_entries WHERE ";
     private static final String INSERT = "INSERT INTO report_entries VALUES (?" + ", ?".repeat(28) + ")";
     private static final int SEGMENT_ENTRIES = 32_768;
@@ -28,6 +50,8 @@ final class Entries
 
     private final Statements sql;
     private final Runnable betweenPages;
+    // The first segment that is not in report_segments; -1 until it is read.
+    private long endSegment = -1;
 
     Entries(final Statements sql, final Runnable betweenPages)
     {
@@ -43,6 +67,34 @@ final class Entries
     void insert(final List<Entry> entries)
     {
         sql.updateEach(INSERT, entries, Entries::values);
+        // One at a time, so that no commit waits for the whole past of an older ledger.
+        if (endSegment() < nextId() / SEGMENT_ENTRIES)
+        {
+            sql.update("INSERT INTO report_segments SELECT to_account_id, segment FROM report_entries " +
+                "WHERE segment = ? UNION SELECT from_account_id, segment FROM report_entries WHERE segment = ?",
+                endSegment, endSegment);
+            sql.update("UPDATE report_segments_end SET segment = ?", ++endSegment);
+        }
+    }
+
+    private long endSegment()
+    {
+        endSegment = endSegment < 0 ? sql.number("SELECT segment FROM report_segments_end") : endSegment;
+        return endSegment;
+    }
+
+    /** Those from one to another in which some accounts may have entries. */
+    private Set<Long> segments(final Collection<Long> accountIds, final long first, final long last)
+    {
+        final Set<Long> segments = new TreeSet<>();
+        accountIds.forEach(accountId ->
+        {
+            // An account that a restore has lost is listed under the id that it had.
+            LongStream.rangeClosed(accountId < 0 ? first : Math.max(first, endSegment()), last).forEach(segments::add);
+            segments.addAll(sql.list(row -> row.getLong(1), "SELECT segment FROM report_segments " +
+                "WHERE account_id = ? AND segment >= ? AND segment <= ?", accountId, first, last));
+        });
+        return segments;
     }
 
     /** From one id to before another, in pages that are read when they are reached. */
@@ -59,7 +111,7 @@ final class Entries
     /** The same of some accounts, without the fees that they earn. */
     Stream<List<Entry>> of(final Collection<Long> accountIds, final long firstId, final long endId)
     {
-        return LongStream.range(firstId / SEGMENT_ENTRIES, (endId - 1) / SEGMENT_ENTRIES + 1).mapToObj(segment ->
+        return segments(accountIds, firstId / SEGMENT_ENTRIES, (endId - 1) / SEGMENT_ENTRIES).stream().map(segment ->
         {
             betweenPages.run();
             final Map<Long, Entry> found = new TreeMap<>();
@@ -78,15 +130,59 @@ final class Entries
     /** All of a kind that is not TRADE. */
     void of(final Entry.Kind kind, final Consumer<Entry> consumer)
     {
+        where(IS_RARE + " AND kind = ?", kind.name(), consumer);
+    }
+
+    /** All of a {@link #SOUGHT} kind that have one of some accounts as a party, each once. */
+    void of(final Entry.Kind kind, final Set<Long> accountIds, final Consumer<Entry> consumer)
+    {
+        for (final long accountId : accountIds)
+        {
+            where("kind = '" + kind + "' AND to_account_id = ?", accountId, consumer);
+            where("kind = '" + kind + "' AND from_account_id = ?", accountId, entry ->
+            {
+                if (!accountIds.contains(entry.to().accountId()))
+                {
+                    consumer.accept(entry);
+                }
+            });
+        }
+    }
+
+    /** The first entry of each split that holds. */
+    void splits(final Consumer<Entry> consumer)
+    {
+        final String next = SELECT + IS_SPLIT + " AND match_id > ? ORDER BY match_id, id LIMIT 1";
+        Optional<Entry> split = sql.first(Entries::read, next, Long.MIN_VALUE);
+        while (split.isPresent())
+        {
+            consumer.accept(split.get());
+            split = sql.first(Entries::read, next, split.get().terms().matchId());
+        }
+    }
+
+    private void where(final String condition, final Object value, final Consumer<Entry> consumer)
+    {
         long afterId = 0;
         List<Entry> page;
-        while (!(page = sql.list(Entries::read, SELECT + IS_RARE + " AND kind = ? AND id > ? ORDER BY id LIMIT ?",
-            kind.name(), afterId, PAGE_ENTRIES)).isEmpty())
+        while (!(page = sql.list(Entries::read, SELECT + condition + " AND id > ? ORDER BY id LIMIT ?",
+            value, afterId, PAGE_ENTRIES)).isEmpty())
         {
             page.forEach(consumer);
             afterId = page.get(page.size() - 1).id();
             betweenPages.run();
         }
+    }
+
+    /** Gives accounts other ids in the entries from one on. */
+    void renumber(final long firstId, final Map<Long, Long> newIds)
+    {
+        all(firstId, nextId()).forEach(page -> sql.updateEach(
+            "UPDATE report_entries SET to_account_id = ?, from_account_id = ?, fee_account_id = ? WHERE id = ?", page,
+            entry -> new Object[]{
+                newIds.getOrDefault(entry.to().accountId(), entry.to().accountId()),
+                newIds.getOrDefault(entry.from().accountId(), entry.from().accountId()),
+                newIds.getOrDefault(entry.feeAccountId(), entry.feeAccountId()), entry.id()}));
     }
 
     /** Those that hold and were made behind an event, newest first. */

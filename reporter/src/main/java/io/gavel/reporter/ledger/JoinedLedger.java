@@ -195,8 +195,7 @@ public final class JoinedLedger implements LedgerView
     public void entries(
         final Range range, final Set<Long> accountIds, final Catalog catalog, final Consumer<Entry> consumer)
     {
-        final List<Set<Long>> ownIds = each(shardId ->
-            accountIds.stream().flatMapToLong(id -> ownId(id, shardId)).boxed().collect(Collectors.toSet()));
+        final List<Set<Long>> ownIds = each(shardId -> ownIds(accountIds, shardId));
         final List<NavigableSet<Integer>> active =
             each(id -> shards.get(id).activeDayIds(rangeOf(id, range), ownIds.get(id)));
         final Set<Integer> activeDayIds = new TreeSet<>();
@@ -230,6 +229,25 @@ public final class JoinedLedger implements LedgerView
     {
         IntStream.range(0, kind.isBetweenShards() ? 0 : shards.size())
             .forEach(id -> shards.get(id).entries(kind, entry -> joining(consumer).accept(entry, id)));
+    }
+
+    @Override
+    public void entries(final Entry.Kind kind, final Set<Long> accountIds, final Consumer<Entry> consumer)
+    {
+        IntStream.range(0, kind.isBetweenShards() ? 0 : shards.size()).forEach(id ->
+            shards.get(id).entries(kind, ownIds(accountIds, id), entry -> joining(consumer).accept(entry, id)));
+    }
+
+    @Override
+    public void splits(final Consumer<Entry> consumer)
+    {
+        IntStream.range(0, shards.size())
+            .forEach(id -> shards.get(id).splits(entry -> joining(consumer).accept(entry, id)));
+    }
+
+    private static Set<Long> ownIds(final Set<Long> accountIds, final int shardId)
+    {
+        return accountIds.stream().flatMapToLong(id -> ownId(id, shardId)).boxed().collect(Collectors.toSet());
     }
 
     /** Gives entries their shard, and the ids that days and accounts have here. */

@@ -25,8 +25,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ObjIntConsumer;
 
 /** Reads the ledger as of one commit, from any process. A failure is a {@link DatabaseException}. For one thread. */
@@ -257,7 +259,7 @@ public final class LedgerReader implements LedgerView
     {
         final long firstId = firstEntryId(days.firstDayId);
         final long endId = firstEntryId(days.endDayId);
-        if (accountIds.size() <= LOOKED_UP_MAX && accountIds.stream().noneMatch(catalog::hasEarnedFees))
+        if (areLookedUp(accountIds, catalog))
         {
             return entries.of(accountIds, firstId, endId).iterator();
         }
@@ -276,6 +278,30 @@ public final class LedgerReader implements LedgerView
     public void entries(final Entry.Kind kind, final Consumer<Entry> consumer)
     {
         entries.of(kind, consumer);
+    }
+
+    @Override
+    public void entries(final Entry.Kind kind, final Set<Long> accountIds, final Consumer<Entry> consumer)
+    {
+        if (Entries.SOUGHT.contains(kind) && areLookedUp(accountIds, catalog(Integer.MAX_VALUE)))
+        {
+            entries.of(kind, accountIds, consumer);
+        }
+        else
+        {
+            entries.of(kind, consumer);
+        }
+    }
+
+    private static boolean areLookedUp(final Set<Long> accountIds, final Catalog catalog)
+    {
+        return accountIds.size() <= LOOKED_UP_MAX && accountIds.stream().noneMatch(catalog::hasEarnedFees);
+    }
+
+    @Override
+    public void splits(final Consumer<Entry> consumer)
+    {
+        entries.splits(consumer);
     }
 
     /** Each payment as it stood before a day, with the id of the day of that change. Only shard 0 has payments. */
@@ -314,14 +340,19 @@ public final class LedgerReader implements LedgerView
 
     private Optional<Day> day(final int dayId)
     {
-        return sql.first(Day::of, Day.SELECT + "WHERE id = ?", dayId);
+        return dayId <= days().size() ?
+            Optional.of(days().get(dayId - 1)) : sql.first(Day::of, Day.SELECT + "WHERE id = ?", dayId);
     }
 
     /** Whether all of a day's events are still kept. */
     public boolean hasEvents(final Day day)
     {
-        return day.firstBlockId() == firstBlockId(day.id() + 1) ||
-            1 == sql.number("SELECT COUNT(*) FROM report_blocks WHERE id = ?", day.firstBlockId());
+        return day.firstBlockId() == firstBlockId(day.id() + 1) || hasBlock(day.firstBlockId());
+    }
+
+    private boolean hasBlock(final long id)
+    {
+        return 1 == sql.number("SELECT COUNT(*) FROM report_blocks WHERE id = ?", id);
     }
 
     /**
@@ -332,8 +363,32 @@ public final class LedgerReader implements LedgerView
      */
     public boolean events(final Range days, final TypedEvents listener)
     {
+        return events(firstBlockId(days.firstDayId), firstBlockId(days.endDayId), listener, id -> id + 1);
+    }
+
+    /**
+     * The same, but it skips stretches that say nothing of one participant's orders.
+     *
+     * @param wantsNext whether the listener needs the events that follow, whoever they are of.
+     */
+    public boolean events(
+        final Range days, final int participantId, final TypedEvents listener, final BooleanSupplier wantsNext)
+    {
+        final long firstId = firstBlockId(days.firstDayId);
         final long endId = firstBlockId(days.endDayId);
-        for (long id = firstBlockId(days.firstDayId); id < endId; id++)
+        if (firstId < endId && !hasBlock(firstId))
+        {
+            return false;
+        }
+        final NavigableSet<Long> needed = new BlockOwners(sql).needed(participantId, firstId, endId);
+        needed.add(endId);
+        return events(needed.first(), endId, listener, id -> wantsNext.getAsBoolean() ? id + 1 : needed.higher(id));
+    }
+
+    private boolean events(
+        final long firstId, final long endId, final TypedEvents listener, final LongUnaryOperator next)
+    {
+        for (long id = firstId; id < endId; id = next.applyAsLong(id))
         {
             if (!Blocks.read(sql, id, listener))
             {

@@ -45,6 +45,12 @@ public interface LedgerView extends AutoCloseable
     /** All entries of a kind other than TRADE. Those of one shard are in order. */
     void entries(Entry.Kind kind, Consumer<Entry> consumer);
 
+    /** The same in any order, where those that name none of some accounts may be left out. */
+    void entries(Entry.Kind kind, Set<Long> accountIds, Consumer<Entry> consumer);
+
+    /** The first entry that holds of each split on each shard. */
+    void splits(Consumer<Entry> consumer);
+
     /** Which of two entries came first. Between shards, their clocks decide. */
     Comparator<Entry> order();
 

@@ -34,6 +34,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -323,8 +324,13 @@ final class LedgerWriter implements ProjectionWriter
         });
         writeEntries();
         writeChanges();
+        final Map<Long, Long> newIds = new HashMap<>();
         sql.list(row -> row.getLong(1), "SELECT id FROM report_accounts WHERE id > 0 AND event_seq > ? ORDER BY id",
-            keptSeq).forEach(accountId -> retire(accountId, firstLostId[0]));
+            keptSeq).forEach(accountId -> newIds.put(accountId, retire(accountId)));
+        if (!newIds.isEmpty())
+        {
+            entries.renumber(firstLostId[0], newIds);
+        }
         final TypedEvents lostParticipants = new TypedEvents().on(new ParticipantAddedDecoder(), lost -> sql.update(
             "UPDATE report_accounts SET participant_id = ? WHERE participant_id = ?",
             Catalog.LOST_PARTICIPANT_ID, lost.participantId()));
@@ -339,17 +345,13 @@ final class LedgerWriter implements ProjectionWriter
     }
 
     /** The venue gives a lost account's id out again. Its next owner must not see these rows, so they go below 0. */
-    private void retire(final long accountId, final long firstEntryId)
+    private long retire(final long accountId)
     {
         final long newId = Math.min(0, sql.number("SELECT MIN(id) FROM report_accounts")) - 1;
         sql.update("UPDATE report_accounts SET id = ? WHERE id = ?", newId, accountId);
         sql.update("UPDATE report_changes SET account_id = ? WHERE account_id = ?", newId, accountId);
         sql.update("UPDATE report_funds SET account_id = ? WHERE account_id = ?", newId, accountId);
-        for (final String column : List.of("to_account_id", "from_account_id", "fee_account_id"))
-        {
-            sql.update("UPDATE report_entries SET %1$s = ? WHERE id >= ? AND %1$s = ?".formatted(column),
-                newId, firstEntryId, accountId);
-        }
+        return newId;
     }
 
     @Override

@@ -58,7 +58,10 @@ final class Tables
             Migration.additive("CREATE TABLE report_payments" + id + "payment_id BIGINT NOT NULL, " +
             "day_id INTEGER NOT NULL, event_seq BIGINT NOT NULL, lost_day_id INTEGER, body BYTEA NOT NULL)",
             "CREATE INDEX report_payments_changes ON report_payments (payment_id, id)"),
-            PaymentPages.INDEXES));
+            PaymentPages.INDEXES,
+            Participants.step(database),
+            Entries.INDEX_STEP,
+            BlockOwners.STEP));
     }
 
     private static String party(final String side)

@@ -25,8 +25,15 @@ public final class Fees implements Report
     @Override
     public void write(final Selection selection, final Rows rows)
     {
+        try (DaySums sums = new DaySums(rows, 2))
+        {
+            write(selection, sums, rows);
+        }
+    }
+
+    private static void write(final Selection selection, final DaySums sums, final Rows rows)
+    {
         final IntPredicate instruments = selection.instruments();
-        final DaySums sums = new DaySums(rows, 2);
         final Map<String, BigDecimal> totals = new TreeMap<>();
         selection.entries(entry ->
         {

@@ -7,6 +7,8 @@ import io.gavel.venue.Asset;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
@@ -24,7 +26,7 @@ public final class Holders implements Report
     public void write(final Selection selection, final Rows rows)
     {
         final IntPredicate assets = selection.assets();
-        balances(selection, later(selection), (balance, minor) ->
+        balances(selection, new TreeMap<>(), (balance, minor) ->
         {
             if (assets.test(balance.assetId()))
             {
@@ -35,18 +37,13 @@ public final class Holders implements Report
         });
     }
 
-    /** What the day has added to each balance after the time that the query names. */
-    static NavigableMap<Balance, Long> later(final Selection selection)
+    /** Takes out of an account's balances what the day has added after a time. */
+    private static void goBack(
+        final Selection selection, final long accountId, final long atNs, final Map<Integer, Long> balances)
     {
-        final NavigableMap<Balance, Long> later = new TreeMap<>();
-        Period.atNs(selection.query()).ifPresent(atNs -> selection.entries(entry ->
-        {
-            if (entry.stamp().timeNs() > atNs)
-            {
-                add(entry, later);
-            }
-        }));
-        return later;
+        selection.view().entries(selection.range(), Set.of(accountId), selection.catalog(), entry -> entry.postings()
+            .stream().filter(posting -> entry.stamp().timeNs() > atNs && posting.accountId() == accountId)
+            .forEach(posting -> balances.merge(posting.assetId(), -posting.minor(), Long::sum)));
     }
 
     static void add(final Entry entry, final Map<Balance, Long> sums)
@@ -55,13 +52,15 @@ public final class Holders implements Report
             sums.merge(new Balance(posting.accountId(), posting.assetId()), posting.minor(), Long::sum));
     }
 
-    /** The balances that are not 0 at the end of the days, less what was added later. By account and asset. */
+    /** The balances that are not 0 at the days' end or the query's time, less the later sums. By account and asset. */
     static void balances(
         final Selection selection, final NavigableMap<Balance, Long> later, final BiConsumer<Balance, Long> consumer)
     {
+        final Optional<Long> atNs = Period.atNs(selection.query());
         selection.accounts(accountId ->
         {
             final Map<Integer, Long> balances = selection.view().balances(accountId, selection.range().endDayId());
+            atNs.ifPresent(timeNs -> goBack(selection, accountId, timeNs, balances));
             later.subMap(new Balance(accountId, 0), new Balance(accountId + 1, 0))
                 .forEach((balance, minor) -> balances.merge(balance.assetId(), -minor, Long::sum));
             balances.values().removeIf(minor -> 0 == minor);

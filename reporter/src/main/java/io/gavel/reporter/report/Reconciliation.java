@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,6 +52,8 @@ public final class Reconciliation implements Report
     private final Path file;
     // What the other side says, until it is compared.
     private final Map<Balance, Claim> claims = new TreeMap<>();
+    // The engine's balances join the claims when the comparison reaches their account.
+    private final DiskSort ofEngine = new DiskSort();
     private long balances;
     private long breaks;
 
@@ -142,7 +145,8 @@ public final class Reconciliation implements Report
         final List<Selection> parts = selection.parts();
         if (null != file)
         {
-            compare(selection, readFile(selection, rows), rows);
+            readFile(selection, rows);
+            compare(selection, new TreeMap<>(), rows);
         }
         else if (parts.size() != snapshots.size())
         {
@@ -153,7 +157,10 @@ public final class Reconciliation implements Report
         {
             final Selection part = parts.get(id);
             final Rows ofPart = hasShards ? new ShardRows(rows, part.ledger().shard().id()) : rows;
-            compare(part, readEngine(part, snapshots.get(id), ofPart), ofPart);
+            try (ofEngine)
+            {
+                compare(part, readEngine(part, snapshots.get(id), ofPart), ofPart);
+            }
         }
         final String totals = hasShards ? compareFunds(selection, rows) + " totals of funds, " : "";
         rows.note("reconciled: " + balances + " balances, " + totals + breaks + " breaks");
@@ -196,14 +203,20 @@ public final class Reconciliation implements Report
             .map(balance -> selection.view().participantId(balance.accountId())).collect(Collectors.toSet());
         final boolean isOfAllMeant = null == file || selection.query().text("participant").isPresent() ||
             selection.query().text("account").isPresent();
+        final DiskSort.Cursor<Map.Entry<Balance, Long>> theirs = ofEngine.sorted(row ->
+            Map.entry(new Balance(row.getLong(1) >> Integer.SIZE, (int)row.getLong(1)), row.getLong(2)));
+        final Consumer<Map.Entry<Balance, Long>> addClaim = each -> claims.put(each.getKey(),
+            new Claim(selection.catalog().asset(each.getKey().assetId()).toDecimal(each.getValue()), 0));
         Holders.balances(selection, later, (balance, minor) ->
         {
+            theirs.takeWhile(each -> each.getKey().accountId() <= balance.accountId(), addClaim);
             if (assets.test(balance.assetId()) &&
                 (isOfAllMeant || owners.contains(selection.view().participantId(balance.accountId()))))
             {
                 compare(selection, balance, minor, claims.remove(balance), rows);
             }
         });
+        theirs.takeWhile(each -> true, addClaim);
         claims.forEach((balance, claim) -> compare(selection, balance, 0, claim, rows));
         claims.clear();
     }
@@ -237,8 +250,7 @@ public final class Reconciliation implements Report
         {
             if (0 != row.balanceMinor() && assets.test(row.assetId()) && isMeant(selection, row.accountId()))
             {
-                claims.put(new Balance(row.accountId(), row.assetId()),
-                    new Claim(selection.catalog().asset(row.assetId()).toDecimal(row.balanceMinor()), 0));
+                ofEngine.add((long)row.accountId() << Integer.SIZE | row.assetId(), row.balanceMinor());
             }
         })).onSnapshot(snapshot);
         final NavigableMap<Balance, Long> later = new TreeMap<>();
@@ -247,7 +259,7 @@ public final class Reconciliation implements Report
         return later;
     }
 
-    private NavigableMap<Balance, Long> readFile(final Selection selection, final Rows rows)
+    private void readFile(final Selection selection, final Rows rows)
     {
         final IntPredicate assets = selection.assets();
         try (Reader text = TextFile.open(file); CsvFile csv = new CsvFile(text, file.toString(), COLUMNS, List.of()))
@@ -274,7 +286,6 @@ public final class Reconciliation implements Report
         {
             throw new UncheckedIOException(e);
         }
-        return Holders.later(selection);
     }
 
     private void read(final Selection selection, final CsvRow row, final IntPredicate assets) throws TextException

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
@@ -331,21 +332,41 @@ public final class Selection
         ledger.entries(range(), accountIds, catalog, consumer);
     }
 
+    /** The entries of a kind other than TRADE, of all days and in any order. Other owners' may be left out. */
+    public void entries(final Entry.Kind kind, final Consumer<Entry> consumer)
+    {
+        if (ALL == participantId && 0 == accountId)
+        {
+            ledger.entries(kind, consumer);
+            return;
+        }
+        final Set<Long> accountIds = new HashSet<>();
+        ledger.accounts(0 == accountId ? participantId : ledger.participantId(accountId), accountIds::add);
+        ledger.entries(kind, accountIds, consumer);
+    }
+
+    /** The events of the days. Other participants' may be skipped while the listener does not want the next. */
+    public void events(final TypedEvents listener, final BooleanSupplier wantsNext)
+    {
+        checkKept(ALL == participantId ?
+            ledger().events(range(), listener) : ledger().events(range(), participantId, listener, wantsNext));
+    }
+
     /** Every event of the days, whoever it is of: see {@link LedgerReader#events}. */
     public void events(final TypedEvents listener)
     {
-        events(range(), listener);
+        checkKept(ledger().events(range(), listener));
     }
 
     /** The same for one of the days. */
     public void events(final int dayId, final TypedEvents listener)
     {
-        events(new LedgerReader.Range(dayId, dayId + 1), listener);
+        checkKept(ledger().events(new LedgerReader.Range(dayId, dayId + 1), listener));
     }
 
-    private void events(final LedgerReader.Range someDays, final TypedEvents listener)
+    private void checkKept(final boolean areKept)
     {
-        if (!ledger().events(someDays, listener))
+        if (!areKept)
         {
             throw ReportException.missing("the events of " + name() + " are not all kept any more: " +
                 "each day's files have its orders");

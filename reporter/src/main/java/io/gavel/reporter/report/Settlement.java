@@ -25,8 +25,15 @@ public final class Settlement implements Report
     @Override
     public void write(final Selection selection, final Rows rows)
     {
+        try (DaySums sums = new DaySums(rows, Sum.values().length))
+        {
+            write(selection, sums);
+        }
+    }
+
+    private static void write(final Selection selection, final DaySums sums)
+    {
         final IntPredicate assets = selection.assets();
-        final DaySums sums = new DaySums(rows, Sum.values().length);
         selection.entries(entry ->
         {
             final LocalDate date = selection.day(entry.stamp().dayId()).date();

@@ -44,7 +44,7 @@ public final class Statement implements Report
         rows = sink;
         final IntPredicate assets = selection.assets();
         debts.clear();
-        OF_DEBTS.forEach(kind -> selection.view().entries(kind, this::addEarlierDebt));
+        OF_DEBTS.forEach(kind -> selection.entries(kind, this::addEarlierDebt));
         selection.accounts(accountId -> write(accountId, assets));
     }
 

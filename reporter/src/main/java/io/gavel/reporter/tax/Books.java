@@ -29,7 +29,6 @@ final class Books
     private final Asset currency;
     private final Set<Integer> assetsWithLots = new HashSet<>();
     private final Map<Match, List<Entry>> changes = new HashMap<>();
-    private final Set<Match> splitActions = new HashSet<>();
     private final Set<Long> reversedPaymentIds = new HashSet<>();
     // One entry of each.
     private final NavigableSet<Entry> splits;
@@ -56,11 +55,11 @@ final class Books
             .orElseThrow(() -> ReportException.missing("the venue lists no instrument yet"));
         catalog.instruments().forEach(listing -> assetsWithLots.add(listing.base().assetId()));
         assetsWithLots.remove(currency.assetId());
-        ledger.entries(Entry.Kind.BUST, this::addChange);
-        ledger.entries(Entry.Kind.CORRECTION, this::addChange);
-        ledger.entries(Entry.Kind.TRANSFER, this::join);
-        ledger.entries(Entry.Kind.SPLIT, this::addSplit);
-        ledger.entries(Entry.Kind.DEPOSIT_REVERSED, this::addReversal);
+        selection.entries(Entry.Kind.BUST, this::addChange);
+        selection.entries(Entry.Kind.CORRECTION, this::addChange);
+        selection.entries(Entry.Kind.TRANSFER, this::join);
+        ledger.splits(splits::add);
+        selection.entries(Entry.Kind.DEPOSIT_REVERSED, this::addReversal);
     }
 
     private void addReversal(final Entry reversal)
@@ -82,14 +81,6 @@ final class Books
         if (change.holds())
         {
             changes.computeIfAbsent(new Match(change), id -> new ArrayList<>()).add(change);
-        }
-    }
-
-    private void addSplit(final Entry split)
-    {
-        if (split.holds() && splitActions.add(new Match(split)))
-        {
-            splits.add(split);
         }
     }
 

@@ -334,10 +334,28 @@ class SurveillanceTest
     @Test
     void shouldSayWhereADayHasMoreThanFitsAndGoOn() throws IOException
     {
-        assertTrue(bounded(3, 1_000).contains(",ALARM,INCOMPLETE,"));
+        assertTrue(bounded(0, 3).contains(",ALARM,INCOMPLETE,"));
         assertTrue(bounded(1_000, 3).contains(",ALARM,INCOMPLETE,"));
         assertTrue(bounded(1_000, 3).contains(",ALARM,SELF_TRADE_ACCOUNT,washer,"));
         assertEquals(ledger.text(Kind.SURVEILLANCE, Query.of("day", FIRST_DAY), Format.CSV), bounded(1_000, 1_000));
+    }
+
+    @Test
+    void shouldFindTheSameInPairsThatWaitOnTheDisk() throws IOException
+    {
+        assertEquals(bounded(1_000, 1_000), bounded(3, 1_000));
+        assertEquals(bounded(1_000, 1_000), bounded(0, 1_000));
+    }
+
+    @Test
+    void shouldGiveEachParticipantItsRowsOfTheWholeTrail() throws IOException
+    {
+        final List<Map<String, String>> all = ledger.rows(Kind.ORDERS, "day", FIRST_DAY);
+        for (final String name : List.of("washer", "repricer", "patient", "auctionMarker", "crowd2", "other"))
+        {
+            assertEquals(all.stream().filter(row -> name.equals(row.get("participant"))).toList(),
+                ledger.rows(Kind.ORDERS, "day", FIRST_DAY, "participant", name), name);
+        }
     }
 
     private String bounded(final int conductsMax, final int ordersMax) throws IOException
