@@ -23,6 +23,7 @@ import io.gavel.benchmarks.reports.ReportsCommand;
 import io.gavel.benchmarks.rest.RestCommand;
 import io.gavel.benchmarks.restart.GatewayRestartCommand;
 import io.gavel.benchmarks.shards.ShardsCommand;
+import io.gavel.benchmarks.venue.CustomersCommand;
 import io.gavel.benchmarks.venue.WholeVenueCommand;
 import io.gavel.benchmarks.warmup.WarmUpCommand;
 import io.gavel.ops.cli.CommandGroup;
@@ -30,7 +31,8 @@ import picocli.CommandLine.Command;
 
 /** Holds the benchmarks. */
 @Command(name = "bench", description = "Measure the exchange, with its answers checked.",
-    subcommands = {AlertsCommand.class, AllCommand.class, BrokerCommand.class, ClusterCommand.class, DayCommand.class,
+    subcommands = {AlertsCommand.class, AllCommand.class, BrokerCommand.class, ClusterCommand.class,
+        CustomersCommand.class, DayCommand.class,
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,

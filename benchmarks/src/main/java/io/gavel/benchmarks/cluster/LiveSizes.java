@@ -14,7 +14,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /** What a process or a directory really takes. */
-final class LiveSizes
+public final class LiveSizes
 {
     private static final Pattern HEAP_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     // What the serial collector leaves in place of dead objects.
@@ -27,7 +27,7 @@ final class LiveSizes
     }
 
     /** The objects that a JVM can reach. It stops that JVM for a full collection. */
-    static long heapBytes(final long pid) throws IOException, InterruptedException
+    public static long heapBytes(final long pid) throws IOException, InterruptedException
     {
         final String histogram = ProcessHandle.current().pid() == pid ? ownHistogram() :
             run(Jvm.tool("jcmd"), Long.toString(pid), "GC.class_histogram");

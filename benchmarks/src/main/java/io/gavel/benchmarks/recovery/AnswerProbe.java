@@ -6,10 +6,10 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.NewOrder;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.LocalVenue;
 import io.gavel.process.Threads;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.Members;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -22,10 +22,10 @@ import java.util.concurrent.locks.LockSupport;
  * A client that sends an order that finds nothing to trade with, waits for the answer, and sends the next about a
  * millisecond later: what it waits for longest is how long the venue stood still.
  */
-final class AnswerProbe implements AutoCloseable
+public final class AnswerProbe implements AutoCloseable
 {
     /** Its participant's name. */
-    static final String NAME = "probe";
+    public static final String NAME = "probe";
 
     private static final long PAUSE_NS = 1_000_000;
     private static final long ANSWER_SECONDS = 120;
@@ -44,9 +44,9 @@ final class AnswerProbe implements AutoCloseable
      *
      * @param accountId of its account, which has money.
      */
-    AnswerProbe(final LocalVenue venue, final char[] password, final long accountId, final String symbol)
+    public AnswerProbe(final Members members, final char[] password, final long accountId, final String symbol)
     {
-        client = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
+        client = GavelClient.connect(new GavelClient.Context().members(members.toString())
             .participant(NAME).password(password).connectTimeout(Duration.ofSeconds(30))
             .connectionListener(disconnects));
         order = NewOrder.limit(symbol, Side.BUY, 1, "0.01").account(accountId).timeInForce(TimeInForce.IOC);
@@ -82,7 +82,7 @@ final class AnswerProbe implements AutoCloseable
     }
 
     /** From now on the longest gap is looked for. */
-    void begin()
+    public void begin()
     {
         final long count = answers.get();
         awaitAnswers(count + 2);
@@ -90,7 +90,7 @@ final class AnswerProbe implements AutoCloseable
     }
 
     /** The longest time between two answers since {@link #begin()}, the present one included: nanoseconds. */
-    long longestGapNs()
+    public long longestGapNs()
     {
         return Math.max(longestGapNs.get(), System.nanoTime() - lastAnswerNs);
     }

@@ -1,7 +1,5 @@
 package io.gavel.benchmarks.recovery;
 
-import static io.gavel.ops.cli.VenueOptions.done;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.aeron.cluster.RecordingLog;
@@ -16,6 +14,7 @@ import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -25,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
  * A venue of three node processes with a probe at it: fills it, and snapshots, kills and starts its nodes by the clock.
@@ -92,7 +93,7 @@ final class MeasuredVenue implements AutoCloseable
         final int participant = (int)done(operator.operator().addParticipant(AnswerProbe.NAME, password, Role.TRADER));
         final long account = done(operator.operator().addAccount(participant));
         done(operator.operator().deposit(account, "USD", BigDecimal.valueOf(1_000_000)));
-        probe = new AnswerProbe(venue, password, account, OpenOrderFlow.symbol(0));
+        probe = new AnswerProbe(venue.members(), password, account, OpenOrderFlow.symbol(0));
     }
 
     /**

@@ -62,8 +62,8 @@ final class GatewayClients implements AutoCloseable
             final List<SignedHttp> signers = new ArrayList<>();
             for (int i = 0; i < REST_TRADERS; i++)
             {
-                final NewKey key = NewKey.hmac(
-                    venue.sealingKey(), addTrader(desk, "trader" + i, REST_SYMBOL), KeyRights.TRADE, null, List.of());
+                final NewKey key = NewKey.hmac(venue.masterKey().sealingKey(),
+                    addTrader(desk, "trader" + i, REST_SYMBOL), KeyRights.TRADE, null, List.of());
                 done(operator.addApiKey(key.key()));
                 signers.add(new SignedHttp("", key));
             }

@@ -2,6 +2,7 @@ package io.gavel.benchmarks.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
+import io.gavel.format.Directories;
 import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
@@ -21,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,7 @@ final class UpVenue implements AutoCloseable
     private static final Duration END_BOUND = Duration.ofMinutes(1);
     // For the other processes, three nodes, and further groups.
     private static final int PORT_BLOCKS = 8;
+    private static final int LOG_LINES = 12;
 
     private final Path directory;
     private final Path folder;
@@ -44,9 +47,10 @@ final class UpVenue implements AutoCloseable
      * Returns once it is open.
      *
      * @param launcher runs a command of {@code ./gavel}.
+     * @param options  of {@code init}.
      * @param life     after which it ends by itself, should this process be killed.
      */
-    UpVenue(final List<String> launcher, final Path parent, final int groups, final Duration life)
+    UpVenue(final List<String> launcher, final Path parent, final List<String> options, final Duration life)
         throws IOException, InterruptedException
     {
         directory = Files.createTempDirectory(parent, "gavel-venue-");
@@ -57,12 +61,12 @@ final class UpVenue implements AutoCloseable
             .output(directory.resolve("up.json"), directory.resolve("up.log"));
         try
         {
-            command(launcher, "init", folder, "--port=" + FreePorts.blocks(PORT_BLOCKS), "--groups=" + groups)
+            command(launcher, "init", folder, "--port=" + FreePorts.blocks(PORT_BLOCKS)).arguments(options)
                 .run(START_BOUND);
             // One address stands for all clients here.
             final Path processes = folder.resolve("processes.yaml");
             Files.writeString(processes,
-                Files.readString(processes).replace("client-gateway serve", "client-gateway serve --requests 0"));
+                Files.readString(processes).replaceAll("client-gateway serve|console(?= --venue)", "$0 --requests 0"));
             file = VenueFile.read(folder.resolve(VenueFile.NAME));
             up.start();
             // A signal to this process alone would leave the venue running.
@@ -111,6 +115,16 @@ final class UpVenue implements AutoCloseable
         return file.clientGateway();
     }
 
+    URI console()
+    {
+        return URI.create(addresses.path("consoleUrl").asText());
+    }
+
+    String operatorPassword()
+    {
+        return file.passwords().get(VenueFile.OPERATOR);
+    }
+
     URI marketData()
     {
         return file.gateway();
@@ -139,15 +153,15 @@ final class UpVenue implements AutoCloseable
         return found;
     }
 
-    String sealingKey() throws IOException
+    MasterKey masterKey() throws IOException
     {
-        return MasterKey.ofLine(Secrets.asWritten(folder.resolve("secrets/master.key"))).sealingKey();
+        return MasterKey.ofLine(Secrets.asWritten(folder.resolve("secrets/master.key")));
     }
 
     GavelClient connectOperator(final int connectionId)
     {
         return GavelClient.connect(new GavelClient.Context().members(file.members()).participant(VenueFile.OPERATOR)
-            .password(file.passwords().get(VenueFile.OPERATOR).toCharArray()).connectionId(connectionId)
+            .password(operatorPassword().toCharArray()).connectionId(connectionId)
             .connectTimeout(END_BOUND));
     }
 
@@ -172,6 +186,21 @@ final class UpVenue implements AutoCloseable
     List<String> deaths()
     {
         return up.logged().lines().filter(line -> line.contains("starting it again")).toList();
+    }
+
+    /** What {@code up} and each process have logged last. */
+    String logs() throws IOException
+    {
+        final StringBuilder text = new StringBuilder();
+        final List<Path> logs = new ArrayList<>(Directories.entries(folder.resolve("logs")));
+        logs.add(directory.resolve("up.log"));
+        for (final Path log : logs)
+        {
+            final List<String> lines = read(log).lines().filter(line -> !line.startsWith("\tat ")).toList();
+            lines.stream().skip(Math.max(0, lines.size() - LOG_LINES))
+                .forEach(line -> text.append('\n').append(log.getFileName()).append(": ").append(line));
+        }
+        return text.toString();
     }
 
     @Override

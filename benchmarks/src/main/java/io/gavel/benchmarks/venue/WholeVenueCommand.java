@@ -126,7 +126,7 @@ public final class WholeVenueCommand extends Benchmark
         progress.onProgress("starting the venue", 0, 1);
         final Duration life =
             CATCH_UP_BOUND.multipliedBy(4).plusSeconds(2L * (warmUpSeconds + seconds + flatOutSeconds));
-        try (UpVenue venue = new UpVenue(launcher, directory, groups, life);
+        try (UpVenue venue = new UpVenue(launcher, directory, List.of("--groups=" + groups), life);
             GatewayClients clients = new GatewayClients(venue);
             OrderLoad sdk = new OrderLoad(venue.members(), venue.connectOperator(2), SDK_CONNECTIONS);
             Listeners listeners = new Listeners(venue.clientGateway(), sdk.symbols(), streams);

@@ -3,6 +3,7 @@ package io.gavel.trading.keys;
 import io.gavel.client.ApiKey;
 import io.gavel.crypto.Crypto;
 import io.gavel.schema.KeyKind;
+import io.gavel.schema.KeyRights;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.crypto.KeyAgreement;
 
@@ -123,6 +125,24 @@ public final class MasterKey
         final byte[] once = new byte[LENGTH];
         random.nextBytes(once);
         return derive(agree(once, HexFormat.of().parseHex(sealingKey)), agree(once, BASE_POINT), keyId, participantId);
+    }
+
+    /**
+     * Makes first keys to trade with from their ids, for a benchmark that needs millions. Each has its own secret, but
+     * all share one one-time pair, which is the slow part of sealing.
+     */
+    public Function<String, NewKey> firstKeys()
+    {
+        final byte[] once = new byte[LENGTH];
+        new SecureRandom().nextBytes(once);
+        final byte[] publicKey = agree(once, BASE_POINT);
+        final byte[] shared = agree(privateKey, publicKey);
+        return keyId ->
+        {
+            final Sealed sealed = derive(shared, publicKey, keyId, FirstKey.NO_OWNER);
+            return new NewKey(new ApiKey(keyId, FirstKey.NO_OWNER, KeyKind.HMAC_SHA256, KeyRights.TRADE, 0, "",
+                sealed.credential), sealed.secret);
+        };
     }
 
     /**

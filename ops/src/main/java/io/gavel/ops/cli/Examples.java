@@ -253,6 +253,7 @@ public final class Examples
         bench all --only engine,cluster --against ../gavel-old
         bench broker
         bench cluster
+        bench customers --customers 10000,100000
         bench day --engine 1e8 --cluster 1e7
         bench durability --dir /var/lib/gavel
         bench engine --only normal
