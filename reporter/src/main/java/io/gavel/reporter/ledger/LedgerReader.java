@@ -215,7 +215,7 @@ public final class LedgerReader implements LedgerView
     }
 
     /** An account's totals with other shards before a day. */
-    Map<Funds, Long> funds(final long accountId, final int endDayId)
+    public Map<Funds, Long> funds(final long accountId, final int endDayId)
     {
         return new FundsTotals(sql).of(accountId, endDayId);
     }

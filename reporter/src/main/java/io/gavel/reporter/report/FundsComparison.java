@@ -6,10 +6,15 @@ import io.gavel.reporter.ledger.Funds;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.schema.SnapshotFundsDecoder;
 
+import java.nio.ByteBuffer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -23,38 +28,64 @@ final class FundsComparison
 {
     private final List<VenueSnapshot> snapshots;
     private final List<LedgerReader> ledgers;
-    // Both are by shard.
-    private final List<Map<Funds, Long>> ofEngines;
-    private final List<Map<Funds, Long>> ofLedgers;
 
     /** A total on a shard that is not as it should be. Theirs is that shard's engine's. */
     record Break(int shardId, Funds key, long oursMinor, long theirsMinor, String what)
     {
     }
 
+    /** What the ledger or the engine adds to a total. These are sorted by account. */
+    private record Part(Funds key, long oursMinor, long theirsMinor)
+    {
+        private static final int BYTES = 3 * Integer.BYTES + 2 * Long.BYTES;
+
+        static Part read(final ResultSet row) throws SQLException
+        {
+            final ByteBuffer value = ByteBuffer.wrap(row.getBytes(2));
+            final Funds key = new Funds(row.getLong(1), value.getInt(), value.getInt(), 1 == value.getInt());
+            return new Part(key, value.getLong(), value.getLong());
+        }
+
+        void addTo(final DiskSort parts)
+        {
+            parts.add(key.accountId(), ByteBuffer.allocate(BYTES).putInt(key.assetId()).putInt(key.shardId())
+                .putInt(key.isSent() ? 1 : 0).putLong(oursMinor).putLong(theirsMinor).array());
+        }
+
+        Part plus(final Part other)
+        {
+            return new Part(key, oursMinor + other.oursMinor, theirsMinor + other.theirsMinor);
+        }
+    }
+
     FundsComparison(final List<VenueSnapshot> snapshots, final List<LedgerReader> ledgers)
     {
         this.snapshots = snapshots;
         this.ledgers = ledgers;
-        ofEngines = snapshots.stream().map(FundsComparison::read).toList();
-        ofLedgers = ledgers.stream().map(LedgerReader::funds).toList();
     }
 
-    private static Map<Funds, Long> read(final VenueSnapshot snapshot)
+    /** The totals that are not 0 in a shard's snapshot. */
+    private void ofEngine(final int id, final BiConsumer<Funds, Long> consumer)
     {
-        final Map<Funds, Long> totals = new TreeMap<>();
         new TypedEvents().on(new SnapshotFundsDecoder(), record -> record.rows().forEach(row ->
         {
-            totals.put(new Funds(row.accountId(), row.assetId(), row.shardId(), true), row.sentLow());
-            totals.put(new Funds(row.accountId(), row.assetId(), row.shardId(), false), row.receivedLow());
-        })).onSnapshot(snapshot);
-        totals.values().removeIf(minor -> 0 == minor);
-        return totals;
+            for (final boolean isSent : List.of(false, true))
+            {
+                final long minor = isSent ? row.sentLow() : row.receivedLow();
+                if (0 != minor)
+                {
+                    consumer.accept(new Funds(row.accountId(), row.assetId(), row.shardId(), isSent), minor);
+                }
+            }
+        })).onSnapshot(snapshots.get(id));
     }
 
     long count(final Predicate<Funds> isMeant)
     {
-        return ofEngines.stream().flatMap(totals -> totals.keySet().stream()).filter(isMeant).count();
+        final long[] count = {0};
+        IntStream.range(0, snapshots.size())
+            .forEach(id -> ofEngine(id, (key, minor) -> count[0] += isMeant.test(key) ? 1 : 0));
+        return count[0];
     }
 
     /** Where a ledger differs from its engine, at the event of the snapshot. */
@@ -63,27 +94,36 @@ final class FundsComparison
         final List<Break> breaks = new ArrayList<>();
         for (int id = 0; id < snapshots.size(); id++)
         {
-            final int shardId = ledgers.get(id).shard().id();
-            final Map<Funds, Long> theirs = ofEngines.get(id);
-            final Map<Funds, Long> ours = new TreeMap<>(ofLedgers.get(id));
-            theirs.keySet().forEach(key -> ours.putIfAbsent(key, 0L));
-            ledgers.get(id).entriesBehind(snapshots.get(id).place().eventSeq(), later ->
+            final LedgerReader ledger = ledgers.get(id);
+            try (DiskSort parts = new DiskSort())
             {
-                if (later.kind().isBetweenShards())
+                ofEngine(id, (key, minor) -> new Part(key, 0, minor).addTo(parts));
+                ledger.accounts(-1, accountId -> ledger.funds(accountId, Integer.MAX_VALUE)
+                    .forEach((key, minor) -> new Part(key, minor, 0).addTo(parts)));
+                ledger.entriesBehind(snapshots.get(id).place().eventSeq(), later ->
                 {
-                    ours.merge(Funds.of(later), -later.base().minor(), Long::sum);
-                }
-            });
-            ours.forEach((key, minor) ->
-            {
-                if (!minor.equals(theirs.getOrDefault(key, 0L)))
-                {
-                    breaks.add(new Break(shardId, key, minor, theirs.getOrDefault(key, 0L),
-                        (key.isSent() ? "sent to shard " : "received from shard ") + key.shardId()));
-                }
-            });
+                    if (later.kind().isBetweenShards())
+                    {
+                        new Part(Funds.of(later), -later.base().minor(), 0).addTo(parts);
+                    }
+                });
+                addUnlike(ledger.shard().id(), parts.sorted(Part::read), breaks);
+            }
         }
         return breaks;
+    }
+
+    private static void addUnlike(final int shardId, final DiskSort.Cursor<Part> parts, final List<Break> breaks)
+    {
+        while (null != parts.peek())
+        {
+            final long accountId = parts.peek().key.accountId();
+            final Map<Funds, Part> sums = new TreeMap<>();
+            parts.takeWhile(part -> part.key.accountId() == accountId, part -> sums.merge(part.key, part, Part::plus));
+            sums.values().removeIf(sum -> sum.oursMinor == sum.theirsMinor);
+            sums.forEach((key, sum) -> breaks.add(new Break(shardId, key, sum.oursMinor, sum.theirsMinor,
+                (key.isSent() ? "sent to shard " : "received from shard ") + key.shardId())));
+        }
     }
 
     /** Where a shard has received more than its source has sent. */
@@ -91,6 +131,7 @@ final class FundsComparison
     {
         final List<Break> breaks = new ArrayList<>();
         forEachExcess(false, breaks::add);
+        breaks.sort(Comparator.comparingInt(Break::shardId).thenComparing(Break::key));
         return breaks;
     }
 
@@ -112,10 +153,11 @@ final class FundsComparison
     private void forEachExcess(final boolean isSent, final Consumer<Break> consumer)
     {
         IntStream.range(0, snapshots.size() > 1 ? snapshots.size() : 0)
-            .forEach(id -> ofEngines.get(id).forEach((key, minor) ->
+            .forEach(id -> ofEngine(id, (key, minor) ->
         {
-            final long oppositeMinor = key.shardId() < ofLedgers.size() ?
-                ofLedgers.get(key.shardId()).getOrDefault(key.opposite(id), 0L) : 0;
+            final long oppositeMinor = key.isSent() != isSent || key.shardId() >= ledgers.size() ? 0 :
+                    ledgers.get(key.shardId()).funds(key.accountId(), Integer.MAX_VALUE)
+                        .getOrDefault(key.opposite(id), 0L);
             if (key.isSent() == isSent && minor - oppositeMinor > 0)
             {
                 consumer.accept(new Break(id, key, oppositeMinor, minor,
