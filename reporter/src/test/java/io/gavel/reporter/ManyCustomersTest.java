@@ -5,6 +5,7 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import io.gavel.schema.RejectReason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.ProgressHandler;
@@ -23,11 +24,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Costs are the steps of SQLite's virtual machine. */
+@Tag("slow")
 class ManyCustomersTest
 {
     private static final int FEW = 500;
     // Enough for more sums than stay in the heap, and for a full segment of entries.
-    private static final int MANY = Integer.getInteger("customers", 11_000);
+    private static final int MANY = 11_000;
 
     private final ReportedVenue venue = new ReportedVenue("2026-03-02T09:00:00Z");
     private final int share = venue.addAsset("ACME", 0);
@@ -83,7 +85,6 @@ class ManyCustomersTest
                 reports.write(kind, Query.of("participant", "c7"), Format.CSV, Writer.nullWriter());
                 costs.put(kind, steps);
             }
-            System.out.println("COSTS " + costs);
             return costs;
         }
     }

@@ -7,11 +7,12 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.venue.CustomersRun.Figure;
-import io.gavel.client.session.Command;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
-import io.gavel.trading.http.Errors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
