@@ -103,6 +103,7 @@ final class CustomersRun
             // Measuring the leader's heap would stop the venue.
             final long nodePid = statuses().stream().filter(node -> !node.isLeader()).findFirst().orElseThrow().pid();
             final long emptyBytes = LiveSizes.heapBytes(nodePid);
+            catchUp();
             figures.accept(Figure.FILL, seconds(() -> customers.fill(count, progress)));
             figures.accept(Figure.CATCH_UP, seconds(this::catchUp));
             measureCosts(new CustomerRequests(venue, customers, count));
@@ -114,6 +115,7 @@ final class CustomersRun
                 measureWait(Figure.USUAL_WAIT, probe, CustomersRun::pause);
                 measureWait(Figure.SNAPSHOT_WAIT, probe, () -> snapshot(desk));
                 figures.accept(Figure.TRADED_HEAP, (LiveSizes.heapBytes(nodePid) - emptyBytes) / (double)grown);
+                catchUp();
                 pause();
                 measureWait(Figure.ROLL_WAIT, probe, () -> roll(desk, customers));
             }
