@@ -255,16 +255,16 @@ final class ComparedCommands
         final BigDecimal amount = dice.amount("USD".equals(asset) ? 700 : 100);
         final String name = "r" + dice.below(1_000);
         final String keyId = "w" + traderId;
-        final long paymentId = dice.recent(
-            venue.first().custody().payments().freeze().stream().map((each) -> each.paymentId()).toList(), 1L);
+        final var payments = venue.first().custody().payments();
+        final var all = IntStream.range(0, payments.count()).mapToObj(payments::at).toList();
+        final long paymentId = dice.recent(all.stream().map((each) -> each.paymentId()).toList(), 1L);
         final Withdrawal withdrawal = new Withdrawal(name, accountId, asset, amount, "iban", "");
         calls.put(AdminCommand.SET_FUNDING_TERMS, () -> office.setTerms(new FundingTerms(asset, ComparedVenue.BANK_ID,
             BigDecimal.ONE, dice.amount(2), dice.amount(2_000), amount, Duration.ZERO, null)));
         calls.put(AdminCommand.ADD_DESTINATION, () -> trader.funding().addDestination(asset, "iban", "", keyId));
         calls.put(AdminCommand.REMOVE_DESTINATION, () -> office.removeDestination(traderId, asset, "iban", ""));
         // Its repeat takes the deposit back.
-        final boolean isKnown =
-            venue.first().custody().payments().freeze().stream().anyMatch((each) -> name.equals(each.reference()));
+        final boolean isKnown = all.stream().anyMatch((each) -> name.equals(each.reference()));
         calls.put(AdminCommand.REPORT_DEPOSIT, () -> bank.reportDeposit(name, accountId, asset, amount,
             isKnown ? PaymentStatus.REVERSED : dice.oneIn(5) ? PaymentStatus.PENDING : PaymentStatus.CREDITED));
         calls.put(AdminCommand.REQUEST_WITHDRAWAL, () -> dice.oneIn(2) ?
