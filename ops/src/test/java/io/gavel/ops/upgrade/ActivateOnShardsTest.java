@@ -45,7 +45,7 @@ class ActivateOnShardsTest
             assertEquals(10, first.statusLong(0, "behaviourVersion"));
             assertEquals(10, second.statusLong(0, "behaviourVersion"));
 
-            final String warning = "participant 1 can place no order on shard 1";
+            final String warning = "participant bob can place no order on shard 1";
             final Path password = Files.writeString(folder.resolve("bob.password"), "a long secret of bob");
             assertSays("bob", file, "participant add bob --new-password-file " + password);
             assertSays("MAX_OPEN_ORDERS is 1", file, "limit set participant 1 MAX_OPEN_ORDERS 1 --why test");

@@ -5,6 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Participants;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.EnumNames;
@@ -87,7 +88,7 @@ public final class RiskChanges
     }
 
     /** What each shard has of a limit, as a further line; else empty. */
-    public static String shares(final RiskLimit limit, final GavelClient client)
+    public static String shares(final RiskLimit limit, final GavelClient client) throws InterruptedException
     {
         final boolean isRate = limit.type() == LimitType.ORDER_RATE;
         if (!isRate && limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || !client.isSharded() ||
@@ -99,7 +100,7 @@ public final class RiskChanges
         return "\nthe shards' shares of " + (isRate ? "the burst" : limit.type()) + ": " + IntStream.range(0, count)
             .mapToObj(id -> new LimitShare(id, count))
             .map(share -> isRate ? share.ofBurst(limit.burst()) : share.of(limit.value())).toList() +
-            new SmallLimits(count).warning(limit).map(line -> "\n" + line).orElse("");
+            new SmallLimits(count).warning(limit, Participants.names(client)).map(line -> "\n" + line).orElse("");
     }
 
     /** The value of a {@link #limit} as the venue counts it. */

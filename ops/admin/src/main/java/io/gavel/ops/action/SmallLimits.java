@@ -4,13 +4,14 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -33,20 +34,22 @@ public record SmallLimits(int shardCount)
     private void tell(final GavelClient client, final Output output, final Scope scope, final List<Long> ownerIds)
         throws InterruptedException
     {
+        final Map<Integer, String> names = Participants.names(client);
         for (int from = 0; from < ownerIds.size(); from += QUESTIONS_MAX)
         {
             final List<Long> ids = ownerIds.subList(from, Math.min(ownerIds.size(), from + QUESTIONS_MAX));
             for (final CompletableFuture<List<RiskLimit>> limits :
                 ids.stream().map(id -> client.limits(scope, id)).toList())
             {
-                VenueOptions.await(limits).forEach(limit -> warning(limit).ifPresent(output::progress));
+                VenueOptions.await(limits).forEach(limit -> warning(limit, names).ifPresent(output::progress));
             }
         }
     }
 
-    Optional<String> warning(final RiskLimit limit)
+    Optional<String> warning(final RiskLimit limit, final Map<Integer, String> names)
     {
-        final String owner = limit.scope().name().toLowerCase(Locale.ROOT) + " " + limit.ownerId();
+        final String owner = limit.scope() == Scope.ACCOUNT ? "account " + limit.ownerId() :
+            "participant " + Participants.shown(names, (int)limit.ownerId());
         if (limit.type() == LimitType.ORDER_RATE && limit.value() > 0 && limit.burst() < shardCount)
         {
             return Optional.of("warning: from behaviour 17, " + owner + " can place orders on a shard only in its " +
