@@ -98,7 +98,11 @@ final class AccountCommands
         changeStatus(accountId, status);
         if (AccountStatus.CLOSED == status && venue.behaviour().has(Feature.MANY_CUSTOMERS))
         {
-            venue.accounts().identityChecks().forget(accountId);
+            // With shards a close may be taken back.
+            if (!venue.shards().isSharded())
+            {
+                venue.accounts().identityChecks().forget(accountId);
+            }
             EmptyBalances.free(venue, accountId, Ledger.NIL);
         }
     }
