@@ -93,9 +93,15 @@ public abstract class RowTable
         buckets[bucket] = row;
     }
 
+    /** The next size of a flat table that is full with so many rows. */
+    public static int grown(final int rows)
+    {
+        return rows + (rows < ROWS_DOUBLED_MAX ? rows : Integer.highestOneBit(rows) / 4);
+    }
+
     private void grow()
     {
-        final int rows = rowCount + (rowCount < ROWS_DOUBLED_MAX ? rowCount : Integer.highestOneBit(rowCount) / 4);
+        final int rows = grown(rowCount);
         cells = Arrays.copyOf(cells, rows << rowShift);
         nextInBucket = Arrays.copyOf(nextInBucket, rows);
         if (buckets.length >= BUCKETS_PER_ROW * rows)

@@ -63,7 +63,7 @@ public record Venue(
         final Lineage lineage = new Lineage(behaviour, pool, () -> counts.timeNs);
         final KillSwitches killSwitches = new KillSwitches();
         final Participants participants = new Participants();
-        final Accounts accounts = new Accounts(assets.ids());
+        final Accounts accounts = new Accounts(assets.ids(), participants.ids());
         final Orders orders = new Orders(participants.ids());
         counts.custody = new Custody((id) -> participants.get(id).hashSalt(), participants.ids()::index);
         counts.shards = new Shards(pool, killSwitches, counts.custody);

@@ -3,6 +3,7 @@ package io.gavel.engine.account;
 import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.RowTable;
 import io.gavel.engine.id.Ids;
 import io.gavel.schema.AccountStatus;
 import java.util.Arrays;
@@ -21,12 +22,12 @@ public final class Accounts
     private int[] openOrders = new int[1024];
     private int count;
 
-    public Accounts(final Ids assetIds)
+    public Accounts(final Ids assetIds, final Ids ownerIds)
     {
         this.assetIds = assetIds;
         funds = new Funds(assetIds);
         debtors = new Debtors(this, funds);
-        balances = new Ledger(this, assetIds);
+        balances = new Ledger(this, assetIds, ownerIds);
     }
 
     /** Opens an account; whether there is room must have been asked. */
@@ -40,7 +41,7 @@ public final class Accounts
         final int index = ++count;
         if (index >= participantIds.length)
         {
-            participantIds = Arrays.copyOf(participantIds, participantIds.length * 2);
+            participantIds = Arrays.copyOf(participantIds, RowTable.grown(index));
             statuses = Arrays.copyOf(statuses, participantIds.length);
             openOrders = Arrays.copyOf(openOrders, participantIds.length);
         }

@@ -5,6 +5,7 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.PagedInts;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
@@ -35,10 +36,11 @@ public final class Ledger extends RowTable
     private final Accounts accounts;
     private final Debtors debtors;
     private final Ids assetIds;
+    private final Ids participantIds;
     // Invariant: 0 <= held <= balance of each row, and the balances of an asset add up to its total.
     private final long[] totals = new long[Limits.ASSETS_MAX + 1];
     private int[] firstOfAccount = {};
-    private final Int2IntCounterMap rowsByParticipant = new Int2IntCounterMap(0);
+    private final PagedInts rowsByParticipant = new PagedInts();
     private final Int2IntCounterMap rowsByAsset = new Int2IntCounterMap(0);
     private final IntHashSet counted = new IntHashSet();
     // What participants have of assets, by the number that each such pair is given.
@@ -46,12 +48,13 @@ public final class Ledger extends RowTable
     private final Long2LongHashMap positionNumbers = new Long2LongHashMap(UNCOUNTED);
     private IntConsumer balanceListener = (row) -> {};
 
-    Ledger(final Accounts accounts, final Ids assetIds)
+    Ledger(final Accounts accounts, final Ids assetIds, final Ids participantIds)
     {
         super(ROW_SHIFT, ROWS_MAX);
         this.accounts = accounts;
         debtors = accounts.debtors();
         this.assetIds = assetIds;
+        this.participantIds = participantIds;
     }
 
     /** The listener gets each row whose balance has changed. */
@@ -211,7 +214,7 @@ public final class Ledger extends RowTable
     /** How many balances a participant has in all of its accounts. */
     public int rowCountOf(final int participantId)
     {
-        return rowsByParticipant.get(participantId);
+        return rowsByParticipant.get(participantIds.index(participantId));
     }
 
     /** How many accounts have a balance of an asset, which may be 0. */
@@ -269,13 +272,12 @@ public final class Ledger extends RowTable
     protected void onRow(final int row)
     {
         final int accountId = accountId(row);
-        rowsByParticipant.incrementAndGet(accounts.participantId(accountId));
-        rowsByAsset.incrementAndGet(asset(row));
+        countRow(row, 1);
         final int length = firstOfAccount.length;
         final int index = accounts.ids().index(accountId);
         if (index >= length)
         {
-            firstOfAccount = Arrays.copyOf(firstOfAccount, Math.max(length * 2, index + 1));
+            firstOfAccount = Arrays.copyOf(firstOfAccount, Math.max(grown(length), index + 1));
             Arrays.fill(firstOfAccount, length, firstOfAccount.length, NIL);
         }
         int before = NIL;
@@ -298,9 +300,15 @@ public final class Ledger extends RowTable
     {
         require(0 == balance(row), row, 0, 0);
         link(accounts.ids().index(accountId(row)), before, next(row));
-        rowsByParticipant.decrementAndGet(accounts.participantId(accountId(row)));
-        rowsByAsset.decrementAndGet(asset(row));
+        countRow(row, -1);
         remove(row);
+    }
+
+    private void countRow(final int row, final int delta)
+    {
+        final int owner = participantIds.index(accounts.participantId(accountId(row)));
+        rowsByParticipant.set(owner, rowsByParticipant.get(owner) + delta);
+        rowsByAsset.addAndGet(asset(row), delta);
     }
 
     private void link(final int accountIndex, final int before, final int row)

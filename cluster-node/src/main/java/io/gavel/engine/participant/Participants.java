@@ -3,6 +3,7 @@ package io.gavel.engine.participant;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.RowTable;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.SymbolTable;
@@ -126,7 +127,7 @@ public final class Participants
         saltChain = 0 != hashSalt ? hashSalt : mix(mix(saltChain, credential.storedKey()), credential.serverKey());
         final Participant participant = new Participant(this, ids.add(), count, saltChain);
         participant.access(access);
-        participants = count < participants.length ? participants : Arrays.copyOf(participants, 2 * count);
+        participants = count < participants.length ? participants : Arrays.copyOf(participants, RowTable.grown(count));
         participants[count++] = participant;
         byName.add(participant.index(), (each) -> isBefore(each, credential.name()));
         return participant;

@@ -23,8 +23,8 @@ record LargeTables(Accounts accounts, OrderPool pool, Orders orders, IdBlocks id
 
     static LargeTables empty()
     {
-        return new LargeTables(new Accounts(new Ids(1)), new OrderPool(Limits.ORDERS_MAX), new Orders(new Ids(0)),
-            new IdBlocks(), new Exposures(), new Exposures(), new TradeHistory());
+        return new LargeTables(new Accounts(new Ids(1), new Ids(0)), new OrderPool(Limits.ORDERS_MAX),
+            new Orders(new Ids(0)), new IdBlocks(), new Exposures(), new Exposures(), new TradeHistory());
     }
 
     void copyTo(final LargeTables copy, final ArrayCopier copier)

@@ -1,0 +1,250 @@
+package io.gavel.engine;
+
+import com.sun.management.ThreadMXBean;
+import io.gavel.engine.risk.EmptyBalances;
+import io.gavel.engine.snapshot.FrozenSnapshot;
+import io.gavel.process.Jvm;
+import io.gavel.schema.*;
+import io.gavel.venue.Feature;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.gavel.engine.CustomerVenue.GATEWAY;
+import static io.gavel.engine.CustomerVenue.MAKER;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.Side.BUY;
+import static io.gavel.schema.Side.SELL;
+import static io.gavel.schema.TimeInForce.GTC;
+import static io.gavel.schema.TimeInForce.IOC;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Each venue here begins with the last rules under which a customer was a member firm. */
+class CustomerRowsTest
+{
+    private static final int BEHAVIOUR = Feature.MANY_CUSTOMERS.behaviour();
+
+    private final CustomerVenue customers = new CustomerVenue(BEHAVIOUR - 1);
+    private final SmallVenue small = customers.small;
+    private final AdminEncoder admin = customers.admin;
+
+    private void activate()
+    {
+        small.exchange.onNewLeadershipTerm(1, BEHAVIOUR);
+        small.operate((seq) -> admin.activateBehaviour(seq, BEHAVIOUR, BEHAVIOUR));
+    }
+
+    @Test
+    void shouldKeepACustomerInAThousandBytes() throws Exception
+    {
+        measure(16_000, "-XX:-UseTLAB");
+    }
+
+    /** {@code -Dcustomers=10000000} needs 19 GB, as it loads the snapshot beside the venue that wrote it. */
+    @Test
+    @Tag("long")
+    void shouldHoldSaveAndLoadMillions() throws Exception
+    {
+        measure(Integer.getInteger("customers", 1_000_000), "-XX:TieredStopAtLevel=4");
+    }
+
+    private static void measure(final int count, final String... flags) throws Exception
+    {
+        final int heapMib = Math.min(400, 100 + count / 500) + count / 570;
+        final String output = new Jvm(CustomerVenue.class, "-Xms" + heapMib + "m", "-Xmx" + heapMib + "m", "-Xmn64m")
+            .flags(flags).process(count).run(Duration.ofHours(1)).strip();
+        System.out.println(output);
+        assertTrue(Integer.parseInt(output.substring(output.lastIndexOf(' ') + 1)) <= 1_000, output);
+    }
+
+    @Test
+    void shouldServeACustomerBeyondSixteenBitsOnceActivated()
+    {
+        while (small.venue().participants().count() < Limits.PARTICIPANTS_MAX)
+        {
+            assertEquals(NONE, customers.signUp());
+        }
+        assertEquals(RejectReason.TOO_MANY, customers.signUp());
+        activate();
+        final int customer = customers.addCustomer();
+        customers.enter(customer, 1, BUY, 50, GTC);
+        assertEquals(NONE, customers.sendFor(customer, small.encoder.deadMansTimer(small.seq(GATEWAY), 1L << 30)));
+        assertTrue(small.connect(customer));
+        assertEquals(NONE, small.send(customer, small.encoder.deadMansTimer(1, 1L << 31)));
+        small.restart();
+        assertEquals(1, small.venue().participants().get(customer).openOrders());
+
+        final List<Integer> owners = new ArrayList<>();
+        small.reports = (report) -> owners.add(report.participantId());
+        small.exchange.onTimer(small.venue().timers().id(Timers.CONNECTIONS), 3L << 29);
+        assertEquals(List.of(customer), owners);
+    }
+
+    @Test
+    void shouldListAndCancelACustomersOrdersWithoutASearch()
+    {
+        final int first = customers.addCustomer();
+        final int second = customers.addCustomer();
+        for (int i = 0; i < 66_000; i++)
+        {
+            small.buy(MAKER, 1, GTC);
+        }
+        for (int i = 0; i < 200; i++)
+        {
+            customers.enter(0 == i % 2 ? first : second, 1, BUY, 2, GTC);
+        }
+        assertEquals(NONE, customers.sendFor(second, small.encoder.cancel(small.seq(GATEWAY), 0, 50)));
+        final List<List<Long>> searched = pagesOfOrders(second);
+        assertTrue(searched.get(0).isEmpty());
+        small.operate((seq) -> admin.kill(seq, Scope.PARTICIPANT, first));
+        assertEquals(100, small.venue().participants().get(first).openOrders());
+
+        activate();
+        final List<List<Long>> listed = pagesOfOrders(second);
+        assertTrue(listed.size() > 1 && listed.stream().noneMatch(List::isEmpty));
+        assertEquals(searched.stream().flatMap(List::stream).toList(), listed.stream().flatMap(List::stream).toList());
+        small.restart();
+        small.operate((seq) -> admin.kill(seq, Scope.ACCOUNT, customers.accountOf(second)));
+        assertEquals(0, small.venue().participants().get(second).openOrders());
+    }
+
+    private List<List<Long>> pagesOfOrders(final int customer)
+    {
+        final List<List<Long>> pages = new ArrayList<>();
+        final long[] cursor = {0};
+        small.replies = (buffer, offset) ->
+        {
+            final var reply = new OrderReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            final List<Long> ids = new ArrayList<>();
+            for (final OrderReplyDecoder.OrdersDecoder row : reply.orders())
+            {
+                ids.add(row.orderId());
+                row.skipClOrdId();
+            }
+            pages.add(ids);
+            cursor[0] = reply.nextCursor();
+        };
+        do
+        {
+            customers.sendFor(customer, small.encoder.openOrdersQuery(0, cursor[0], 0));
+        }
+        while (0 != cursor[0]);
+        small.replies = null;
+        return pages;
+    }
+
+    @Test
+    void shouldEncodeNothingForACustomerInAPause()
+    {
+        activate();
+        customers.addTradedCustomers(2_000);
+        final long fewBytes = allocatedInPauses();
+        customers.addTradedCustomers(8_000);
+
+        // Each pause may copy a reference or two.
+        final long bytesEach = (allocatedInPauses() - fewBytes) / 8_000;
+        assertTrue(bytesEach < 16, bytesEach + " bytes");
+    }
+
+    private long allocatedInPauses()
+    {
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        final FrozenSnapshot frozen = new FrozenSnapshot(small.venue());
+        frozen.reserve(Long.MAX_VALUE);
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        small.exchange.freezeSnapshot(frozen);
+        small.exchange.onNewLeadershipTerm(1, BEHAVIOUR);
+        small.venue().beginDay(1);
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Test
+    void shouldWriteAFrozenSnapshotAsTheStateWasWhileEveryCustomerChanges()
+    {
+        activate();
+        small.operate((seq) -> admin.setFeeAccount(seq, 1));
+        final List<Integer> ids = new ArrayList<>();
+        while (ids.size() < 600)
+        {
+            ids.add(customers.addCustomer());
+        }
+        ids.forEach((id) -> change(id, 100));
+        final List<byte[]> direct = RecordedOutput.snapshot(small.exchange);
+        final FrozenSnapshot frozen = new FrozenSnapshot(small.venue());
+        small.exchange.freezeSnapshot(frozen);
+        for (final int id : ids)
+        {
+            customers.enter(id, 1, BUY, 100, IOC);
+            change(id, 200);
+            small.operate((seq) -> admin.kill(seq, Scope.PARTICIPANT, id));
+            small.operate((seq) -> admin.setAccountStatus(seq, customers.accountOf(id), AccountStatus.SUSPENDED));
+            small.operate((seq) -> admin.disable(seq, id));
+            customers.addCustomer();
+        }
+        small.operate(small.encoder::closeDay);
+
+        assertArrayEquals(direct.toArray(), RecordedOutput.records(frozen::write).toArray());
+        assertArrayEquals(direct.toArray(),
+            RecordedOutput.snapshot(RecordedOutput.restore(direct, new RecordedOutput())).toArray());
+    }
+
+    private void change(final int id, final int value)
+    {
+        small.operate((seq) -> admin.setFees(seq, id, 0, value, value, value));
+        small.operate((seq) -> admin.setLimit(seq, Scope.PARTICIPANT, id, 0, LimitType.ORDER_RATE, value, value));
+        small.window(id, 1 + id % 23);
+        for (int i = 0; i < id % 20; i++)
+        {
+            customers.enter(id, 1, BUY, 100, IOC);
+        }
+    }
+
+    @Test
+    void shouldFreeTheEmptyBalancesOfSharesAndStillBustTheirTrades()
+    {
+        final int customer = customers.addCustomer();
+        customers.enter(customer, 1, BUY, 100, IOC);
+        small.buy(MAKER, 99, GTC);
+        customers.enter(customer, 1, SELL, 99, IOC);
+        tryNewInstruments(customer, 40);
+        assertEquals(42, small.venue().accounts().balances().rowCountOf(customer));
+
+        activate();
+        tryNewInstruments(customer, 40);
+        assertTrue(small.venue().accounts().balances().rowCountOf(customer) <= EmptyBalances.KEPT);
+        small.operate((seq) -> admin.bustTrade(seq, 2));
+        customers.enter(customer, 1, SELL, 200, GTC);
+        final int rows = small.venue().accounts().balances().usedRows();
+        small.restart();
+        assertEquals(rows, small.venue().accounts().balances().usedRows());
+    }
+
+    @Test
+    void shouldFreeTheSharesAndChecksOfAClosedAccount()
+    {
+        activate();
+        final int customer = customers.addCustomer();
+        tryNewInstruments(customer, 3);
+        small.operate((seq) -> admin.transfer(seq, customers.accountOf(customer), 1, 1, 1_000_000));
+        small.operate((seq) -> admin.setAccountStatus(seq, customers.accountOf(customer), AccountStatus.CLOSED));
+
+        assertEquals(1, small.venue().accounts().balances().rowCountOf(customer));
+        assertEquals(0, small.venue().accounts().identityChecks().count());
+    }
+
+    private void tryNewInstruments(final int customer, final int count)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            small.addInstrument();
+            small.operate((seq) -> small.encoder.adjustBalance(seq, 1, small.venue().assets().count(), 1));
+            customers.enter(customer, small.venue().instruments().count(), BUY, 1, IOC);
+        }
+    }
+}
