@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
@@ -607,6 +608,18 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<AccountSummary>> accounts()
     {
         return ask(Queries.accounts());
+    }
+
+    /** Finds participants and accounts without reading all of them. */
+    public DirectoryDesk directory()
+    {
+        return new DirectoryDesk(this);
+    }
+
+    <T> CompletableFuture<List<T>> askAll(final Supplier<Query<?, ?, T>> query)
+    {
+        return route.isSpread() ? route.router().reads().askAll(onBehalfOf, query) :
+            ask(query.get()).thenApply(List::of);
     }
 
     /**

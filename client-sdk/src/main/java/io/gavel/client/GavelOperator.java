@@ -420,7 +420,7 @@ public final class GavelOperator
         return submit(message(new RevokeApiKeyEncoder()).keyId(keyId).why(why));
     }
 
-    /** Everyone who may log on, by ascending id. */
+    /** Everyone who may log on, by ascending id. On a large venue, use {@link GavelClient#directory()}. */
     public CompletableFuture<List<Participant>> participants()
     {
         return core.ask(Queries.participants());

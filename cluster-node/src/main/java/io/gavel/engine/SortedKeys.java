@@ -22,6 +22,14 @@ public final class SortedKeys
         return Ints.countUpTo(count(), keys::getLong, key);
     }
 
+    /** The first key above one; else -1. */
+    public long after(final long key)
+    {
+        final int index = countUpTo(key);
+
+        return index < count() ? at(index) : -1;
+    }
+
     public boolean contains(final long key)
     {
         return countUpTo(key) > countUpTo(key - 1);

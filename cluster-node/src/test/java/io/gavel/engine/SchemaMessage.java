@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.schema.DirectoryQueryDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleDecoder;
@@ -11,7 +12,6 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-import javax.xml.parsers.DocumentBuilderFactory;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.xml.parsers.DocumentBuilderFactory;
 
 /**
  * A message as the schema files have it. It is written and read by the names of its fields.
@@ -70,7 +71,8 @@ record SchemaMessage(
     /** Whether it goes into the log. */
     boolean isInput()
     {
-        return isAdmin() || NewOrderSingleDecoder.SCHEMA_ID == schemaId && id < ANSWERS_FROM;
+        return isAdmin() || NewOrderSingleDecoder.SCHEMA_ID == schemaId &&
+            (id < ANSWERS_FROM || DirectoryQueryDecoder.TEMPLATE_ID == id);
     }
 
     /**

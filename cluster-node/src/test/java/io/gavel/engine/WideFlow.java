@@ -1,8 +1,5 @@
 package io.gavel.engine;
 
-import static io.gavel.engine.RandomFlow.INSTRUMENTS;
-import static io.gavel.engine.RandomFlow.OPERATOR;
-
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.instrument.Instrument;
@@ -13,21 +10,27 @@ import io.gavel.schema.CorporateActionQueryEncoder;
 import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.DayRollQueryEncoder;
 import io.gavel.schema.DelistInstrumentEncoder;
+import io.gavel.schema.DirectoryQueryEncoder;
 import io.gavel.schema.EpochQueryEncoder;
 import io.gavel.schema.FeeQueryEncoder;
 import io.gavel.schema.FeeTableQueryEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Role;
+import io.gavel.schema.Selection;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.schema.SetTickAndLotEncoder;
 import io.gavel.venue.SchemaVersion;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
 import java.nio.ByteOrder;
 import java.util.List;
-import org.agrona.sbe.MessageEncoderFlyweight;
+
+import static io.gavel.engine.RandomFlow.INSTRUMENTS;
+import static io.gavel.engine.RandomFlow.OPERATOR;
 
 /**
  * A {@link RandomFlow} with everything else that the log can hold: changes of listings, keys, capacity, batches,
@@ -150,7 +153,7 @@ final class WideFlow
 
     private int query()
     {
-        return switch (dice(9))
+        return switch (dice(10))
         {
             case 0 -> encoder.assetQuery(dice(8) - 1);
             case 1 -> encoder.apiKeyQuery(0 == dice(2) ? "" : keyId());
@@ -160,6 +163,8 @@ final class WideFlow
             case 5 -> end(begin(new DayRollQueryEncoder()));
             case 6 -> end(begin(new EpochQueryEncoder()));
             case 7 -> end(begin(new ActionLogQueryEncoder()).afterActionId(dice(6) - 1));
+            case 8 -> end(begin(new DirectoryQueryEncoder()).afterId(dice(8) - 2).ownerId(dice(8) - 1)
+                .selection(Selection.values()[dice(Selection.values().length)]).name(0 == dice(2) ? "" : "operator"));
             default -> end(begin(new CorporateActionQueryEncoder()));
         };
     }

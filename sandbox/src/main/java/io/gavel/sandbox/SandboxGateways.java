@@ -201,7 +201,7 @@ public final class SandboxGateways implements AutoCloseable
 
     private Optional<Participant> participant(final String name)
     {
-        return sandbox.operator().participants().join().stream().filter(each -> each.name().equals(name)).findAny();
+        return sandbox.operatorClient().directory().participant(name).join();
     }
 
     private static void accepted(final CompletableFuture<AdminReport> answer)

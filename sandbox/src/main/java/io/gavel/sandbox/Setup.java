@@ -195,8 +195,7 @@ final class Setup
         final int needed = SchemaVersion.behaviourOf(SchemaVersion.FUNDING);
         check(client.behaviourVersion() >= needed,
             "the role " + role + " needs behaviour " + needed + ", and the sandbox has " + client.behaviourVersion());
-        final Participant known =
-            operator.participants().join().stream().filter((each) -> each.name().equals(name)).findAny().orElse(null);
+        final Participant known = client.directory().participant(name).join().orElse(null);
         if (known == null)
         {
             return (int)done("add " + name, operator.addParticipant(name, Sandbox.PASSWORD.toCharArray(), role));

@@ -160,6 +160,14 @@
         <field name="afterParticipantId" id="2" type="int32" description="page cursor; -1 first"/>
     </sbe:message>
 
+    <sbe:message name="DirectoryQuery" id="100" sinceVersion="19" description="Operators and risk officers only; answered by ParticipantReply or AccountListReply, whose rows are in the order of the selection">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterId" id="2" type="int32" description="page cursor: the id of the last row; -1 first"/>
+        <field name="ownerId" id="3" type="int32" description="of OWNED_ACCOUNTS"/>
+        <field name="selection" id="4" type="Selection"/>
+        <field name="name" id="5" type="Name" description="of NAME and NAME_PREFIX"/>
+    </sbe:message>
+
     <sbe:message name="SelfQuery" id="16" description="Who is asking; answered by SelfReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
     </sbe:message>

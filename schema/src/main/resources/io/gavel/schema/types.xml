@@ -205,6 +205,15 @@
         <validValue name="SUSPENDED">3</validValue>
         <validValue name="CLOSED">4</validValue>
     </enum>
+    <enum name="Selection" encodingType="uint8" description="What a DirectoryQuery lists, by ascending id unless it says otherwise">
+        <validValue name="NAME" description="The participant of exactly this name">0</validValue>
+        <validValue name="NAME_PREFIX" description="Participants whose names begin so, in whatever case; by name">1</validValue>
+        <validValue name="MEMBERS" description="All participants but the traders whom a sign-up service has added">2</validValue>
+        <validValue name="LIMITED_PARTICIPANTS" description="Participants who have limits on this shard">3</validValue>
+        <validValue name="OWNED_ACCOUNTS" description="The accounts of one owner">4</validValue>
+        <validValue name="OWING_ACCOUNTS" description="Accounts that have debts on this shard">5</validValue>
+        <validValue name="LIMITED_ACCOUNTS" description="Accounts that have limits on this shard">6</validValue>
+    </enum>
     <enum name="Scope" encodingType="uint8" description="Whom a limit or a kill switch binds">
         <validValue name="ACCOUNT">1</validValue>
         <validValue name="PARTICIPANT">2</validValue>

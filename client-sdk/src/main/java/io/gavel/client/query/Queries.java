@@ -114,7 +114,7 @@ public final class Queries
             new AccountListReplyDecoder(),
             (reply, instruments, rows) ->
             {
-                reply.accounts().forEach((row) -> rows.add(new AccountSummary(row.accountId(), row.participantId())));
+                rows.addAll(rowsOf(reply));
                 return reply.nextAccountId();
             },
             List::copyOf);
@@ -334,12 +334,26 @@ public final class Queries
             new ParticipantReplyDecoder(),
             (reply, instruments, rows) ->
             {
-                reply.participants().forEach((row) -> rows.add(new Participant(row.participantId(), row.name(),
-                    role(row.roleRaw(), row.exactRoleRaw()), row.ofParticipantId(), row.killed() == 1,
-                    BitSet.valueOf(new long[]{row.connections()}).stream().boxed().toList(), row.disabled() == 1)));
+                rows.addAll(rowsOf(reply));
                 return reply.nextParticipantId();
             },
             List::copyOf);
+    }
+
+    static List<Participant> rowsOf(final ParticipantReplyDecoder reply)
+    {
+        final List<Participant> rows = new ArrayList<>();
+        reply.participants().forEach((row) -> rows.add(new Participant(row.participantId(), row.name(),
+            role(row.roleRaw(), row.exactRoleRaw()), row.ofParticipantId(), row.killed() == 1,
+            BitSet.valueOf(new long[]{row.connections()}).stream().boxed().toList(), row.disabled() == 1)));
+        return List.copyOf(rows);
+    }
+
+    static List<AccountSummary> rowsOf(final AccountListReplyDecoder reply)
+    {
+        final List<AccountSummary> rows = new ArrayList<>();
+        reply.accounts().forEach((row) -> rows.add(new AccountSummary(row.accountId(), row.participantId())));
+        return List.copyOf(rows);
     }
 
     private static Role role(final int raw, final int exactRaw)
@@ -499,7 +513,7 @@ public final class Queries
     }
 
     /** A query whose answer is one message. */
-    private static <D extends MessageDecoderFlyweight, T> Query<D, T, T> single(
+    static <D extends MessageDecoderFlyweight, T> Query<D, T, T> single(
         final String description, final Query.Question question, final D decoder, final Function<D, T> answer)
     {
         return new Query<D, T, T>(description, 0, question, decoder, (reply, instruments, rows) ->

@@ -11,11 +11,18 @@ import io.gavel.schema.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The questions whose answers are spread over the shards. */
 public interface SpreadQueries
 {
     <T> CompletableFuture<T> ask(int shardId, int onBehalfOf, Query<?, ?, T> query);
+
+    /** The answers of the shards, that of shard 0 first. */
+    default <T> CompletableFuture<List<T>> askAll(final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
+    {
+        return ask(0, onBehalfOf, query.get()).thenApply(List::of);
+    }
 
     /** Each shard counts what it has sent and not what it has received, so funds in transit change no sum. */
     CompletableFuture<Account> account(int onBehalfOf, long accountId);

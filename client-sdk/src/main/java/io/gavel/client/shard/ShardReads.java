@@ -55,7 +55,8 @@ record ShardReads(ShardCores<?> cores, SentIds sentIds) implements SpreadQueries
     }
 
     // A shard that has not heard of a new account or participant yet has nothing of it. Shard 0 decides on refusals.
-    private <T> CompletableFuture<List<T>> askAll(final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
+    @Override
+    public <T> CompletableFuture<List<T>> askAll(final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
     {
         return cores.fresh().thenCompose((placement) -> Futures.all(cores.filled()
             .mapToObj((id) -> id == 0 ? ask(0, onBehalfOf, query.get()).thenApply(Optional::of) :

@@ -28,6 +28,8 @@ public final class Debtors
     private final Long2ObjectHashMap<SortedKeys> accountIds = new Long2ObjectHashMap<>();
     // The traders' keys of that map, and the announced and the held ones.
     private final SortedKeys keys = new SortedKeys();
+    // The account and the asset of each debt on this shard.
+    private final SortedKeys owing = new SortedKeys();
     // By the same keys as that map: how many debts the other shards have.
     private final Long2LongCounterMap elsewhere = new Long2LongCounterMap(0);
     private final Long2LongCounterMap holdsByKey = new Long2LongCounterMap(0);
@@ -49,7 +51,14 @@ public final class Debtors
         final long key = Ledger.key(traderId, assetId);
         add(traderId, list(key, accountId, owes));
         list(Ledger.key(ALL_TRADERS, assetId), accountId, owes);
+        owing.set(Ledger.key(accountId, assetId), owes);
         setAnnounced(key, false);
+    }
+
+    /** The first account above an id that has a debt on this shard; else -1. */
+    public int accountAfter(final int accountId)
+    {
+        return (int)(owing.after(Ledger.key(accountId, Integer.MAX_VALUE)) >> Integer.SIZE);
     }
 
     public void setAnnounced(final long key, final boolean isAnnounced)

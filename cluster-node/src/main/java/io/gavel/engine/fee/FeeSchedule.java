@@ -1,6 +1,8 @@
 package io.gavel.engine.fee;
 
+import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
+
 import java.util.Arrays;
 
 /**
@@ -42,7 +44,7 @@ public final class FeeSchedule
     private final Ids participantIds;
     // By the participant's index; null without any rate. A change replaces the array, which a snapshot may share.
     private int[][] own = new int[16][];
-    private int ownerCount;
+    private final SortedKeys ownerIndexes = new SortedKeys();
     private int accountId = NO_ACCOUNT;
 
     public FeeSchedule(final Ids participantIds)
@@ -116,9 +118,8 @@ public final class FeeSchedule
         put(rates, feeClass, maker, taker, auction);
         if (participantId >= 0)
         {
-            ownerCount -= null == own[index] ? 0 : 1;
             own[index] = Arrays.equals(rates, noRates()) ? null : rates;
-            ownerCount += null == own[index] ? 0 : 1;
+            ownerIndexes.set(index, null != own[index]);
         }
         highest[feeClass] = highestOf(-1, feeClass);
     }
@@ -137,10 +138,16 @@ public final class FeeSchedule
         return null != ownRates(participantId);
     }
 
+    /** The first index from one on whose participant has rates of its own; else -1. */
+    public int nextOwner(final int fromIndex)
+    {
+        return (int)ownerIndexes.after(fromIndex - 1L);
+    }
+
     /** How many participants have rates of their own. */
     public int ownerCount()
     {
-        return ownerCount;
+        return ownerIndexes.count();
     }
 
     /** The common and the own rates as they are now, for a snapshot to read. */

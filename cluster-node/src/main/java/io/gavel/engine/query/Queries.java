@@ -112,6 +112,7 @@ public final class Queries
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final Venue venue;
+    private final Directory directory;
     private final EngineOutput output;
     private final SessionReplies replies;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PAGE_BYTES_MAX]);
@@ -136,6 +137,7 @@ public final class Queries
         this.venue = venue;
         this.output = output;
         this.replies = replies;
+        directory = new Directory(venue);
     }
 
     /** A query that was found whole, which any session of a participant may send. */
@@ -169,6 +171,7 @@ public final class Queries
             case AssetQueryDecoder.TEMPLATE_ID -> onAssetQuery(message.decode(new AssetQueryDecoder()));
             case ParticipantQueryDecoder.TEMPLATE_ID ->
                 onParticipantQuery(message.decode(new ParticipantQueryDecoder()));
+            case DirectoryQueryDecoder.TEMPLATE_ID -> onDirectoryQuery(message.decode(new DirectoryQueryDecoder()));
             case TradingStateQueryDecoder.TEMPLATE_ID ->
                 onTradingStateQuery(message.decode(new TradingStateQueryDecoder()));
             case GroupQueryDecoder.TEMPLATE_ID -> onGroupQuery(message.decode(new GroupQueryDecoder()));
@@ -332,10 +335,11 @@ public final class Queries
         final FeeSchedule fees = venue.fees();
         final int total = (venue.participants().count() + 1) * FeeSchedule.CLASSES;
         int row = Math.max(0, Math.min(query.fromRow(), total));
-        final int stop = Math.min(total, row + PAGE_FEE_ROWS);
+        final boolean skips = venue.behaviour().has(Feature.MANY_CUSTOMERS);
+        final int stop = skips ? total : Math.min(total, row + PAGE_FEE_ROWS);
         final FeeTableReplyEncoder reply = begin(new FeeTableReplyEncoder()).feeAccountId(fees.accountId());
         final FeeTableReplyEncoder.RatesEncoder rows = reply.ratesCount(PAGE_ROWS);
-        for (int count = 0; row < stop && count < PAGE_ROWS; row++)
+        for (int count = 0; row < stop && count < PAGE_ROWS; row = skips ? feeRowFrom(row + 1, total) : row + 1)
         {
             final int id = venue.participants().ids().id(row / FeeSchedule.CLASSES - 1);
             final int feeClass = row % FeeSchedule.CLASSES;
@@ -351,6 +355,18 @@ public final class Queries
         }
         rows.resetCountToIndex();
         send(reply.nextRow(row == total ? 0 : row));
+    }
+
+    // Passes over the participants who have no rates of their own.
+    private int feeRowFrom(final int row, final int total)
+    {
+        if (0 != row % FeeSchedule.CLASSES)
+        {
+            return row;
+        }
+        final int index = venue.fees().nextOwner(row / FeeSchedule.CLASSES - 1);
+
+        return index < 0 ? total : (index + 1) * FeeSchedule.CLASSES;
     }
 
     private void onCorporateActionQuery()
@@ -476,13 +492,33 @@ public final class Queries
             reject(RejectReason.NOT_PERMITTED);
             return;
         }
-        final Ids ids = venue.participants().ids();
-        page(ids.countUpTo(query.afterParticipantId()), venue.participants().count());
-        final ParticipantReplyEncoder reply = begin(new ParticipantReplyEncoder()).nextParticipantId(ids.id(next - 1));
-        final ParticipantReplyEncoder.ParticipantsEncoder rows = reply.participantsCount(end - first);
-        for (int index = first; index < end; index++)
+        sendParticipants(directory.participants(query.afterParticipantId()));
+    }
+
+    private void onDirectoryQuery(final DirectoryQueryDecoder query)
+    {
+        final RejectReason reason = seesAll ? directory.check(query) : RejectReason.NOT_PERMITTED;
+        if (RejectReason.NONE != reason)
         {
-            final int id = ids.id(index);
+            reject(reason);
+            return;
+        }
+        switch (query.selection())
+        {
+            case OWNED_ACCOUNTS, OWING_ACCOUNTS, LIMITED_ACCOUNTS -> sendAccounts(directory.select(query));
+            default -> sendParticipants(directory.select(query));
+        }
+    }
+
+    private void sendParticipants(final IntArrayList ids)
+    {
+        page(0, ids.size());
+        final ParticipantReplyEncoder reply = begin(new ParticipantReplyEncoder())
+            .nextParticipantId(0 == next ? Participant.NOBODY : ids.getInt(next - 1));
+        final ParticipantReplyEncoder.ParticipantsEncoder rows = reply.participantsCount(end);
+        for (int i = 0; i < end; i++)
+        {
+            final int id = ids.getInt(i);
             final Participant participant = venue.participants().get(id);
             rows.next().participantId(id).role(Roles.forOldDecoders(participant.role())).exactRole(participant.role())
                 .name(participant.credential().name())
@@ -627,17 +663,19 @@ public final class Queries
     /** A page of accounts: the asker's, or all for an operator. */
     private void onAccountListQuery(final AccountListQueryDecoder query)
     {
-        final IntArrayList own = venue.participants().get(asker.seenParticipantId()).accountIds();
         final long after = query.afterAccountId();
-        final Ids ids = venue.accounts().ids();
-        page(seesAll ? ids.countUpTo(after) : Ints.countUpTo(own.size(), own::getInt, after),
-            seesAll ? venue.accounts().count() : own.size());
+        sendAccounts(seesAll ? directory.accounts(after) : directory.accountsOf(asker.seenParticipantId(), after));
+    }
+
+    private void sendAccounts(final IntArrayList ids)
+    {
+        page(0, ids.size());
         final AccountListReplyEncoder reply = begin(new AccountListReplyEncoder())
-            .nextAccountId(0 == next || seesAll ? ids.id(next) : own.getInt(next - 1));
-        final AccountListReplyEncoder.AccountsEncoder rows = reply.accountsCount(end - first);
-        for (int i = first; i < end; i++)
+            .nextAccountId(0 == next ? 0 : ids.getInt(next - 1));
+        final AccountListReplyEncoder.AccountsEncoder rows = reply.accountsCount(end);
+        for (int i = 0; i < end; i++)
         {
-            final int accountId = seesAll ? ids.id(i + 1) : own.getInt(i);
+            final int accountId = ids.getInt(i);
             rows.next().accountId(accountId).participantId(venue.accounts().participantId(accountId));
         }
         send(reply);

@@ -8,6 +8,7 @@ import io.gavel.engine.row.MarkedRows;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.LimitShare;
 import io.gavel.venue.ShardMap;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class LimitTable
     private final Ids ownerIds;
     private final BooleanSupplier mayTakeTurns;
     private Owner[] owners = new Owner[64];
+    private final SortedKeys ownerIndexes = new SortedKeys();
     private int rowCount;
     private int rowsMax = ROWS_MAX;
     private LimitShare share = LimitShare.WHOLE;
@@ -196,6 +198,13 @@ public final class LimitTable
         }
         bind(index, owner);
         owners[index] = 0 == owner.count ? null : owner;
+        ownerIndexes.set(index, 0 != owner.count);
+    }
+
+    /** The first index from one on whose owner has limits; else -1. */
+    public int nextOwner(final int fromIndex)
+    {
+        return (int)ownerIndexes.after(fromIndex - 1L);
     }
 
     /** Sets this shard's share of the limits that count over all instruments. */

@@ -34,7 +34,7 @@ final class MessageForm
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0, new ApiKeyLookupDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new ApiKeyLookupDecoder(), new DirectoryQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new ShardMapQueryDecoder(), new ShardStatusQueryDecoder(), new CopyQueryDecoder(), new ApplyCopiesDecoder(),

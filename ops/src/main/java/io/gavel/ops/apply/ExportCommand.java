@@ -4,6 +4,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.VenueCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,9 @@ public final class ExportCommand extends VenueCommand
     @Mixin
     private FixDirectory fixDirectory;
 
+    @Option(names = "--customers", description = "Include all traders who have signed up, with their accounts.")
+    private boolean withCustomers;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -23,7 +27,7 @@ public final class ExportCommand extends VenueCommand
         output.refuseIf(sessions != null && !Files.isDirectory(sessions), "--fix-dir " + sessions + " is no directory");
         try (GavelClient client = venue.connectOperator(output))
         {
-            final Export export = new Export(client, sessions);
+            final Export export = new Export(client, sessions, withCustomers);
             output.print(export.document(), export.yaml());
         }
         if (sessions == null)

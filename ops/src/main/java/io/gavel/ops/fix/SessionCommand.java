@@ -170,8 +170,8 @@ final class SessionCommand extends CommandGroup
             try (GavelClient client = venue.connectOperator(output))
             {
                 session.participantId = Participants.idOf(client, owner, output, "--for");
-                if (VenueOptions.await(client.operator().participants()).stream()
-                    .noneMatch(each -> each.participantId() == session.participantId && each.role() == Role.TRADER))
+                if (VenueOptions.await(client.directory().participant(session.participantId))
+                    .filter(each -> each.role() == Role.TRADER).isEmpty())
                 {
                     throw output.wrongArgument("--for " + owner + ": expected a participant of the role TRADER");
                 }
@@ -199,7 +199,7 @@ final class SessionCommand extends CommandGroup
         public Integer call() throws IOException, InterruptedException
         {
             final List<SessionDefinition> sessions = registry().all();
-            final Map<Integer, String> names = sessions.isEmpty() ? Map.of() : names();
+            final Map<Integer, String> names = sessions.isEmpty() ? Map.of() : names(sessions);
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("sessions");
             final Table table = new Table("SENDER", "TARGET", "PARTICIPANT", "KIND", "VERSIONS", "LOGON",
@@ -220,7 +220,8 @@ final class SessionCommand extends CommandGroup
         }
 
         // The sessions are files, which can be listed without a venue.
-        private Map<Integer, String> names() throws IOException, InterruptedException
+        private Map<Integer, String> names(final List<SessionDefinition> sessions)
+            throws IOException, InterruptedException
         {
             if (venue.knownVenue(output).isEmpty())
             {
@@ -228,7 +229,9 @@ final class SessionCommand extends CommandGroup
             }
             try (GavelClient client = venue.connectOperator(output))
             {
-                return Participants.names(client);
+                final Map<Integer, String> all = Participants.names(client);
+                return sessions.stream().map(each -> each.participantId).distinct().filter(all::containsKey)
+                    .collect(Collectors.toMap(id -> id, all::get));
             }
             catch (final GavelException | ParameterException e)
             {

@@ -71,8 +71,8 @@ public final class FundingCommand extends CommandGroup
         }
         Behaviours.require(client, SchemaVersion.OWNED_PAYMENTS, "--custodian");
         final int id = Participants.idOf(client, name, output, "--custodian");
-        if (VenueOptions.await(client.operator().participants()).stream()
-            .noneMatch(each -> each.participantId() == id && each.role() == Role.CUSTODIAN))
+        if (VenueOptions.await(client.directory().participant(id))
+            .filter(each -> each.role() == Role.CUSTODIAN).isEmpty())
         {
             throw output.wrongArgument("--custodian " + name + ": expected a participant of the role CUSTODIAN");
         }

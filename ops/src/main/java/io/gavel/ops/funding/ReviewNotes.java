@@ -8,6 +8,7 @@ import io.gavel.client.Participant;
 import io.gavel.client.Payment;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.FundingTexts;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
@@ -66,9 +67,10 @@ final class ReviewNotes
     {
         final List<Integer> named =
             VenueOptions.await(client.funding().assets()).stream().map(each -> each.terms().custodianId()).toList();
-        for (final Participant each : VenueOptions.await(client.operator().participants()))
+        for (final Participant each :
+            Pages.all(client.directory()::members).filter(member -> member.role() == Role.CUSTODIAN).toList())
         {
-            if (each.role() == Role.CUSTODIAN && !each.isDisabled() && !named.contains(each.participantId()))
+            if (!each.isDisabled() && !named.contains(each.participantId()))
             {
                 idle.add(each.name());
                 text.add("the custodian " + each.name() + " has no asset: if the restore has lost that it got one, " +

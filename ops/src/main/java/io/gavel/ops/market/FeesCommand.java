@@ -8,7 +8,6 @@ import io.gavel.client.FeeTier;
 import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.client.Participant;
 import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
@@ -25,7 +24,6 @@ import picocli.CommandLine.Parameters;
 
 import java.math.BigDecimal;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** What trades cost. */
 @Command(
@@ -162,8 +160,7 @@ public final class FeesCommand extends CommandGroup
         protected void run(final GavelClient client) throws InterruptedException
         {
             final FeeTable fees = VenueOptions.await(client.operator().ledger().fees());
-            final Map<Integer, String> names = VenueOptions.await(client.operator().participants()).stream()
-                .collect(Collectors.toMap(Participant::participantId, Participant::name));
+            final Map<Integer, String> names = Participants.names(client);
             final long accountId = fees.feeAccountId();
             final String owner =
                 accountId == 0 ? null : names.get(VenueOptions.await(client.account(accountId)).participantId());

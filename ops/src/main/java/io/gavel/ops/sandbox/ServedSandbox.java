@@ -100,8 +100,7 @@ final class ServedSandbox implements AutoCloseable
     Access trader(final String name, final Map<String, BigDecimal> balances)
     {
         checkName(name);
-        final boolean isNew =
-            sandbox.operator().participants().join().stream().noneMatch(each -> each.name().equals(name));
+        final boolean isNew = sandbox.operatorClient().directory().participant(name).join().isEmpty();
         if (balances != null && !isNew)
         {
             throw new IllegalArgumentException(name + " is there already: leave balances out, or take a new name");

@@ -81,8 +81,8 @@ final class ShardAddCommand extends SetupCommand
             behaviour = cluster.behaviourVersion();
             venueId = VenueOptions.await(cluster.epochs()).venueId();
             isEmpty = VenueOptions.await(cluster.assets()).isEmpty() &&
-                VenueOptions.await(cluster.accounts()).isEmpty() &&
-                VenueOptions.await(cluster.operator().participants()).size() == 1;
+                VenueOptions.await(cluster.directory().accounts(0)).rows().isEmpty() &&
+                VenueOptions.await(cluster.directory().participants(0)).rows().isEmpty();
         }
         catch (final LogonRefusedException e)
         {

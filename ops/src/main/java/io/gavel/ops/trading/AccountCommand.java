@@ -13,7 +13,9 @@ import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.ListOptions;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Rejections;
@@ -23,11 +25,13 @@ import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.AccountStatus;
 import io.gavel.venue.EnumNames;
-import java.io.IOException;
-import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.util.Map;
 
 /** Accounts and what is in them. */
 @Command(
@@ -103,20 +107,26 @@ public final class AccountCommand extends CommandGroup
     @Command(name = "list", description = "List every account; with --participant those of that participant.")
     static final class ListAll extends QueryCommand
     {
+        @Mixin
+        private ListOptions list;
+
+        @Option(names = "--of", paramLabel = "NAME", description = "Only those of this owner: name or id.")
+        private String owner;
+
         @Override
         protected void run(final GavelClient client) throws InterruptedException
         {
-            final ObjectNode document = Output.object();
-            final ArrayNode rows = document.putArray("accounts");
+            final int ownerId = owner == null ? 0 : Participants.idOf(client, owner, output, "--of");
+            final Pages<AccountSummary> pages =
+                owner == null ? client.directory()::accounts : after -> client.directory().accountsOf(ownerId, after);
             final Table table = new Table(">ACCOUNT", "PARTICIPANT");
             final Map<Integer, String> names = Participants.names(client);
-            for (final AccountSummary account : VenueOptions.await(client.accounts()))
+            list.print(output, pages, new ListOptions.Layout<>("accounts", table, AccountSummary::accountId, each ->
             {
-                rows.addObject().put("accountId", account.accountId()).put("participantId", account.participantId())
-                    .put("participant", names.get(account.participantId()));
-                table.row(account.accountId(), Participants.shown(names, account.participantId()));
-            }
-            output.print(document, rows.isEmpty() ? "no accounts" : table.toString());
+                table.row(each.accountId(), Participants.shown(names, each.participantId()));
+                return Output.object().put("accountId", each.accountId()).put("participantId", each.participantId())
+                    .put("participant", names.get(each.participantId()));
+            }));
         }
     }
 

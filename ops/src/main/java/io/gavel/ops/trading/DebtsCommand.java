@@ -3,11 +3,11 @@ package io.gavel.ops.trading;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.Account;
-import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
@@ -16,18 +16,13 @@ import io.gavel.venue.EnumNames;
 import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
-/** Finds the accounts that have debts. The venue keeps no list of them, so this asks for every account. */
+/** Finds the accounts that have debts. */
 @Command(name = "debts", description = "List what accounts owe, as for reversed deposits that they had spent.")
 final class DebtsCommand extends QueryCommand
 {
-    // Half of the questions that a session may have open.
-    private static final int ACCOUNTS_AT_ONCE = 32;
-
     @Override
     protected void run(final GavelClient client) throws InterruptedException
     {
@@ -39,7 +34,8 @@ final class DebtsCommand extends QueryCommand
         final ObjectNode document = Output.object();
         final ArrayNode rows = document.putArray("debts");
         final Table table = new Table(">ACCOUNT", "PARTICIPANT", "STATUS", "ASSET", ">DEBT", ">AVAILABLE");
-        final List<Account> debtors = debtors(client);
+        final List<Account> debtors = Pages.all(client.directory()::accountsWithDebts)
+            .map(each -> VenueOptions.join(client.account(each.accountId()))).toList();
         final Map<Integer, String> names = Participants.names(client);
         for (final Account account : debtors)
         {
@@ -58,26 +54,6 @@ final class DebtsCommand extends QueryCommand
         output.print(document, rows.isEmpty() ? "no debts" :
             table + "\ncollect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT" +
             (Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS) ? ", or add --from ACCOUNT or --write-off" : ""));
-    }
-
-    private static List<Account> debtors(final GavelClient client) throws InterruptedException
-    {
-        final List<AccountSummary> all = VenueOptions.await(client.accounts());
-        final List<Account> debtors = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += ACCOUNTS_AT_ONCE)
-        {
-            final List<CompletableFuture<Account>> answers = all.subList(from, all.size()).stream()
-                .limit(ACCOUNTS_AT_ONCE).map(each -> client.account(each.accountId())).toList();
-            for (final CompletableFuture<Account> asked : answers)
-            {
-                final Account account = VenueOptions.await(asked);
-                if (account.balances().stream().anyMatch(DebtsCommand::isOwed))
-                {
-                    debtors.add(account);
-                }
-            }
-        }
-        return debtors;
     }
 
     private static boolean isOwed(final Account.Balance balance)

@@ -2,6 +2,7 @@ package io.gavel.ops.trading;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.AccountSummary;
+import io.gavel.client.DirectoryPage;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.OpenOrder;
@@ -11,6 +12,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.EnumNames;
+
 import java.util.List;
 
 /** The JSON forms of orders and reports. Order ids are strings, as they go beyond what a JSON number surely carries. */
@@ -100,12 +102,14 @@ public final class OrderDocuments
         {
             return accountId;
         }
-        final List<AccountSummary> accounts = VenueOptions.await(client.accounts());
+        final DirectoryPage<AccountSummary> page = VenueOptions.await(client.directory().accounts(0));
+        final List<AccountSummary> accounts = page.rows();
         if (accounts.size() != 1)
         {
             throw new CommandFailure(accounts.isEmpty() ?
                 "this participant has no account: an operator makes one by ./gavel account create" :
-                "this participant has " + accounts.size() + " accounts: choose one by --account (./gavel account list)",
+                "this participant has " + (page.hasMore() ? "over " : "") + accounts.size() +
+                " accounts: choose one by --account (./gavel account list)",
                 Errors.WRONG_ARGUMENT, null);
         }
         return accounts.get(0).accountId();

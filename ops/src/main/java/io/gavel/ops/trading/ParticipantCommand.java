@@ -1,7 +1,7 @@
 package io.gavel.ops.trading;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.DirectoryDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
@@ -10,8 +10,11 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.ListOptions;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Reason;
@@ -23,6 +26,8 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.venue.EnumNames;
+import io.gavel.venue.Feature;
+import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,8 +36,6 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Who may log on. */
@@ -111,28 +114,42 @@ public final class ParticipantCommand extends CommandGroup
     @Command(name = "list", description = "List the participants.")
     static final class ListAll extends QueryCommand
     {
+        @Mixin
+        private ListOptions list;
+
+        @Option(names = "--prefix", paramLabel = "TEXT", description = "Only names that begin so, in whatever case.")
+        private String prefix;
+
+        @Option(names = "--no-customers", description = "Leave out the traders who have signed up.")
+        private boolean omitsCustomers;
+
         @Override
         protected void run(final GavelClient client) throws InterruptedException
         {
-            final ObjectNode document = Output.object();
-            final ArrayNode rows = document.putArray("participants");
-            final Table table = new Table(">ID", "NAME", "ROLE", "OF", "KILLED", "DISABLED");
-            final List<Participant> participants = VenueOptions.await(client.operator().participants());
-            final Map<Integer, String> names = new HashMap<>();
-            participants.forEach(each -> names.put(each.participantId(), each.name()));
-            for (final Participant participant : participants)
+            if (omitsCustomers)
             {
-                final Integer of = participant.ofParticipantId() == GavelOperator.NO_PARTICIPANT ?
-                    null : participant.ofParticipantId();
-                rows.addObject().put("participantId", participant.participantId())
-                    .put("name", participant.name()).put("role", EnumNames.of(participant.role()))
-                    .put("ofParticipantId", of).put("ofParticipant", names.get(of))
-                    .put("killed", participant.isKilled()).put("disabled", participant.isDisabled());
-                table.row(participant.participantId(), participant.name(), participant.role(),
-                    of == null ? null : Participants.shown(names, of),
-                    participant.isKilled() ? "yes" : "no", participant.isDisabled() ? "yes" : "no");
+                output.refuseIf(prefix != null, "give either --prefix or --no-customers");
+                Behaviours.require(
+                    client, SchemaVersion.numberOf(Feature.MANY_CUSTOMERS.behaviour()), "--no-customers");
             }
-            output.print(document, table.toString());
+            final DirectoryDesk directory = client.directory();
+            final Pages<Participant> pages = omitsCustomers ? directory::members :
+                prefix == null ? directory::participants : after -> directory.participants(prefix, after);
+            final Table table = new Table(">ID", "NAME", "ROLE", "OF", "KILLED", "DISABLED");
+            final Map<Integer, String> names = Participants.names(client);
+            list.print(output, pages, new ListOptions.Layout<>(
+                "participants", table, Participant::participantId, each -> row(each, table, names)));
+        }
+
+        private static ObjectNode row(final Participant each, final Table table, final Map<Integer, String> names)
+        {
+            final Integer of = each.ofParticipantId() == GavelOperator.NO_PARTICIPANT ? null : each.ofParticipantId();
+            table.row(each.participantId(), each.name(), each.role(), of == null ? null : Participants.shown(names, of),
+                each.isKilled() ? "yes" : "no", each.isDisabled() ? "yes" : "no");
+            return Output.object().put("participantId", each.participantId())
+                .put("name", each.name()).put("role", EnumNames.of(each.role()))
+                .put("ofParticipantId", of).put("ofParticipant", names.get(each.ofParticipantId()))
+                .put("killed", each.isKilled()).put("disabled", each.isDisabled());
         }
     }
 

@@ -71,7 +71,12 @@ public final class WhyCommand extends VenueCommand
                     Members.parse(map.shards().get(id).members()), venue.operatorCredentials(output),
                     Duration.ofMinutes(2)));
             }
+            return find(searches, caveats);
         }
+    }
+
+    private OrderSearch.Found find(final List<OrderSearch> searches, final List<String> caveats)
+    {
         final List<OrderLife> orders = new ArrayList<>();
         for (final OrderSearch search : searches)
         {

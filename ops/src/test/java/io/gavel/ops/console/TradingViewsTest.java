@@ -119,6 +119,7 @@ class TradingViewsTest extends ConsoleFixture
         place(wild, "two", Side.SELL, 7, "400");
         click("Participants");
         see("tbody", "On connection 13");
+        picture("console-participants", 1024);
         click(name(wild));
         see("[aria-label='Open orders']", "3,006.0000 USD");
         see("[aria-label='Open orders']", "7 AAPL");

@@ -290,6 +290,9 @@ class OperatorCommandsTest
         assertTrue(venue.lastCommand(new AddParticipantDecoder()).endsWith("|ofParticipantId=-1|why=unspecified"));
         assertEquals(2, Run.against(venue, "participant", "add", "x", "--of", "bob",
             "--new-password-file", password).status());
+        // The first names, the list itself, and the name of participant 4.
+        answerParticipants();
+        answerParticipants();
         answerParticipants();
         assertEquals("""
             ID  NAME      ROLE              OF  KILLED  DISABLED
@@ -323,6 +326,7 @@ class OperatorCommandsTest
             return HEADER + reply.encodedLength();
         });
         assertSends("ownerId=10|scope=PARTICIPANT", new KillDecoder(), "kill participant 9");
+        answerParticipants();
         answerParticipants();
         assertEquals(2, Run.against(venue, "kill", "participant", "11", "--why", "x").status());
     }

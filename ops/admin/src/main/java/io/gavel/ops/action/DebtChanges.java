@@ -126,8 +126,8 @@ public record DebtChanges(long accountId, String symbol)
         if (client.isSharded() && Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS))
         {
             final int ownerId = VenueOptions.await(client.account(accountId)).participantId();
-            VenueOptions.await(client.accounts()).stream()
-                .filter(each -> each.participantId() == ownerId && each.accountId() != accountId)
+            VenueOptions.await(client.directory().accountsOf(ownerId)).stream()
+                .filter(each -> each.accountId() != accountId)
                 .forEach(each -> ids.add(each.accountId()));
         }
         return ids;

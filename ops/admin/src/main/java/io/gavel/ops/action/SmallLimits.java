@@ -1,49 +1,34 @@
 package io.gavel.ops.action;
 
-import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Warns of limits that are too small to give each shard a share. */
 public record SmallLimits(int shardCount)
 {
-    private static final int QUESTIONS_MAX = 64;
-
     /** Names each such limit of the venue on standard error. */
     public void tell(final GavelClient client, final Output output) throws InterruptedException
     {
         final GavelClient first = client.isSharded() ? client.shard(0) : client;
-        tell(first, output, Scope.PARTICIPANT, VenueOptions.await(first.operator().participants()).stream()
-            .map(each -> (long)each.participantId()).toList());
-        tell(first, output, Scope.ACCOUNT,
-            VenueOptions.await(first.accounts()).stream().map(AccountSummary::accountId).toList());
-    }
-
-    private void tell(final GavelClient client, final Output output, final Scope scope, final List<Long> ownerIds)
-        throws InterruptedException
-    {
-        final Map<Integer, String> names = Participants.names(client);
-        for (int from = 0; from < ownerIds.size(); from += QUESTIONS_MAX)
-        {
-            final List<Long> ids = ownerIds.subList(from, Math.min(ownerIds.size(), from + QUESTIONS_MAX));
-            for (final CompletableFuture<List<RiskLimit>> limits :
-                ids.stream().map(id -> client.limits(scope, id)).toList())
-            {
-                VenueOptions.await(limits).forEach(limit -> warning(limit, names).ifPresent(output::progress));
-            }
-        }
+        final Map<Integer, String> names = Participants.names(first);
+        Stream.concat(
+            Pages.all(first.directory()::participantsWithLimits)
+            .map(each -> first.limits(Scope.PARTICIPANT, each.participantId())),
+            Pages.all(first.directory()::accountsWithLimits).map(each -> first.limits(Scope.ACCOUNT, each.accountId())))
+            .flatMap(limits -> VenueOptions.join(limits).stream())
+            .forEach(limit -> warning(limit, names).ifPresent(output::progress));
     }
 
     Optional<String> warning(final RiskLimit limit, final Map<Integer, String> names)

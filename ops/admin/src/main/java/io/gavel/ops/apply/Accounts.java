@@ -7,6 +7,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.AccountStatus;
@@ -14,8 +15,10 @@ import io.gavel.venue.Asset;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,18 +38,46 @@ final class Accounts implements Part
     private final Assets assets;
     // As the venue has them.
     private final Map<Long, String> names = new TreeMap<>();
+    private final Set<Integer> askedOwners = new HashSet<>();
     // As the plan will leave them.
     private final Map<String, Id> ids = new HashMap<>();
     private final Map<String, Entry> closing = new HashMap<>();
     private final Map<Asset, Long> paidMinor = new HashMap<>();
 
-    Accounts(final GavelClient client, final People people, final Assets assets) throws InterruptedException
+    Accounts(final GavelClient client, final People people, final Assets assets)
     {
         this.client = client;
         this.people = people;
         this.assets = assets;
+        if (people.knowsAll())
+        {
+            learn(Pages.all(client.directory()::accounts).toList());
+        }
+    }
+
+    private void ask(final Collection<Integer> ownerIds)
+    {
+        final List<Integer> unknown =
+            ownerIds.stream().filter(id -> !people.knowsAll() && askedOwners.add(id)).toList();
+        Part.askEach(unknown, id -> client.directory().accountsOf(id)).forEach(this::learn);
+    }
+
+    private boolean exists(final String name)
+    {
+        people.idOf(ownerOf(name)).ifPresent(id -> ask(List.of(id)));
+        return ids.containsKey(name);
+    }
+
+    static String ownerOf(final String name)
+    {
+        return name.split("/", 2)[0];
+    }
+
+    // The list has all accounts of its owners, as their order gives them their names.
+    private void learn(final List<AccountSummary> accounts)
+    {
         final Map<Integer, Integer> counts = new HashMap<>();
-        for (final AccountSummary account : VenueOptions.await(client.accounts()))
+        for (final AccountSummary account : accounts)
         {
             final String name =
                 name(people.name(account.participantId()), counts.merge(account.participantId(), 1, Integer::sum));
@@ -60,10 +91,14 @@ final class Accounts implements Part
         return number == 1 ? owner : owner + "/" + number;
     }
 
-    /** The names of those that the venue has, by id. */
-    Map<Long, String> names()
+    /** The name of one that the venue has; null for 0. */
+    String name(final long accountId)
     {
-        return names;
+        if (accountId != 0 && !names.containsKey(accountId))
+        {
+            ask(List.of(VenueOptions.join(client.account(accountId)).participantId()));
+        }
+        return names.get(accountId);
     }
 
     /** The account's name that a key of an entry has, in its shortest form. */
@@ -76,7 +111,7 @@ final class Accounts implements Part
     /** The account that a key of an entry means. */
     Id named(final Entry entry, final String key)
     {
-        if (!ids.containsKey(name(entry, key)))
+        if (!exists(name(entry, key)))
         {
             throw entry.mistake(key, "there is no account " + entry.text(key) + ": add it to accounts");
         }
@@ -92,12 +127,15 @@ final class Accounts implements Part
     @Override
     public void plan(final Plan plan) throws InterruptedException
     {
+        final List<String> owners = plan.owners(Section.ACCOUNTS);
+        people.ask(owners);
+        ask(owners.stream().flatMap(owner -> people.idOf(owner).stream()).toList());
         final List<Entry> known = new ArrayList<>();
         plan.checkEach(Section.ACCOUNTS, entry ->
         {
             final String name = name(entry, "name");
             plan.once(entry, "account " + name);
-            if (!ids.containsKey(name))
+            if (!exists(name))
             {
                 add(plan, entry, name);
             }
@@ -126,7 +164,7 @@ final class Accounts implements Part
         {
             throw entry.mistake("name", "there is no account " + before + ": put it before " + name);
         }
-        if (ids.size() >= Limits.ACCOUNTS_MAX)
+        if (people.knowsAll() && ids.size() >= Limits.ACCOUNTS_MAX)
         {
             throw entry.mistake(null, "a venue holds at most " + Limits.ACCOUNTS_MAX + " accounts");
         }
@@ -194,6 +232,7 @@ final class Accounts implements Part
     @Override
     public void export(final Export export) throws InterruptedException
     {
+        ask(people.knownIds());
         for (final Map.Entry<Long, AccountStatus> account : Part.askEach(List.copyOf(names.keySet()),
             id -> client.account(id).thenApply(each -> Map.entry(id, each.status()))))
         {

@@ -7,6 +7,8 @@ import io.gavel.ops.yaml.YamlFile;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +17,21 @@ import java.util.Map;
 final class Export
 {
     private final Map<String, Object> values = new LinkedHashMap<>();
-    private final Map<String, List<Map<String, Object>>> lists = new LinkedHashMap<>();
+    private final Map<Section, List<Map<String, Object>>> lists = new EnumMap<>(Section.class);
 
     /** Asks the venue. Without a directory of FIX sessions, there are none. */
     Export(final GavelClient client, final Path fixDirectory) throws InterruptedException
     {
-        for (final Part part : Part.allOf(client, fixDirectory))
+        this(client, fixDirectory, false);
+    }
+
+    /** Without customers, it still has those whom another entry names. */
+    Export(final GavelClient client, final Path fixDirectory, final boolean withCustomers) throws InterruptedException
+    {
+        final List<Part> parts = new ArrayList<>(Part.allOf(client, fixDirectory, withCustomers));
+        // These come last, when the other parts have named whom they need.
+        parts.sort(Comparator.comparing(part -> part instanceof People || part instanceof Accounts));
+        for (final Part part : parts)
         {
             part.export(this);
         }
@@ -46,7 +57,7 @@ final class Export
                 entry.put(section.keys.get(i), row[i]);
             }
         }
-        lists.computeIfAbsent(section.key, first -> new ArrayList<>()).add(entry);
+        lists.computeIfAbsent(section, first -> new ArrayList<>()).add(entry);
     }
 
     String yaml()
@@ -54,9 +65,9 @@ final class Export
         final StringBuilder text =
             new StringBuilder("# A venue's reference data, for ./gavel apply. It has no balances and no passwords.");
         values.forEach((key, value) -> text.append('\n').append(key).append(": ").append(YamlFile.format(value)));
-        lists.forEach((key, entries) ->
+        lists.forEach((section, entries) ->
         {
-            text.append("\n\n").append(key).append(':');
+            text.append("\n\n").append(section.key).append(':');
             entries.forEach(entry -> text.append("\n  - ").append(YamlFile.format(entry)));
         });
         return text.toString();
@@ -66,7 +77,7 @@ final class Export
     {
         final ObjectNode document = Output.object();
         values.forEach(document::putPOJO);
-        lists.forEach(document::putPOJO);
+        lists.forEach((section, entries) -> document.putPOJO(section.key, entries));
         return document;
     }
 }

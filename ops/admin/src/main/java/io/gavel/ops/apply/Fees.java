@@ -39,7 +39,7 @@ final class Fees implements Part
     private void ask() throws InterruptedException
     {
         final FeeTable table = VenueOptions.await(client.operator().ledger().fees());
-        account = accounts.names().get(table.feeAccountId());
+        account = accounts.name(table.feeAccountId());
         table.rates().forEach(each -> rates.put(title(each.feeClass(), payer(each)), each));
     }
 

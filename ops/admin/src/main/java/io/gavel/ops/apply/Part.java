@@ -19,7 +19,8 @@ interface Part
     void export(Export export) throws InterruptedException;
 
     /** Each part may name things of those before it. */
-    static List<Part> allOf(final GavelClient client, final Path fixDirectory) throws InterruptedException
+    static List<Part> allOf(final GavelClient client, final Path fixDirectory, final boolean withCustomers)
+        throws InterruptedException
     {
         if (client.isSharded())
         {
@@ -28,7 +29,7 @@ interface Part
         }
         final Assets assets = new Assets(client);
         final Instruments instruments = new Instruments(client, assets);
-        final People people = new People(client);
+        final People people = new People(client, withCustomers);
         final Accounts accounts = new Accounts(client, people, assets);
         final Fees fees = new Fees(client, people, accounts);
         return List.of(assets, new Days(client), instruments, people, accounts, fees, new Tiers(client, assets, fees),
@@ -38,7 +39,6 @@ interface Part
 
     /** The venue's answer about each thing, with many questions under way at a time. */
     static <K, V> List<V> askEach(final List<K> things, final Function<K, CompletableFuture<V>> question)
-        throws InterruptedException
     {
         final List<V> answers = new ArrayList<>();
         for (int first = 0; first < things.size(); first += Plan.WINDOW)
@@ -46,7 +46,7 @@ interface Part
             for (final CompletableFuture<V> answer :
                 things.subList(first, Math.min(things.size(), first + Plan.WINDOW)).stream().map(question).toList())
             {
-                answers.add(VenueOptions.await(answer));
+                answers.add(VenueOptions.join(answer));
             }
         }
         return answers;

@@ -1,38 +1,47 @@
 package io.gavel.ops.apply;
 
+import io.gavel.client.DirectoryDesk;
+import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
 import io.gavel.engine.Limits;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
 import io.gavel.venue.SchemaVersion;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Participants: who may log on, and as what. */
+/** Participants: who may log on, and as what. It asks the venue only for those who are named. */
 final class People implements Part
 {
     private static final Set<Role> ROLES = EnumSet.complementOf(EnumSet.of(Role.NULL_VAL));
 
     private final int ownId;
-    // As the venue has them, by id.
-    private final List<Participant> participants;
-    private final Map<Integer, String> namesById = new HashMap<>();
+    private final DirectoryDesk directory;
+    private final boolean hasIndexes;
+    private final boolean knowsAll;
+    private final Set<String> askedNames = new HashSet<>();
+    // As the venue has them.
+    private final Map<Integer, String> namesById = new TreeMap<>();
     // As the plan will leave them.
-    private final Map<String, Person> people = new LinkedHashMap<>();
+    private final Map<String, Person> people = new HashMap<>();
     private final Map<String, String> namesByLowerCase = new HashMap<>();
 
     /** {@code of} is whose orders a drop copy reader reads, and null for any other role. */
@@ -40,27 +49,69 @@ final class People implements Part
     {
     }
 
-    People(final GavelClient client) throws InterruptedException
+    People(final GavelClient client, final boolean needsAll)
     {
         ownId = client.participantId();
-        participants = VenueOptions.await(client.operator().participants());
-        participants.forEach(each -> namesById.put(each.participantId(), each.name()));
-        for (final Participant each : participants)
+        directory = client.directory();
+        hasIndexes = client.behaviourVersion() >= Feature.MANY_CUSTOMERS.behaviour();
+        knowsAll = needsAll || !hasIndexes;
+        if (knowsAll)
         {
-            people.put(each.name(), new Person(Id.of(each.participantId()), each.role(),
+            Pages.<Participant>all(directory::participants).forEach(this::learn);
+        }
+        // This refuses a sender who is not of the staff.
+        name(ownId);
+    }
+
+    boolean knowsAll()
+    {
+        return knowsAll;
+    }
+
+    /** Those of the venue that were asked for so far. */
+    Set<Integer> knownIds()
+    {
+        return namesById.keySet();
+    }
+
+    void learn(final Participant each)
+    {
+        if (namesById.putIfAbsent(each.participantId(), each.name()) == null)
+        {
+            people.putIfAbsent(each.name(), new Person(Id.of(each.participantId()), each.role(),
                 each.ofParticipantId() < 0 ? null : name(each.ofParticipantId()), each.isDisabled()));
             namesByLowerCase.put(each.name().toLowerCase(Locale.ROOT), each.name());
         }
     }
 
-    /** Those that the venue has. */
-    List<Participant> all()
+    /** Learns of those who have these names, in whatever case. They come first among all with that prefix. */
+    void ask(final List<String> names)
     {
-        return participants;
+        final List<String> unknown =
+            names.stream().filter(name -> !knowsAll && !people.containsKey(name) && askedNames.add(name)).toList();
+        Part.askEach(unknown, name -> directory.participants(name, DirectoryPage.NO_CURSOR)
+            .thenApply(page -> page.rows().stream().filter(each -> each.name().equalsIgnoreCase(name)).toList()))
+            .forEach(alike -> alike.forEach(this::learn));
+    }
+
+    private Person find(final String name)
+    {
+        ask(List.of(name));
+        return people.get(name);
+    }
+
+    /** The id of a participant whom the venue has already. */
+    Optional<Integer> idOf(final String name)
+    {
+        return Optional.ofNullable(find(name)).filter(each -> !each.id.isNew()).map(each -> (int)each.id.known());
     }
 
     String name(final int participantId)
     {
+        if (!namesById.containsKey(participantId))
+        {
+            VenueOptions.join(directory.participant(participantId)).ifPresent(this::learn);
+        }
         if (!namesById.containsKey(participantId))
         {
             throw new IllegalStateException("participant " + participantId + " is not known: it is new, and you may " +
@@ -72,7 +123,7 @@ final class People implements Part
     /** The participant that a key of an entry means. */
     Id named(final Entry entry, final String key, final String name)
     {
-        if (!people.containsKey(name))
+        if (find(name) == null)
         {
             throw entry.mistake(key, "there is no participant " + name + ": add it to participants");
         }
@@ -86,12 +137,13 @@ final class People implements Part
 
     boolean is(final String name, final Role role)
     {
-        return people.containsKey(name) && role(name) == role;
+        return find(name) != null && role(name) == role;
     }
 
     @Override
     public void plan(final Plan plan) throws InterruptedException
     {
+        ask(plan.owners(Section.PARTICIPANTS));
         // A drop copy reader may stand before the participant whose orders it reads.
         final List<Entry> entries = new ArrayList<>();
         plan.checkEach(Section.PARTICIPANTS, entry ->
@@ -99,7 +151,7 @@ final class People implements Part
             final String name =
                 entry.matching("name", "[A-Za-z0-9._-]{1,32}", "1 to 32 of A-Z, a-z, 0-9, '.', '_' and '-'");
             plan.once(entry, "participant " + name);
-            if (!people.containsKey(name))
+            if (find(name) == null)
             {
                 add(plan, entry, name);
             }
@@ -118,12 +170,12 @@ final class People implements Part
         {
             throw entry.mistake("name", name + " differs from the participant " + alike + " only by case");
         }
-        if (people.size() >= Limits.PARTICIPANTS_MAX)
+        if (!hasIndexes && people.size() >= Limits.PARTICIPANTS_MAX)
         {
             throw entry.mistake(null, "a venue holds at most " + Limits.PARTICIPANTS_MAX + " participants");
         }
         final Role wanted = entry.choice("role", ROLES, Role.TRADER);
-        final Person of = wanted == Role.DROP_COPY_READER ? people.get(entry.required("of")) : null;
+        final Person of = wanted == Role.DROP_COPY_READER ? find(entry.required("of")) : null;
         final Role role = wanted == Role.DROP_COPY_READER && of == null ? Role.MARKET_DATA_READER : wanted;
         final Id ofId = of == null ? null : of.id;
         final String password = plan.passwords().of(name + ".password");
@@ -178,6 +230,14 @@ final class People implements Part
     @Override
     public void export(final Export export)
     {
-        people.forEach((name, each) -> export.add(Section.PARTICIPANTS, name, each.role, each.of, each.isDisabled));
+        if (!knowsAll)
+        {
+            Pages.all(directory::members).forEach(this::learn);
+        }
+        for (final String name : namesById.values())
+        {
+            final Person each = people.get(name);
+            export.add(Section.PARTICIPANTS, name, each.role, each.of, each.isDisabled);
+        }
     }
 }

@@ -77,7 +77,7 @@ public final class Plan
     private Plan compareWith(final GavelClient client) throws InterruptedException
     {
         behaviour = client.behaviourVersion();
-        for (final Part part : Part.allOf(client, fixDirectory))
+        for (final Part part : Part.allOf(client, fixDirectory, false))
         {
             part.plan(this);
         }
@@ -92,6 +92,17 @@ public final class Plan
     Passwords passwords()
     {
         return passwords;
+    }
+
+    /** The participants in a section's names, so that the venue can be asked for many at a time. */
+    List<String> owners(final Section section) throws InterruptedException
+    {
+        final List<String> names = new ArrayList<>();
+        final int earlier = mistakes.size();
+        checkEach(section, entry -> names.add(Accounts.ownerOf(entry.text("name"))));
+        // The section's own check finds these again, in the order of the file.
+        mistakes.subList(earlier, mistakes.size()).clear();
+        return names;
     }
 
     void checkEach(final Section section, final Check check) throws InterruptedException

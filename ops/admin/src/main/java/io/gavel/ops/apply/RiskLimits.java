@@ -1,10 +1,12 @@
 package io.gavel.ops.apply;
 
+import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
@@ -149,14 +151,18 @@ record RiskLimits(GavelClient client, Instruments instruments, People people, Ac
     public void export(final Export export) throws InterruptedException
     {
         final List<Owner> owners = new ArrayList<>();
-        people.all().forEach(each ->
-            owners.add(new Owner(Scope.PARTICIPANT, each.name(), Id.of(each.participantId()))));
-        accounts.names().forEach((id, name) -> owners.add(new Owner(Scope.ACCOUNT, name, Id.of(id))));
+        Pages.all(client.directory()::participantsWithLimits).forEach(each ->
+        {
+            people.learn(each);
+            owners.add(new Owner(Scope.PARTICIPANT, each.name(), Id.of(each.participantId())));
+        });
+        Pages.all(client.directory()::accountsWithLimits).map(AccountSummary::accountId)
+            .forEach(id -> owners.add(new Owner(Scope.ACCOUNT, accounts.name(id), Id.of(id))));
         for (final RiskLimit limit : new TreeMap<>(ask(owners)).values())
         {
             final boolean isOfAccount = limit.scope() == Scope.ACCOUNT;
             export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
-                isOfAccount ? accounts.names().get(limit.ownerId()) : null, limit.symbol(),
+                isOfAccount ? accounts.name(limit.ownerId()) : null, limit.symbol(),
                 new BigDecimal(RiskChanges.valueOf(limit, client)), limit.burst() == 0 ? null : limit.burst());
         }
     }

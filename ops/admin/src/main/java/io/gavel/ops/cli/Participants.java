@@ -3,9 +3,9 @@ package io.gavel.ops.cli;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
 import io.gavel.client.QueryRejectedException;
-import java.util.List;
+
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /** Participants as people name them. */
 public final class Participants
@@ -24,10 +24,10 @@ public final class Participants
         throws InterruptedException
     {
         final boolean isId = name.matches("\\d{1,10}") && Long.parseLong(name) <= Integer.MAX_VALUE;
-        final List<Participant> participants;
+        final Optional<Participant> named;
         try
         {
-            participants = VenueOptions.await(client.operator().participants());
+            named = VenueOptions.await(client.directory().participant(name));
         }
         catch (final QueryRejectedException e)
         {
@@ -38,25 +38,32 @@ public final class Participants
             throw e;
         }
         // A name may look like an id; it is the name that somebody was given to be called by.
-        return participants.stream().filter(each -> each.name().equals(name)).findFirst()
-            .or(() -> participants.stream()
-            .filter(each -> isId && each.participantId() == Integer.parseInt(name)).findFirst())
-            .map(Participant::participantId).orElseThrow(() -> output.wrongArgument(
+        final Optional<Participant> found = named.isEmpty() && isId ?
+            VenueOptions.await(client.directory().participant(Integer.parseInt(name))) : named;
+        return found.map(Participant::participantId).orElseThrow(() -> output.wrongArgument(
             what + " " + name + ": there is no such participant (./gavel participant list)"));
     }
 
-    /** The names by id that a client may know: everybody's, or only its own where it may not list participants. */
+    /**
+     * The names by id that a client may know: everybody's, or only its own where it may not list participants. A
+     * look-up may ask the venue, so the client must stay open.
+     */
     public static Map<Integer, String> names(final GavelClient client) throws InterruptedException
     {
         try
         {
-            return VenueOptions.await(client.operator().participants()).stream()
-                .collect(Collectors.toMap(Participant::participantId, Participant::name));
+            return allNames(client);
         }
         catch (final QueryRejectedException e)
         {
             return Map.of(client.participantId(), VenueOptions.await(client.self()).name());
         }
+    }
+
+    /** The same for staff. Others get a {@link QueryRejectedException}. */
+    public static Map<Integer, String> allNames(final GavelClient client)
+    {
+        return new ParticipantNames(client.directory());
     }
 
     /** A participant in a table: the name, or the id behind a # where the name is not known. */

@@ -1,6 +1,7 @@
 package io.gavel.ops.cli;
 
 import io.gavel.venue.EnumNames;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,6 +10,7 @@ public final class Table
 {
     private final List<String[]> rows = new ArrayList<>();
     private final boolean[] isRight;
+    private final int[] widths;
 
     /**
      * A table without rows.
@@ -18,6 +20,7 @@ public final class Table
     public Table(final String... headings)
     {
         isRight = new boolean[headings.length];
+        widths = new int[headings.length];
         final String[] names = new String[headings.length];
         for (int i = 0; i < headings.length; i++)
         {
@@ -44,11 +47,18 @@ public final class Table
         return this;
     }
 
+    /** Gives the lines so far, and forgets them. Later ones have no headings, and no narrower columns. */
+    String drain()
+    {
+        final String lines = toString();
+        rows.clear();
+        return lines;
+    }
+
     /** The lines, without the last line feed: headings first. */
     @Override
     public String toString()
     {
-        final int[] widths = new int[isRight.length];
         for (final String[] row : rows)
         {
             for (int i = 0; i < row.length; i++)

@@ -438,6 +438,20 @@ public final class VenueOptions
         }
     }
 
+    /** As {@link #await}, for code that can't pass an interruption on. It becomes a {@link CommandFailure}. */
+    public static <T> T join(final CompletableFuture<T> answer)
+    {
+        try
+        {
+            return await(answer);
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure("interrupted while waiting for the venue", e);
+        }
+    }
+
     /**
      * Waits for what an operator asked of a venue that a command set up for itself, where nothing may be refused.
      *

@@ -2,11 +2,11 @@ package io.gavel.ops.trading;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.ListingStatus;
-import io.gavel.client.Participant;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.storage.RecordedEvents;
@@ -62,7 +62,7 @@ public final class OrderSearch
     {
     }
 
-    /** The client must be an operator's or a risk officer's. The patience bounds each pass over the events. */
+    /** The client must be an operator's or a risk officer's, and stay open. The patience bounds each pass. */
     public OrderSearch(final GavelClient client, final Members members, final ArchiveCredentials credentials,
         final Duration patience) throws InterruptedException
     {
@@ -76,8 +76,7 @@ public final class OrderSearch
         this.source = source;
         this.patience = patience;
         newestSeq = VenueOptions.await(client.self()).eventSeq();
-        names = VenueOptions.await(client.operator().participants()).stream()
-            .collect(Collectors.toMap(Participant::participantId, Participant::name));
+        names = Participants.allNames(client);
         instruments = VenueOptions.await(client.listings()).stream().map(ListingStatus::listing)
             .collect(Collectors.toMap(Listing::instrumentId, each -> each));
     }

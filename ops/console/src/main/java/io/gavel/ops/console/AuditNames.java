@@ -3,7 +3,10 @@ package io.gavel.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.AccountSummary;
+import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
+import io.gavel.client.Participant;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AssetAddedDecoder;
@@ -21,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -37,6 +42,9 @@ final class AuditNames
         AssetRenamedDecoder.TEMPLATE_ID, InstrumentRenamedDecoder.TEMPLATE_ID);
 
     private static final Pattern UNIT = Pattern.compile("(Id|Ticks|Lots|Minor|Ns)$");
+    private static final int ASKED_ROWS_MAX = 65_536;
+    // With a kind, the key of the id up to which the trail has all of that kind.
+    private static final String COMPLETE = "complete ";
 
     private final AuditTrail audit;
     private final Map<String, String> unsaved = new HashMap<>();
@@ -54,9 +62,9 @@ final class AuditNames
         switch (templateId)
         {
             case ParticipantAddedDecoder.TEMPLATE_ID ->
-                unsaved.put("participant " + event.path("participantId"), event.path("name").asText());
+                onAdded("participant", event.path("participantId").asLong(), event.path("name").asText());
             case AccountAddedDecoder.TEMPLATE_ID ->
-                unsaved.put("account " + event.path("accountId"), event.path("participantId").asText());
+                onAdded("account", event.path("accountId").asLong(), event.path("participantId").asText());
             case AssetAddedDecoder.TEMPLATE_ID ->
                 learn(new Asset(event.path("assetId").asInt(), symbol, event.path("decimals").asInt()));
             case AssetRenamedDecoder.TEMPLATE_ID -> asset(event.path("assetId").asLong())
@@ -68,20 +76,50 @@ final class AuditNames
         }
     }
 
-    /** Learns what the venue has now. Its events may be purged, or an older console has read them and kept less. */
-    void learn(final GavelClient client)
+    private void onAdded(final String kind, final long id, final String value)
     {
-        Call.await(client.operator().participants())
-            .forEach(each -> unsaved.put("participant " + each.participantId(), each.name()));
-        for (final AccountSummary each : Call.await(client.accounts()))
+        unsaved.put(kind + " " + id, value);
+        if (id == completeUpTo(kind) + 1)
         {
-            unsaved.put("account " + each.accountId(), Integer.toString(each.participantId()));
+            unsaved.put(COMPLETE + kind, Long.toString(id));
         }
+    }
+
+    private long completeUpTo(final String kind)
+    {
+        return known(COMPLETE + kind).map(Long::parseLong).orElse(0L);
+    }
+
+    /**
+     * Learns what the venue has now. Its events may be purged, or an older console has read them and kept less.
+     *
+     * @return false where so much was missing that another call has to go on.
+     */
+    boolean learn(final GavelClient client)
+    {
+        final boolean hasNames = learnMissing(
+            "participant", client.directory()::participants, Participant::participantId, Participant::name);
+        final boolean hasOwners = learnMissing(
+            "account", client.directory()::accounts, AccountSummary::accountId, AccountSummary::participantId);
         Call.await(client.assets()).forEach(this::learn);
         // Asking fills what the client knows, which has the delisted too.
         client.instruments();
         client.knownInstruments().forEach(each -> learn(each.instrumentId(), each.symbol(), each.base().assetId(),
             each.quote().assetId(), each.tickSize(), each.lotSize()));
+        return hasNames && hasOwners;
+    }
+
+    private <T> boolean learnMissing(
+        final String kind, final Pages<T> pages, final ToLongFunction<T> id, final Function<T, Object> value)
+    {
+        final List<T> rows = DirectoryPage.stream(completeUpTo(kind), cursor -> Call.await(pages.after(cursor)))
+            .limit(ASKED_ROWS_MAX).toList();
+        for (final T row : rows)
+        {
+            unsaved.put(kind + " " + id.applyAsLong(row), value.apply(row).toString());
+            unsaved.put(COMPLETE + kind, Long.toString(id.applyAsLong(row)));
+        }
+        return rows.size() < ASKED_ROWS_MAX;
     }
 
     /** Writes what was learnt into the trail. */

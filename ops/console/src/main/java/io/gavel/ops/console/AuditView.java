@@ -66,9 +66,9 @@ final class AuditView implements View
     {
         try
         {
-            names.learn(call.client());
+            final boolean hasAll = names.learn(call.client());
             names.save();
-            hasAskedVenue = true;
+            hasAskedVenue = hasAll;
         }
         catch (final ApiException | CompletionException | GavelException e)
         {

@@ -1,6 +1,8 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.Account;
+import io.gavel.client.DirectoryDesk;
+import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.Participant;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
 final class ParticipantsView implements View
 {
     private static final int ROWS = 100;
+    // No index finds a part of a name, so that search reads the members.
+    private static final int SEARCHED_MEMBERS = 1_000;
 
     @Override
     public String title()
@@ -46,17 +50,38 @@ final class ParticipantsView implements View
         {
             return participant(call, RiskActions.participant(call));
         }
-        final String part = call.has("text") ? call.text("text").toLowerCase(Locale.ROOT) : "";
-        final List<Participant> all = Call.await(call.client().operator().participants());
+        final String text = call.has("text") ? call.text("text") : null;
+        final long after = call.has("after") ? call.number("after", 0, Integer.MAX_VALUE) : DirectoryPage.NO_CURSOR;
+        final DirectoryDesk directory = call.client().directory();
+        final List<Participant> listed = DirectoryPage.stream(after,
+            cursor -> Call.await(text == null ? directory.participants(cursor) : directory.participants(text, cursor)))
+            .limit(ROWS + 1).toList();
         final Page page = new Page(title(), 5);
-        final Page.Panel panel = page.panel("Participants").search(Field.text("text", "Name", "or a part of it"))
+        final Page.Panel panel = page.panel("Participants")
+            .search(Field.text("text", "Name", "its beginning, or an id"))
             .columns("Name", "#Id", "Role", "Status", "Sessions", "")
-            .note("A name leads to its accounts, orders, limits and keys." +
-                (all.size() > ROWS ? " At most " + ROWS + " are listed: search for others." : ""));
-        all.stream().filter(each -> each.name().toLowerCase(Locale.ROOT).contains(part)).limit(ROWS).forEach(each ->
+            .note("A name leads to its accounts, orders, limits and keys.");
+        final Stream<Participant> others = text == null || after >= 0 ? Stream.empty() : otherMatches(directory, text);
+        Stream.concat(listed.stream().limit(ROWS), others).distinct().forEach(each ->
             panel.row(Cell.link(each.name(), "participants", "participant", each.name()), each.participantId(),
                 each.role(), status(each), sessions(each), killOrRelease(each)));
+        if (listed.size() > ROWS)
+        {
+            panel.buttons(
+                Cell.link("Next", "participants", "text", text, "after", listed.get(ROWS - 1).participantId()));
+        }
         return page;
+    }
+
+    /** Who has the text as an id, and the members who have it further on in their names. */
+    private static Stream<Participant> otherMatches(final DirectoryDesk directory, final String text)
+    {
+        final boolean isId = text.matches("\\d{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE;
+        final String part = text.toLowerCase(Locale.ROOT);
+        return Stream.concat(isId ? Call.await(directory.participant(Integer.parseInt(text))).stream() : Stream.empty(),
+            DirectoryPage.stream(DirectoryPage.NO_CURSOR, cursor -> Call.await(directory.members(cursor)))
+            .limit(SEARCHED_MEMBERS).filter(each -> each.name().toLowerCase(Locale.ROOT).indexOf(part) > 0)
+            .limit(ROWS));
     }
 
     private static Page participant(final Call call, final Participant participant)
@@ -157,7 +182,7 @@ final class ParticipantsView implements View
             panel.empty("Only an operator sees keys.");
             return;
         }
-        Call.await(call.client().apiKeys()).stream().filter(key -> key.participantId() == participant.participantId())
+        Call.await(call.client().apiKeysOf(participant.participantId()))
             .forEach(key -> panel.row(key.keyId(), Cell.words(key.rights()) + (key.mayWithdraw() ? ", withdraw" : ""),
                 key.expireTimeNs() == 0 ? "Never" : Instant.EPOCH.plusNanos(key.expireTimeNs()),
                 key.addresses().isEmpty() ? "Anywhere" : key.addresses(),

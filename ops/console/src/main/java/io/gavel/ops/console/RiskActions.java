@@ -93,13 +93,13 @@ final class RiskActions
     static Participant participant(final Call call, final String argument)
     {
         final String name = call.text(argument);
-        return Call.await(call.client().operator().participants()).stream().filter(each -> each.name().equals(name))
-            .findAny().orElseThrow(() -> new ApiException(404, "UNKNOWN_PARTICIPANT", "nobody is named " + name));
+        return Call.await(call.client().directory().participant(name))
+            .orElseThrow(() -> new ApiException(404, "UNKNOWN_PARTICIPANT", "nobody is named " + name));
     }
 
     static List<Long> accountsOf(final GavelClient client, final Participant owner)
     {
-        return Call.await(client.accounts()).stream().filter(each -> each.participantId() == owner.participantId())
+        return Call.await(client.directory().accountsOf(owner.participantId())).stream()
             .map(AccountSummary::accountId).toList();
     }
 
@@ -168,6 +168,6 @@ final class RiskActions
 
     private static boolean hasKey(final Call call, final String keyId)
     {
-        return Call.await(call.client().apiKeys()).stream().anyMatch(key -> key.keyId().equals(keyId));
+        return Call.await(call.client().apiKey(keyId)).isPresent();
     }
 }

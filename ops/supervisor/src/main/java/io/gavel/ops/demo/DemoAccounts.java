@@ -116,10 +116,9 @@ final class DemoAccounts
     {
         final char[] password = Secrets.fromFile(secrets.resolve(name + ".password"));
         venue.putPassword(name, password, PERSON.equals(name));
-        final int id = VenueOptions.await(operator.operator().participants()).stream()
-            .filter(each -> each.name().equals(name)).findFirst().orElseThrow().participantId();
-        return new Funded(name, password, id, VenueOptions.await(operator.accounts()).stream()
-            .filter(each -> each.participantId() == id).findFirst().orElseThrow().accountId());
+        final int id = VenueOptions.await(operator.directory().participant(name)).orElseThrow().participantId();
+        return new Funded(
+            name, password, id, VenueOptions.await(operator.directory().accountsOf(id)).get(0).accountId());
     }
 
     private void people(final List<String> names)

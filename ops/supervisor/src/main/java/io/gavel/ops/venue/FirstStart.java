@@ -114,7 +114,7 @@ final class FirstStart
 
     private static boolean isBlank(final GavelClient client) throws InterruptedException
     {
-        return VenueOptions.await(client.operator().participants()).size() == 1 &&
+        return VenueOptions.await(client.directory().participants(0)).rows().isEmpty() &&
             VenueOptions.await(client.assets()).isEmpty();
     }
 

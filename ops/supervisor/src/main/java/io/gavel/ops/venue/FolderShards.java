@@ -169,8 +169,7 @@ final class FolderShards implements AutoCloseable
 
     private static void addCourier(final GavelClient client, final char[] password) throws InterruptedException
     {
-        if (VenueOptions.await(client.operator().participants()).stream()
-            .noneMatch(each -> each.name().equals(NewShards.COURIER)))
+        if (VenueOptions.await(client.directory().participant(NewShards.COURIER)).isEmpty())
         {
             VenueOptions.done(
                 client.operator().because("first start").addParticipant(NewShards.COURIER, password, Role.OPERATOR));

@@ -1,0 +1,68 @@
+package io.gavel.client.query;
+
+import io.gavel.client.AccountSummary;
+import io.gavel.client.DirectoryPage;
+import io.gavel.client.Participant;
+import io.gavel.schema.AccountListQueryEncoder;
+import io.gavel.schema.AccountListReplyDecoder;
+import io.gavel.schema.DirectoryQueryEncoder;
+import io.gavel.schema.ParticipantQueryEncoder;
+import io.gavel.schema.ParticipantReplyDecoder;
+import io.gavel.schema.Selection;
+
+import static io.gavel.client.transport.Message.message;
+
+/** Queries for single pages of participants and accounts. */
+public final class DirectoryQueries
+{
+    private DirectoryQueries()
+    {
+    }
+
+    public static Query<?, ?, DirectoryPage<Participant>> participants(final long after)
+    {
+        return participants(
+            (id, none) -> message(new ParticipantQueryEncoder()).correlationId(id).afterParticipantId(cursor(after)));
+    }
+
+    public static Query<?, ?, DirectoryPage<Participant>> participants(
+        final Selection selection, final String name, final long after)
+    {
+        return participants((id, none) -> question(id, selection, after).name(name));
+    }
+
+    public static Query<?, ?, DirectoryPage<AccountSummary>> accounts(final long after)
+    {
+        return accounts(
+            (id, none) -> message(new AccountListQueryEncoder()).correlationId(id).afterAccountId(Math.max(0, after)));
+    }
+
+    public static Query<?, ?, DirectoryPage<AccountSummary>> accounts(
+        final Selection selection, final int ownerId, final long after)
+    {
+        return accounts((id, none) -> question(id, selection, after).ownerId(ownerId));
+    }
+
+    private static DirectoryQueryEncoder question(final long id, final Selection selection, final long after)
+    {
+        return message(new DirectoryQueryEncoder()).correlationId(id).selection(selection).afterId(cursor(after));
+    }
+
+    private static int cursor(final long after)
+    {
+        return (int)Math.max(DirectoryPage.NO_CURSOR, Math.min(after, Integer.MAX_VALUE));
+    }
+
+    private static Query<?, ?, DirectoryPage<Participant>> participants(final Query.Question question)
+    {
+        return Queries.single("the query for the participants", question, new ParticipantReplyDecoder(),
+            (reply) -> new DirectoryPage<>(Queries.rowsOf(reply), reply.nextParticipantId()));
+    }
+
+    private static Query<?, ?, DirectoryPage<AccountSummary>> accounts(final Query.Question question)
+    {
+        return Queries.single("the query for the accounts", question, new AccountListReplyDecoder(),
+            (reply) -> new DirectoryPage<>(
+            Queries.rowsOf(reply), reply.nextAccountId() == 0 ? DirectoryPage.NO_CURSOR : reply.nextAccountId()));
+    }
+}

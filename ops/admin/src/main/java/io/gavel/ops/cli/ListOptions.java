@@ -1,0 +1,61 @@
+package io.gavel.ops.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.DirectoryPage;
+import picocli.CommandLine.Option;
+
+import java.util.Iterator;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Prints a list of any length in bounded memory, or the part of it that the options choose. A mixin. */
+public final class ListOptions
+{
+    // The rows of a table that are aligned with each other.
+    private static final int BLOCK_ROWS = 4_096;
+
+    @Option(names = "--limit", paramLabel = "N", description = "List at most so many (default: all).")
+    private long limit = Long.MAX_VALUE;
+
+    @Option(names = "--after", paramLabel = "ID", description = "Go on behind the row with this id.")
+    private Long after;
+
+    /**
+     * How a list looks.
+     *
+     * @param name of the rows, in the plural: their key in JSON.
+     * @param row  adds a row to the table, and gives it as JSON.
+     */
+    public record Layout<T>(String name, Table table, ToLongFunction<T> id, Function<T, ObjectNode> row)
+    {
+    }
+
+    /** Where the limit cuts the list short, JSON has the value for {@code --after} as {@code next}. */
+    public <T> void print(final Output output, final Pages<T> pages, final Layout<T> layout)
+    {
+        output.checkValue("--limit", limit, limit > 0, "1 or more");
+        output.checkValue("--after", after, after == null || after >= 0, "an id");
+        final Iterator<T> rows = DirectoryPage.stream(after == null ? DirectoryPage.NO_CURSOR : after,
+            cursor -> VenueOptions.join(pages.after(cursor))).iterator();
+        final StringBuilder json = new StringBuilder("{\"" + layout.name + "\":[");
+        T last = null;
+        for (long count = 0; count < limit && rows.hasNext(); count++)
+        {
+            if (count > 0 && count % BLOCK_ROWS == 0)
+            {
+                final String lines = layout.table.drain();
+                output.out().print(output.json() ? json : lines + "\n");
+                json.setLength(0);
+            }
+            last = rows.next();
+            json.append(count == 0 ? "" : ",").append(layout.row.apply(last));
+        }
+        json.append(rows.hasNext() ? "],\"next\":" + layout.id.applyAsLong(last) + "}" : "]}");
+        output.out().println(output.json() ? json : last == null ? "no " + layout.name : layout.table.drain());
+        output.out().flush();
+        if (rows.hasNext() && !output.json())
+        {
+            output.progress("there are more: go on with --after " + layout.id.applyAsLong(last));
+        }
+    }
+}
