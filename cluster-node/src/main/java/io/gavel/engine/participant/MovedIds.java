@@ -77,9 +77,9 @@ public record MovedIds(IdBlocks blocks, IdTable table)
         }
         final Participant owner = participants.at((number - 1) / PARTS_PER_PARTICIPANT);
         final int place = (number - 1) % PARTS_PER_PARTICIPANT - 1;
-        if (place < 0)
+        if (place < 0 || 0 == owner.usedIdBytes())
         {
-            return new Part(Long.signum(owner.usedIds().bytes()),
+            return new Part(Long.signum(owner.usedIdBytes()),
                 (only) -> new long[]{saltKey(owner.participantId(), ownId), owner.hashSalt()});
         }
         final IdSet generation = owner.usedIds().generation(place / READING_ORDER.length);

@@ -12,6 +12,7 @@ import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.order.ClOrdIdUse;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Participants;
 import io.gavel.engine.risk.Excess;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.shard.ShardReplies.Asker;
@@ -463,17 +464,14 @@ public final class ShardMessages
 
     private int nextBlindTrader(final long afterId)
     {
-        for (int index = 1; index < venue.participants().count(); index++)
+        final Participants all = venue.participants();
+        Participant each = all.nextActive(Math.max(1, all.ids().countUpTo(afterId)));
+        while (null != each && (Role.TRADER != each.role() || !shards.hasBlindClient(each, venue.timeNs())))
         {
-            final Participant each = venue.participants().at(index);
-            final int id = each.participantId();
-            if (id > afterId && Role.TRADER == each.role() && shards.hasBlindClient(each, venue.timeNs()))
-            {
-                return id;
-            }
+            each = all.nextActive(each.index() + 1);
         }
 
-        return 0;
+        return null == each ? 0 : each.participantId();
     }
 
     private RejectReason checkBalance(final long accountId, final int assetId, final int targetId)

@@ -46,9 +46,9 @@ final class TimerCopies
     private static List<Row> rows(final Venue venue)
     {
         final List<Row> rows = new ArrayList<>();
-        for (final int id : venue.participants().ids().all())
+        for (final Participant participant : venue.participants().active())
         {
-            final Participant participant = venue.participants().get(id);
+            final int id = participant.participantId();
             rows.add(new Row(id, Connections.EVERY_CONNECTION, participant.deadMansTimer(), true));
             for (final Connection connection : participant.connections())
             {
