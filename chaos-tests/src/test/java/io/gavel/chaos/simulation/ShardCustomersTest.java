@@ -66,6 +66,7 @@ class ShardCustomersTest extends TwoShards
         settle();
         load.done(add(newCluster()));
         settle();
+        scene.pass(VirtualTime.SECOND);
         assertEquals(0, first.venue().shards().copies.backlogBytes());
 
         fundLast();
@@ -141,6 +142,15 @@ class ShardCustomersTest extends TwoShards
 
         assertEquals(lastAccountId, ask(0, ShardQueries.rows(FundsCodes.SHORT_STOPS, 0)).rows().get(0).accountId());
         assertFalse(ask(0, ShardQueries.debtRows(1, 0)).hasMore());
+    }
+
+    @Test
+    void shouldNameTheTradersWhoSeeOnlyTheFirstShard()
+    {
+        first.append((exchange, nowNs) -> IntStream.of(0, 1, 2).forEach(
+            (id) -> exchange.venue().shards().onResume(exchange.venue().participants().get(id).connection(0), false)));
+
+        assertEquals(List.of(1, 2), await(shards().tradersOfFirstShard(9)));
     }
 
     private void activate(final int... shardIds)

@@ -2,6 +2,7 @@ package io.gavel.engine.admin;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
@@ -112,7 +113,7 @@ final class FeeCommands
             !FeeTiers.isTable(rows) ? RejectReason.INVALID_FEE_TIERS :
             FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT :
             0 != fees.tiers().assetId() || context.hasRoomFor(
-                Table.REFERENCE_DATA, venue.participants().count() * Table.VOLUMES_BYTES) ? NONE : TOO_MANY;
+                Table.REFERENCE_DATA, Capacity.volumesBytes(venue)) ? NONE : TOO_MANY;
         if (context.answer(0, reason))
         {
             fees.tiers().set(assetId, rows, venue.matchId());

@@ -198,7 +198,7 @@ public final class Capacity
             (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES + venue.shards().copies.backlogBytes() +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
             keyBytes(venue) + requestKeys * Table.REQUEST_KEY_BYTES +
-            (0 == venue.fees().tiers().assetId() ? 0 : (long)venue.participants().count() * Table.VOLUMES_BYTES) +
+            (0 == venue.fees().tiers().assetId() ? 0 : volumesBytes(venue)) +
             custodyBytes(venue);
     }
 
@@ -220,6 +220,13 @@ public final class Capacity
             (venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) ? custody.destinations().bytes() :
             (long)custody.destinations().count() * Table.DESTINATION_BYTES) +
             (long)custody.days().rowCount() * Table.FUNDING_DAY_BYTES;
+    }
+
+    /** What the traded volumes of all participants count, where there are fee tiers. */
+    public static long volumesBytes(final Venue venue)
+    {
+        return (long)venue.participants().count() *
+            (venue.behaviour().has(Feature.MANY_CUSTOMERS) ? Table.PAGED_VOLUMES_BYTES : Table.VOLUMES_BYTES);
     }
 
     private void note(final Table table, final long live, final long peak)

@@ -55,6 +55,8 @@ public enum Table
     public static final int FUNDING_DAY_BYTES = 96;
     /** Of each participant, where there are fee tiers. */
     public static final int VOLUMES_BYTES = 768;
+    /** The same from behaviour 18 on. */
+    public static final int PAGED_VOLUMES_BYTES = 400;
     /** With shards, a balance has one link to its stops, and an order's slot has two. */
     public static final int STOP_LINK_BYTES = 8;
 

@@ -162,7 +162,7 @@ public final class CommandContext
     }
 
     /** Whether the sender may add so many bytes to a table. */
-    public boolean hasRoomFor(final Table table, final int bytes)
+    public boolean hasRoomFor(final Table table, final long bytes)
     {
         return admission.hasRoomFor(table, bytes, venue.participants().get(participantId));
     }
