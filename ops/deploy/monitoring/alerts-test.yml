@@ -44,6 +44,28 @@ tests:
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="GavelCapacityFilling", venue="v"}', value: 1}
+  - name: participants run out in an hour, epochs are nearly used up, and accounts are far from that
+    interval: 1m
+    input_series:
+      - {series: 'gavel_bound_near{venue="v", bound="participants"}', values: 0 1+0x4}
+      - {series: 'gavel_bound_left_seconds{venue="v", bound="participants"}', values: 3600+0x5}
+      - {series: 'gavel_bound_near{venue="v", bound="epochs"}', values: 0 1+0x4}
+      - {series: 'gavel_bound_left_seconds{venue="v", bound="epochs"}', values: -1+0x5}
+      - {series: 'gavel_bound_near{venue="v", bound="accounts"}', values: 0+0x5}
+      - {series: 'gavel_bound_left_seconds{venue="v", bound="accounts"}', values: 900000+0x5}
+    alert_rule_test:
+      - {alertname: GavelBoundNear, eval_time: 1m, exp_alerts: []}
+      - alertname: GavelBoundNear
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, venue: v, bound: participants}
+            exp_annotations:
+              summary: The bound participants is near. The time left is 1h 0m 0s.
+              action: See ./gavel capacity show, and the runbook "A bound is near".
+          - exp_labels: {severity: warning, venue: v, bound: epochs}
+            exp_annotations:
+              summary: The bound epochs is near. The time left is unknown.
+              action: See ./gavel capacity show, and the runbook "A bound is near".
   - name: the broker of exporter k is gone after two minutes
     interval: 1m
     input_series:

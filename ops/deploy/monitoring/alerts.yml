@@ -95,6 +95,14 @@ groups:
           summary: The venue is more than 80 % full, and refuses its heaviest participants first.
           action: See ./gavel capacity show. Raise the capacity, or limit that participant.
 
+      - alert: GavelBoundNear
+        expr: max by (venue, bound) (gavel_bound_left_seconds and gavel_bound_near == 1)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The bound {{ $labels.bound }} is near. The time left is {{ if lt $value 0.0 }}unknown{{ else }}{{ $value | humanizeDuration }}{{ end }}.
+          action: See ./gavel capacity show, and the runbook "A bound is near".
+
       - alert: GavelSessionsFilling
         expr: max by (venue) (gavel_sessions / gavel_sessions_capacity) > 0.8
         for: 5m

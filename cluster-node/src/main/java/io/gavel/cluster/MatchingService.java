@@ -414,6 +414,10 @@ final class MatchingService implements NodeService
             figures.eventRecordedPosition(events.recordedPosition());
             figures.sessions(cluster.clientSessions().size());
             figures.tables().look(exchange.venue());
+            if (catchUp.isDone())
+            {
+                figures.tables().sample(System.nanoTime());
+            }
             figures.capacity().look(exchange.venue());
             figures.shards().look(exchange.venue());
             figures.funding().look(exchange.venue());

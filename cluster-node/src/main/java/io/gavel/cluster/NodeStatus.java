@@ -210,7 +210,8 @@ final class NodeStatus implements AutoCloseable
             .put("diskFreeBytes", context.dataDisk().getUsableSpace())
             .put("diskTotalBytes", context.dataDisk().getTotalSpace())
             .put("capacity",
-                figures.capacity().jsonObject(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory())))
+                figures.capacity().jsonObject(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory()))
+                    .put("bounds", figures.tables().json()))
             .put("version", NodeBuild.version())
             .put("lastError", errors.lastError())
             .put("orders", figures.results().orders())

@@ -14,6 +14,7 @@ public record Backlog(Venue venue)
     private static final int CAPACITY_DIVISOR = 8;
     // So many may be on their way on a full venue too.
     private static final int IN_FLIGHT_MAX = 1_024;
+    private static final int USUAL_BYTES = 400;
     private static final long DEFAULT_CAPACITY_BYTES = 1L << 30;
 
     /** The cursor at which it begins, as far as the log has to keep it beside its newest commands. */
@@ -31,6 +32,16 @@ public record Backlog(Venue venue)
     public boolean hasRoomForCustomers()
     {
         return !mayBeLong() || count() < IN_FLIGHT_MAX || fits(1, 1) && !isVenueFull();
+    }
+
+    /** About how many changes of the present sizes fit, before those of customers are refused. */
+    public long countMax()
+    {
+        final long bytes = venue.shards().copies.backlogBytes();
+        final long roomBytes = venue.capacity().bytes() / CAPACITY_DIVISOR;
+
+        return !mayBeLong() ? CopyLog.COMMANDS_MAX : Math.max(CopyLog.COMMANDS_MAX,
+            0 == bytes ? roomBytes / USUAL_BYTES : count() * roomBytes / bytes);
     }
 
     private boolean isVenueFull()
@@ -54,7 +65,8 @@ public record Backlog(Venue venue)
         return 0 == venue.shards().ownId && venue.behaviour().has(Feature.LONG_BACKLOGS);
     }
 
-    private long count()
+    /** The changes that the slowest shard lacks, on shard 0. */
+    public long count()
     {
         return venue.shards().copies.cursor() - confirmedCursor();
     }

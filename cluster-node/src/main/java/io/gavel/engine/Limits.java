@@ -54,6 +54,9 @@ public final class Limits
     /** Connections of a participant, each with its own client sequence. */
     public static final int CONNECTIONS_PER_PARTICIPANT_MAX = 16;
 
+    /** Payments that hold their traders back until they can be booked. */
+    public static final int HOLDS_MAX = 65_536;
+
     /** Commands that a connection may have unanswered, and whose outcomes are kept. */
     public static final int COMMAND_WINDOW = 1_024;
 

@@ -76,7 +76,7 @@ public final class Shards
     public long dayCountedSeq;
 
     Runnable afterCountChange = () -> {};
-    Backlog backlog;
+    public Backlog backlog;
 
     private final List<Peer> peers = new ArrayList<>();
     // By asset: its shard, and above that a bit for each former one.

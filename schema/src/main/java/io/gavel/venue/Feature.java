@@ -104,6 +104,8 @@ public enum Feature
     KEY_ROWS(18),
     /** A venue's first new day for some instruments leaves the others' daily limits used, as later ones do. */
     KEPT_FIRST_DAY(15),
+    /** A full venue has a reserve for withdrawals and staff. */
+    EXIT_RESERVE(18),
     /** Staff can ask what a participant pays, and remove its own rates. */
     PARTICIPANT_FEES(12),
     /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */

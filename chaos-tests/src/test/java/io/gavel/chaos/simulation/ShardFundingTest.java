@@ -64,6 +64,22 @@ class ShardFundingTest extends TwoShards
     }
 
     @Test
+    void shouldFetchFundsToWithdrawAndCopyStaffWhileBothShardsAreFull()
+    {
+        load.done(load.admin().withdraw(1, "USD", await(trader().account(1)).balance("USD").available()));
+        await(trader().placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "10").account(1)));
+        await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "10").account(3)));
+        first.append((exchange, nowNs) -> exchange.venue().capacity().bytes(1));
+        second.append((exchange, nowNs) -> exchange.venue().capacity().bytes(1));
+
+        load.done(load.admin().withdraw(1, "USD", BigDecimal.ONE));
+        load.done(load.admin().addParticipant("bank", "a-password".toCharArray(), CUSTODIAN));
+        settle();
+
+        assertTrue(second.venue().participants().hasName("bank"));
+    }
+
+    @Test
     void shouldWaitForTheShardWithTheCashWhileItHasNoLeader()
     {
         first.goDown(2 * VirtualTime.SECOND);

@@ -65,17 +65,6 @@ public final class CredentialDirectory
         byName.put(current.name(), current);
     }
 
-    /**
-     * Whether a participant may have the places that are kept for those who run the venue.
-     *
-     * @return true for operators and risk officers.
-     */
-    boolean isReserved(final int participantId)
-    {
-        final Role role = roleOf(participantId);
-        return Role.OPERATOR == role || Role.RISK_OFFICER == role;
-    }
-
     /** The service has caught up with the venue. */
     public void complete()
     {

@@ -1,5 +1,7 @@
 package io.gavel.cluster.logon;
 
+import io.gavel.schema.Role;
+
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class OpenSessions
 {
-    /** Places at most that are kept for operators and risk officers. */
+    /** Places at most that are kept for those who run the venue. */
     static final int RESERVED_MAX = 8;
 
     private final int sessionsMax;
@@ -46,10 +48,10 @@ public final class OpenSessions
     /**
      * Takes a place for a session that proved who it is. Called by the authenticator.
      *
-     * @param isReserved whether it may have the places that are kept.
+     * @param role decides which of the kept places it may have.
      * @return false where there is no place for it.
      */
-    boolean admit(final long sessionId, final int participantId, final boolean isReserved, final long nowMs)
+    boolean admit(final long sessionId, final int participantId, final Role role, final long nowMs)
     {
         if (admitted.containsKey(sessionId))
         {
@@ -66,12 +68,19 @@ public final class OpenSessions
         }
         final int ofParticipant = openByParticipant.getOrDefault(participantId, 0) + pendingOfParticipant;
         final int placesLeft = sessionsMax - open - pending;
-        if (ofParticipant >= perParticipantMax || placesLeft <= (isReserved ? 0 : reserved))
+        if (ofParticipant >= perParticipantMax || placesLeft <= placesKeptFrom(role))
         {
             return false;
         }
         admitted.put(sessionId, new Admission(participantId, nowMs));
         return true;
+    }
+
+    // Customers can't withdraw without a gateway and a custodian, so those may have half of the kept places.
+    private int placesKeptFrom(final Role role)
+    {
+        return Role.OPERATOR == role || Role.RISK_OFFICER == role ? 0 :
+            Role.GATEWAY == role || Role.CUSTODIAN == role ? (reserved + 1) / 2 : reserved;
     }
 
     /** A logon was refused, as there was no place for it. */

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /** How much of the capacity is used, noted by the service's thread and read by any. */
 public final class CapacityUse
 {
-    private static final int PARTICIPANTS_PER_LOOK = 64;
     private static final Table[] TABLES = Table.values();
 
     private final AtomicLongArray liveBytes = new AtomicLongArray(TABLES.length);
@@ -24,10 +23,7 @@ public final class CapacityUse
     private volatile int heaviestId;
     private volatile long heaviestBytes;
 
-    private Admission admission;
-    private int nextIndex;
-    private int leadingId;
-    private long leadingBytes;
+    private Heaviest heaviest;
 
     /** Notes the sizes of the one venue. Participants are looked at a few at a time. */
     public void look(final Venue venue)
@@ -43,21 +39,9 @@ public final class CapacityUse
             liveBytes.setRelease(table.ordinal(), capacity.liveBytes(table));
         }
 
-        admission = null == admission ? new Admission(venue) : admission;
-        final int end = Math.min(venue.participants().count(), nextIndex + PARTICIPANTS_PER_LOOK);
-        for (; nextIndex < end; nextIndex++)
-        {
-            final long bytes = admission.ownBytes(venue.participants().at(nextIndex));
-            leadingId = bytes > leadingBytes ? venue.participants().ids().id(nextIndex) : leadingId;
-            leadingBytes = Math.max(bytes, leadingBytes);
-        }
-        if (end == venue.participants().count())
-        {
-            heaviestId = leadingId;
-            heaviestBytes = leadingBytes;
-            nextIndex = 0;
-            leadingBytes = 0;
-        }
+        heaviest = null == heaviest ? new Heaviest(new Admission(venue)::ownBytes) : heaviest;
+        heaviestBytes = heaviest.look(venue);
+        heaviestId = heaviest.participantId();
     }
 
     /** One JSON object, for a node whose heap holds so much. */

@@ -24,8 +24,10 @@ public final class Payments
     public static final int PAYMENTS_MAX = 1 << 24;
     /** The same from then on. */
     public static final int ROWS_MAX = 1 << 30;
+    /** The last of them, which only withdrawals may take. */
+    public static final int RESERVED_ROWS = 1 << 26;
 
-    private static final int ROW_BYTES = 30;
+    public static final int ROW_BYTES = 30;
     private static final int PROFILE_BYTES = 128;
     private static final int NAMES_PER_BUCKET = 4;
 

@@ -8,6 +8,7 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.schema.CapacitySetEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetCapacityDecoder;
+import io.gavel.venue.Feature;
 
 /** The command that sets the capacity, and what the capacity says to those that add limits or many balances. */
 final class CapacityCommands
@@ -53,8 +54,12 @@ final class CapacityCommands
     }
 
     /** Limits may be what stops a flood, so they are set in a full venue too. */
-    boolean hasRoomForLimit()
+    boolean hasRoomForLimit(final boolean isNew)
     {
+        if (venue.behaviour().has(Feature.EXIT_RESERVE))
+        {
+            return !isNew || admission.isRoomy() || context.reserve.coversAid(Table.LIMIT_BYTES);
+        }
         final Capacity capacity = venue.capacity();
         final long beyondShare = capacity.liveBytes(Table.REFERENCE_DATA) - capacity.shareBytes(Table.REFERENCE_DATA);
         return admission.isRoomy() || beyondShare <= capacity.bytes() / LIMITS_PART;

@@ -46,7 +46,7 @@ final class KeyCommands
         final RejectReason form =
             checkNew(key, command.buffer(), command.offset() + AddApiKeyDecoder.keyIdEncodingOffset());
         final RejectReason reason =
-            !context.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) ? TOO_MANY :
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) && !isReserved(owner, key) ? TOO_MANY :
             !isOf(command.participantId()) ? NOT_PERMITTED :
             null == owner ? UNKNOWN_PARTICIPANT :
             NONE != form ? form :
@@ -58,6 +58,12 @@ final class KeyCommands
         {
             add(key);
         }
+    }
+
+    private boolean isReserved(final Participant owner, final ApiKey key)
+    {
+        return null != owner && (context.reserve.coversStaff(owner.role()) ||
+            key.mayWithdraw() && context.reserve.coversExit(keys.of(owner.participantId()).size()));
     }
 
     /** Why a key's id, which a command has at an offset, or its kind or rights are refused; else NONE. */

@@ -47,7 +47,8 @@ final class LimitCommands
             0 != instrumentId && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             NONE != owner ? owner :
             !isLimit(scope, type, value, burst, instrumentId) ? INVALID_LIMIT :
-            !limits.canSet(ownerId, instrumentId, type) || value >= 0 && !capacity.hasRoomForLimit() ? TOO_MANY : NONE;
+            !limits.canSet(ownerId, instrumentId, type) ||
+                value >= 0 && !capacity.hasRoomForLimit(limits.get(ownerId, instrumentId, type) < 0) ? TOO_MANY : NONE;
         if (context.answer(0, reason))
         {
             if (Scope.PARTICIPANT == scope && LimitType.MAX_POSITION_LOTS == type)

@@ -51,7 +51,9 @@ final class OnboardingCommands
     /** Emits AdminReport, ParticipantAdded, AccountAdded, AccountStatusChanged and ApiKeyAdded. */
     void onOnboard(final OnboardTraderDecoder command)
     {
-        if (!context.hasRoomFor(Table.REFERENCE_DATA, TRADER_BYTES))
+        final boolean isRepeat =
+            venue.behaviour().has(Feature.EXIT_RESERVE) && participants.hasNameLike(command.name());
+        if (!isRepeat && !context.hasRoomFor(Table.REFERENCE_DATA, TRADER_BYTES))
         {
             context.answer(0, RejectReason.TOO_MANY);
             return;
@@ -158,7 +160,8 @@ final class OnboardingCommands
         final boolean suspends = AccountStatus.SUSPENDED == status && status != before;
         final boolean needsRoom = isKept && !suspends && !checks.isKnown(accountId, report);
         final boolean hasRoom = !needsRoom || context.hasRoomFor(Table.REFERENCE_DATA, Table.IDENTITY_CHECK_BYTES);
-        if (context.answer(0, hasRoom ? NONE : RejectReason.TOO_MANY))
+        final boolean letsOut = AccountStatus.VERIFIED == status && status != before;
+        if (context.answer(0, hasRoom || letsOut && context.reserve.coversExit() ? NONE : RejectReason.TOO_MANY))
         {
             if (isKept)
             {

@@ -52,7 +52,8 @@ final class ParticipantCommands
         final String name = command.name();
         final Role role = role(command.roleRaw());
         final RejectReason reason =
-            !context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) ? TOO_MANY :
+            !context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) &&
+                !context.reserve.coversNewStaff(role) ? TOO_MANY :
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
             participants.hasName(name) || hasAccessControl() && !context.isCopy() && participants.hasNameLike(name) ?

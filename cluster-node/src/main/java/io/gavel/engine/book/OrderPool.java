@@ -219,6 +219,12 @@ public final class OrderPool extends PriceTree
         retiredCount = 0;
     }
 
+    /** The slots that this shard may use. */
+    public int slotsMax()
+    {
+        return slotsMax;
+    }
+
     public int retiredCount()
     {
         return retiredCount;

@@ -73,7 +73,8 @@ public final class Admission
     public boolean hasRoomForConnection(final Participant participant)
     {
         return Role.OPERATOR == participant.role() || Role.RISK_OFFICER == participant.role() ||
-            admits(Table.CONNECTIONS, Table.CONNECTION_BYTES, participant, ownBytes(Table.CONNECTIONS, participant));
+            admits(Table.CONNECTIONS, Table.CONNECTION_BYTES, participant, ownBytes(Table.CONNECTIONS, participant)) ||
+            new Reserve(venue).coversConnection(participant);
     }
 
     /** Whether an admin command may add so many bytes to a table. Only a trader is held to a fair part. */

@@ -5,6 +5,7 @@ import io.gavel.engine.RowTable;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
@@ -32,6 +33,7 @@ public final class CommandContext
     public final Venue venue;
     public final EventEncoder events;
     public final ReportEncoder reports;
+    public final Reserve reserve;
 
     private final Admission admission;
     private final Answer copyAnswer = new Answer();
@@ -53,6 +55,7 @@ public final class CommandContext
         this.events = events;
         this.reports = reports;
         admission = new Admission(venue);
+        reserve = new Reserve(venue);
     }
 
     /** Turns to a client's command, which acts for a participant. */
@@ -161,10 +164,11 @@ public final class CommandContext
             amountMinor <= venue.accounts().funds().debtMinor(accountId, assetId);
     }
 
-    /** Whether the sender may add so many bytes to a table. */
+    /** Whether the sender may add so many bytes to a table. A refused copy would hold up all that follow it. */
     public boolean hasRoomFor(final Table table, final long bytes)
     {
-        return admission.hasRoomFor(table, bytes, venue.participants().get(participantId));
+        return admission.hasRoomFor(table, bytes, venue.participants().get(participantId)) ||
+            isCopy() && reserve.coversAid(bytes);
     }
 
     /** Whether the sender would fetch funds from other shards, and send the command again. */

@@ -24,6 +24,7 @@ import io.gavel.schema.TransferredEncoder;
 import io.gavel.venue.Feature;
 
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 
 import static io.gavel.schema.RejectReason.NONE;
 
@@ -64,17 +65,39 @@ public final class Bookings
     boolean hasRoomForPayment(final int accountId, final int assetId)
     {
         final int count = custody.payments().count();
-        final boolean hasRow = venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) ? count < Payments.ROWS_MAX :
+        final boolean hasRow = venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) ?
+            count < Payments.ROWS_MAX - Payments.RESERVED_ROWS :
             count < Payments.PAYMENTS_MAX && custody.days().hasRoomForPayment();
 
         return hasRow && hasRoomForBalance(accountId, assetId) &&
             context.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
     }
 
+    /** The same for a withdrawal, which may use the reserve. Its trader has so many recent ones. */
+    boolean hasRoomForWithdrawal(final Payment.Instruction wanted, final IntSupplier recentCount)
+    {
+        return hasRoomForPayment(wanted.accountId(), wanted.assetId()) ||
+            custody.payments().count() < Payments.ROWS_MAX && context.reserve.coversExit(recentCount.getAsInt()) &&
+            hasRoomForExitBalance(wanted.accountId(), wanted.assetId());
+    }
+
     boolean hasRoomForBalance(final int accountId, final int assetId)
     {
         return Ledger.NIL != ledger.find(accountId, assetId) ||
             ledger.roomFor(2) && context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES);
+    }
+
+    /** The same for a balance without which withdrawals would wait. It may come from the reserve. */
+    boolean hasRoomForExitBalance(final int accountId, final int assetId)
+    {
+        return hasRoomForBalance(accountId, assetId) || ledger.roomFor(2) && context.reserve.coversExit();
+    }
+
+    /** A withdrawal that was paid must be booked, and the fee account has only one balance in each asset. */
+    boolean hasRoomForFee(final int assetId)
+    {
+        return hasRoomForBalance(venue.fees().accountId(), assetId) ||
+            ledger.roomFor(2) && venue.behaviour().has(Feature.EXIT_RESERVE);
     }
 
     /** The id that a payment gets where this command makes it: that of the event after the command's report. */

@@ -169,7 +169,7 @@ final class Carry
         return null != move.route.terms && OUTSIDE == move.route.payerId() ? RejectReason.CORPORATE_ACTION_MISSED :
             venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
             !fits ? RejectReason.BALANCE_OVERFLOW :
-            !bookings.hasRoomForBalance(move.route.holderId, assetId) ? RejectReason.TOO_MANY :
+            !bookings.hasRoomForExitBalance(move.route.holderId, assetId) ? RejectReason.TOO_MANY :
             OUTSIDE == move.fromId() ? NONE : bookings.checkLend(
                 move.fromId(), assetId, sum(Lists.all(inAsset, (each) -> each.fromId() == move.fromId())));
     }

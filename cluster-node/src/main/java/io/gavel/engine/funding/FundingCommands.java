@@ -60,8 +60,8 @@ public final class FundingCommands
             !terms.isValid() ? RejectReason.INVALID_FUNDING_TERMS :
             terms.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? RejectReason.NO_FEE_ACCOUNT :
             retiresPayer && hasCustodian && !before.payers.hasRoomForChange() ? RejectReason.NOT_RECONCILED :
-            null != before || context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ?
-                NONE : RejectReason.TOO_MANY;
+            null != before || context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ||
+                context.reserve.coversExit() ? NONE : RejectReason.TOO_MANY;
         if (context.answer(0, reason))
         {
             if (retiresPayer)
@@ -108,14 +108,20 @@ public final class FundingCommands
             null != known ? NONE :
             // Whoever has stolen a key must not sit out the waiting time behind the switch.
             venue.killSwitches().isKilled(Scope.PARTICIPANT, ownerId) ? RejectReason.PARTICIPANT_KILLED :
-            custody.destinations().hasRoomFor(ownerId, venue.behaviour()) &&
-                context.hasRoomFor(Table.REFERENCE_DATA, Table.DESTINATION_BYTES) ? NONE : RejectReason.TOO_MANY;
+            custody.destinations().hasRoomFor(ownerId, venue.behaviour()) && hasRoomForDestination(ownerId) ?
+                NONE : RejectReason.TOO_MANY;
         if (context.answer(null == known ? venue.timeNs() : known.registeredNs(), reason) && null == known)
         {
             final Destination added = new Destination(assetId, command.address(), command.tag(), venue.timeNs());
             custody.destinations().add(ownerId, added);
             tell(ownerId, added, true);
         }
+    }
+
+    private boolean hasRoomForDestination(final int ownerId)
+    {
+        return context.hasRoomFor(Table.REFERENCE_DATA, Table.DESTINATION_BYTES) ||
+            context.reserve.coversExit(custody.destinations().of(ownerId).size());
     }
 
     /** Emits AdminReport and DestinationChanged. */

@@ -1,5 +1,6 @@
 package io.gavel.engine.funding;
 
+import io.gavel.engine.Limits;
 import io.gavel.engine.Lists;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
@@ -15,7 +16,6 @@ import java.util.List;
 /** Holds a trader back like a debtor, from a reversal or restatement that can't be booked yet until it is. */
 final class Holds
 {
-    private static final int HOLDS_MAX = 65_536;
     // A full venue refuses reports too, so this many holds need no room.
     private static final int RESERVED_HOLDS = 1_024;
     // None of these says that the report is wrong.
@@ -38,7 +38,7 @@ final class Holds
     void afterReport(final long paymentId, final int accountId, final int assetId)
     {
         if (context.venue.behaviour().has(Feature.HELD_REVERSALS) && OBSTACLES.contains(context.reason()) &&
-            !debtors.holds.contains(paymentId) && debtors.holds.count() < HOLDS_MAX &&
+            !debtors.holds.contains(paymentId) && debtors.holds.count() < Limits.HOLDS_MAX &&
             (debtors.holds.count() < RESERVED_HOLDS || context.hasRoomFor(Table.BALANCES, Table.DEBT_BYTES)))
         {
             debtors.hold(paymentId, Ledger.key(accountId, assetId));

@@ -271,7 +271,7 @@ public final class Restatements
         final RejectReason reason =
             paymentId <= 0 || !venue.lineage().events().isLost(paymentId) ? UNKNOWN_PAYMENT :
             null != repeat && !checks.arePaymentsOwned() ? RejectReason.REQUEST_KEY_REUSED :
-            !bookings.hasRoomForPayment(accountId, lost.assetId()) ? RejectReason.TOO_MANY :
+            !bookings.hasRoomForWithdrawal(lost, () -> 0) ? RejectReason.TOO_MANY :
             outcome.takesMoney() ? checkLost(lost, outcome, place) : versions.checkNew(outcome.version, false);
         if (!context.answer(paymentId, reason))
         {

@@ -1,5 +1,6 @@
 package io.gavel.engine.funding;
 
+import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
@@ -7,6 +8,7 @@ import io.gavel.engine.account.FundingDays;
 import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
+import io.gavel.engine.account.Payments;
 import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.Versions.Version;
@@ -20,6 +22,9 @@ import io.gavel.schema.ReportWithdrawalDecoder;
 import io.gavel.schema.RequestWithdrawalDecoder;
 import io.gavel.schema.Scope;
 import org.agrona.sbe.MessageDecoderFlyweight;
+
+import java.util.ArrayList;
+import java.util.List;
 
 import static io.gavel.schema.PaymentStatus.AWAITING_APPROVAL;
 import static io.gavel.schema.PaymentStatus.COMPLETED;
@@ -40,6 +45,8 @@ public final class WithdrawalCommands
 {
     /** Of a trader in an asset. Each leaves a trace for good, so nobody may make them without end. */
     static final int REQUESTS_PER_DAY_MAX = 256;
+
+    private static final int NEWEST_MAX = 64;
 
     private final CommandContext context;
     private final Venue venue;
@@ -152,7 +159,18 @@ public final class WithdrawalCommands
             context.isHeldBackByDebt(wanted.accountId()) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
             wanted.withFeeMinor() > freeMinor ?
                 context.lacks(wanted.accountId(), wanted.assetId(), wanted.withFeeMinor() - freeMinor) :
-            bookings.hasRoomForPayment(wanted.accountId(), wanted.assetId()) ? NONE : RejectReason.TOO_MANY;
+            bookings.hasRoomForWithdrawal(wanted, () -> recentCount(wanted.participantId())) ?
+                NONE : RejectReason.TOO_MANY;
+    }
+
+    // Among a trader's newest payments, the withdrawals that are open or of today.
+    private int recentCount(final int participantId)
+    {
+        final List<Payment> newest = new ArrayList<>();
+        custody.payments().forEachOf(
+            participantId, Payments.ROWS_MAX, (row, each) -> newest.add(each) && newest.size() < NEWEST_MAX);
+
+        return Lists.all(newest, (each) -> !each.isDeposit() && (each.isOpen() || isToday(each.createdNs()))).size();
     }
 
     // What stops a request stops the custodian from taking it too.
@@ -348,7 +366,7 @@ public final class WithdrawalCommands
     RejectReason checkFee(final Payment.Instruction withdrawal, final PaymentStatus status)
     {
         return COMPLETED != status || 0 == withdrawal.feeMinor() ||
-            bookings.hasRoomForBalance(venue.fees().accountId(), withdrawal.assetId()) ? NONE : RejectReason.TOO_MANY;
+            bookings.hasRoomForFee(withdrawal.assetId()) ? NONE : RejectReason.TOO_MANY;
     }
 
     /** Gives a withdrawal that holds funds its next status. It is the payer's, unless somebody has taken it. */

@@ -29,6 +29,7 @@ public final class MassCancels
     private static final int SLOTS_PER_SLICE = 65_536;
     /** Those that participants and operators asked for: what the venue cancels of its own accord is not bounded. */
     private static final int ASKED_MAX = 1_024;
+    private static final int STAFF_ASKED_MAX = 64;
     private static final int RECENT_MAX = 1_024;
 
     /** What is under way, and behind it what waits. */
@@ -82,7 +83,8 @@ public final class MassCancels
             asked += CancelReason.MASS_CANCEL == queue.get(i).reason ? 1 : 0;
             isFirst &= MassCancel.ANY == participantId || participantId != queue.get(i).participantId;
         }
-        return isFirst && asked < ASKED_MAX;
+        final boolean isOfStaff = MassCancel.ANY == participantId && venue.behaviour().has(Feature.EXIT_RESERVE);
+        return isFirst && asked < ASKED_MAX + (isOfStaff ? STAFF_ASKED_MAX : 0);
     }
 
     /** As {@link #begin}, but extends a queued mass cancel of the same orders to newer ones: repeats don't pile up. */

@@ -29,6 +29,12 @@ public final class DayIds
         return busyCustomers;
     }
 
+    /** In an order that differs by node. To read only. */
+    public List<Participant> busy()
+    {
+        return busy;
+    }
+
     FirstIds first()
     {
         return first;

@@ -6,6 +6,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.order.Orders;
@@ -54,14 +55,17 @@ public final class FundsMoves
             shards.staysAtHome(assetId, venue.instruments()) && targetId != shards.homeOf(assetId) && !mayLeave ?
                 RejectReason.WRONG_SHARD :
             venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
-            hasRoomFor(accountId, assetId, targetId) ? RejectReason.NONE : RejectReason.TOO_MANY;
+            hasRoomFor(accountId, assetId, targetId, 0 == targetId) ? RejectReason.NONE : RejectReason.TOO_MANY;
     }
 
-    private boolean hasRoomFor(final int accountId, final int assetId, final int shardId)
+    // The reserve is for funds that leave for shard 0, which books the withdrawals, or to pay a debt. It also lets
+    // funds arrive, as nobody can withdraw what is between two shards.
+    private boolean hasRoomFor(final int accountId, final int assetId, final int shardId, final boolean isExit)
     {
         return Funds.NIL != funds.find(accountId, assetId, shardId) ||
             funds.roomFor(1) && ledger.canObtain(accountId, assetId) &&
-            admission.hasRoomFor(Table.BALANCES, Table.FUNDS_BYTES + Table.BALANCE_BYTES, owner(accountId));
+            (admission.hasRoomFor(Table.BALANCES, Table.FUNDS_BYTES + Table.BALANCE_BYTES, owner(accountId)) ||
+            isExit && new Reserve(venue).coversExit());
     }
 
     private Participant owner(final int accountId)
@@ -113,7 +117,7 @@ public final class FundsMoves
         {
             if (Ledger.NIL != ledger.find(accountId, assetId))
             {
-                if (!hasRoomFor(accountId, assetId, targetId))
+                if (!hasRoomFor(accountId, assetId, targetId, false))
                 {
                     return -1;
                 }
@@ -151,7 +155,7 @@ public final class FundsMoves
             final PeerDebts debts = shards.get(shardId).debts;
             final long wantedMinor = debts.wantedMinor.getOrDefault(key, 0L);
             final long amountMinor = Math.min(wantedMinor, ledger.available(ledger.find(accountId, assetId)));
-            if (amountMinor > 0 && hasRoomFor(accountId, assetId, shardId))
+            if (amountMinor > 0 && hasRoomFor(accountId, assetId, shardId, true))
             {
                 debts.wantedMinor.put(key, wantedMinor - amountMinor);
                 debit(accountId, assetId, shardId, amountMinor);
@@ -205,7 +209,14 @@ public final class FundsMoves
     {
         return venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
             !ledger.canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
-            hasRoomFor(accountId, assetId, shardId) ? RejectReason.NONE : RejectReason.TOO_MANY;
+            hasRoomFor(accountId, assetId, shardId, amountMinor > 0 && mayArriveInReserve()) ?
+                RejectReason.NONE : RejectReason.TOO_MANY;
+    }
+
+    // Most funds come to a further shard for orders, so they get only a part of its reserve.
+    private boolean mayArriveInReserve()
+    {
+        return 0 == shards.ownId || new Reserve(venue).coversAid(Table.FUNDS_BYTES + Table.BALANCE_BYTES);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.DebtReplyEncoder;
@@ -243,7 +244,8 @@ public final class SharedDebts
     private boolean hasRoomFor(final long more, final Participant sender)
     {
         return more <= 0 || debtors.count() + more <= Ledger.ROWS_MAX &&
-            admission.hasRoomFor(Table.BALANCES, more * Table.DEBT_BYTES, sender);
+            (admission.hasRoomFor(Table.BALANCES, more * Table.DEBT_BYTES, sender) ||
+            new Reserve(venue).coversExit());
     }
 
     private void dropPaid(final PeerDebts known, final int from, final int end, final LongArrayList owed)

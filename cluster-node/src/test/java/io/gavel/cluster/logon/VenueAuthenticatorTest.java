@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -382,6 +383,18 @@ class VenueAuthenticatorTest
         assertTrue(logOn("operator", "operator-secret").rejected);
         sessions.onClosed(0, 1);
         assertArrayEquals(new byte[]{0, 0, 0, 0}, knockAfterOneIsForgotten());
+    }
+
+    @Test
+    void shouldGiveGatewaysAndCustodiansHalfOfTheLastPlaces()
+    {
+        final OpenSessions places = new OpenSessions(32, 32, 1_000);
+        for (int id = 0; id < 28; id++)
+        {
+            assertTrue(places.admit(id, id, id < 24 ? Role.TRADER : id < 26 ? Role.GATEWAY : Role.CUSTODIAN, 0));
+        }
+        assertFalse(places.admit(28, 28, Role.GATEWAY, 0));
+        assertTrue(places.admit(29, 29, Role.RISK_OFFICER, 0));
     }
 
     private byte[] knockAfterOneIsForgotten()

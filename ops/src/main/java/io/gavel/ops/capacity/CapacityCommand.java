@@ -51,7 +51,7 @@ public final class CapacityCommand extends CommandGroup
     }
 
     /** Shows it. */
-    @Command(name = "show", description = "Show the capacity, what each table takes, and the heaviest participant.")
+    @Command(name = "show", description = "Show the capacity, the heaviest participant, and each bound's time left.")
     static final class Show extends VenueCommand
     {
         @Mixin
@@ -74,8 +74,17 @@ public final class CapacityCommand extends CommandGroup
             output.print(document.put("percent", capacity.percent()).put("heapsHoldBytes", heapsHoldBytes(status)),
                 capacity.bytes() == 0 ? "The capacity is set when the first client logs on." :
                 "The capacity is " + text(capacity.bytes()) + ", and " + capacity.percent() + "% full. The nodes' " +
-                "heaps allow up to " + text(heapsHoldBytes(status)) + ".\n" + capacity.causes() + "\n\n" + table);
+                "heaps allow up to " + text(heapsHoldBytes(status)) + ".\n" + capacity.causes() + "\n\n" + table +
+                bounds(capacity));
             return 0;
+        }
+
+        private static String bounds(final NodeCapacity capacity)
+        {
+            final Table table = new Table("BOUND", ">USED", ">AT MOST", ">FULL", "TIME LEFT");
+            capacity.bounds().forEach(bound -> table.row(bound.name(), bound.used(), bound.max(),
+                bound.percent() + "%", bound.timeLeft() + (bound.isNear() ? " (near)" : "")));
+            return capacity.bounds().isEmpty() ? "" : "\n\n" + table;
         }
     }
 

@@ -56,18 +56,21 @@ public final class PlanCommand extends GavelCommand
         addMarketData(new GatewayPlan(ofShard));
         addClientGateways(gateways);
         addReporter(new ReporterPlan(ofShard));
+        heap("reporterHeapBytes", "heap of reporter or console", gateways.reportsHeapBytes());
 
         document.putObject("assumed").put("tradingDayMinutes", demand.tradingDay().toMinutes())
             .put("openOrders", demand.openOrders()).put("positions", demand.positions())
-            .put("randomIds", demand.randomIds()).put("connections", demand.connections());
+            .put("randomIds", demand.randomIds()).put("connections", demand.connections())
+            .put("paymentsPerDay", demand.paymentsPerDay());
         final ObjectNode settings = document.putObject("nodeSettings");
         node.settings().forEach((setting, value) -> settings.put(setting.key(), value));
         gateways.warnings(shards).forEach(document.putArray("warnings")::add);
         output.print(document, table + String.format(Locale.ROOT, "%n%nIt assumes a trading day of %d minutes, %,d " +
-            "open orders, %,d positions, %,d random ids a day, %d connections, and a trade for every tenth order." +
+            "open orders, %,d positions, %,d random ids and %,d payments a day, %d connections, and a trade for " +
+            "every tenth order." +
             "%n%nThe nodes' settings for it, which ./gavel init writes if it gets the same flags:%n",
             demand.tradingDay().toMinutes(), demand.openOrders(), demand.positions(), demand.randomIds(),
-            demand.connections()) +
+            demand.paymentsPerDay(), demand.connections()) +
             settings.properties().stream().map(each -> "  " + each.getKey() + "=" + each.getValue().asText())
             .collect(Collectors.joining("\n")) +
             gateways.warnings(shards).stream().map(warning -> "\n\n" + warning).collect(Collectors.joining()));
@@ -76,8 +79,9 @@ public final class PlanCommand extends GavelCommand
 
     private void addNode(final NodePlan node)
     {
-        bytes("nodeHeapBytes", "heap of a node", node.heapBytes(), "-Xmx" + NodePlan.setting(node.heapBytes()));
+        heap("nodeHeapBytes", "heap of a node", node.heapBytes());
         bytes("nodeUsedHeapBytes", "  in use", node.usedHeapBytes(), "the capacity counts each row's worst case");
+        bytes("nodeYearlyBytes", "  and more each year", node.yearlyPaymentBytes(), "of payments; one year is counted");
         bytes("nodeDiskBytes", "disk of a node, or a backup", node.diskBytes(), "log " + text(node.logBytes()) +
             ", events " + text(node.eventBytes()) + ", snapshots " + text(node.snapshotsBytes()));
         bytes("nodeHoldBytes", "  and free beside that", 2 * node.holdBytes(), "for a dead node or a slow consumer");
@@ -97,9 +101,8 @@ public final class PlanCommand extends GavelCommand
     private void addMarketData(final GatewayPlan gateways)
     {
         count("marketDataGateways", "market data gateways", gateways.marketData(),
-            (shards > 1 ? "for each shard, " : "") + "with a stream for each user");
-        bytes("gatewayHeapBytes", "  heap of each", gateways.heapBytes(),
-            "-Xmx" + NodePlan.setting(gateways.heapBytes()));
+            (shards > 1 ? "for each shard, " : "") + "with a stream for each user who is online");
+        heap("gatewayHeapBytes", "  heap of each", gateways.heapBytes());
         bytes("historyBytes", "  disk of each", gateways.historyBytes(), "trades and candles");
         }
 
@@ -108,6 +111,7 @@ public final class PlanCommand extends GavelCommand
         count("gatewayGroups", "groups of client gateways", gateways.groups(), "each records some participants");
         count("restGateways", "client gateways", gateways.rest(), "if the whole peak comes by REST, with spares");
         count("fixGateways", "  or", gateways.fix(), "if it comes by FIX; the SDK needs none");
+        heap("clientGatewayHeapBytes", "  heap of each", gateways.clientHeapBytes());
         bytes("recordsBytes", "  disk of each", gateways.recordsBytes(gateways.groups()), "orders and executions");
     }
 
@@ -122,6 +126,11 @@ public final class PlanCommand extends GavelCommand
     {
         document.put(field, (long)Math.ceil(value));
         table.row(what, String.format(Locale.ROOT, "%,d", (long)Math.ceil(value)), note);
+    }
+
+    private void heap(final String field, final String what, final long bytes)
+    {
+        bytes(field, what, bytes, "-Xmx" + NodePlan.setting(bytes));
     }
 
     private void bytes(final String field, final String what, final long bytes, final String note)

@@ -1,5 +1,6 @@
 package io.gavel.ops.doctor;
 
+import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.VenueStatus;
@@ -8,6 +9,7 @@ import io.gavel.packet.Packets;
 import io.gavel.packet.PathProbe;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
@@ -39,6 +41,16 @@ final class VenueChecks
             .filter(list -> !list.isEmpty()).findFirst();
         final VenueStatus status = copied.isEmpty() ? asked : VenueStatus.ask(Members.parse(copied.get()), null);
         final List<Finding> findings = new ArrayList<>(strictness(status));
+        findings.addAll(bounds(status, "bounds"));
+        final ShardMap map = status.shardMap().orElse(ShardMap.NONE);
+        for (final ShardMap.Shard shard : map.shards())
+        {
+            if (shard.shardId() != map.ownId())
+            {
+                findings.addAll(bounds(
+                    VenueStatus.ask(Members.parse(shard.members()), null), "bounds of shard " + shard.shardId()));
+            }
+        }
         status.differingMembers().ifPresent(lists -> findings.add(new Finding("member lists", Finding.Level.PROBLEM,
             lists + ": two leaders could be elected", Verdict.MEMBERS_MEND)));
         status.refusedFollowers().ifPresent(seen -> findings.add(new Finding("followers", Finding.Level.WARNING,
@@ -55,6 +67,21 @@ final class VenueChecks
             }
         }
         return findings;
+    }
+
+    private static List<Finding> bounds(final VenueStatus status, final String check)
+    {
+        final NodeCapacity capacity =
+            status.answers().stream().filter(NodeStatus::isLeader).map(NodeCapacity::of).findFirst().orElse(null);
+        if (capacity == null)
+        {
+            return List.of();
+        }
+        final List<Finding> near = capacity.nearBounds().stream()
+            .map(bound -> new Finding(check, Finding.Level.WARNING, bound.summary(), bound.nextStep())).toList();
+        return !near.isEmpty() ? near : List.of(capacity.bounds().isEmpty() ?
+            Finding.unknown(check, "the leader runs an earlier release, which does not list them") :
+            Finding.ok(check, "none is near"));
     }
 
     /** Tries the way to a node and back: with a small packet, with its longest, and with one that needs fragments. */

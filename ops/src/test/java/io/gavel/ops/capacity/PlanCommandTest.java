@@ -44,6 +44,7 @@ class PlanCommandTest
 
     @ParameterizedTest
     @ValueSource(strings = { "--orders-per-day 1 --users 1 --symbols 1 --keep 1h", "--keep 36500d",
+        "--users 30000000 --symbols 65536 --payments-per-day 100000000",
         "--orders-per-day 1e11 --symbols 65536 --users 65535 --random-ids 100" })
     void shouldGiveSettingsThatANodeTakes(final String flags) throws IOException
     {
@@ -57,13 +58,26 @@ class PlanCommandTest
 
     @ParameterizedTest
     @ValueSource(strings = { "--orders-per-day 0", "--orders-per-day 1.5", "--orders-per-day 1e999999999",
-        "--users 70000", "--symbols 0", "--keep 5m", "--trading-day 25h", "--random-ids 101", "--shards 17",
-        "--shards 3 --symbols 2" })
+        "--users 70000000", "--symbols 0", "--keep 5m", "--trading-day 25h", "--random-ids 101", "--shards 17",
+        "--shards 3 --symbols 2", "--payments-per-day -1" })
     void shouldNameAFlagThatIsOutOfRange(final String flag)
     {
         final Run run = Run.of(("plan " + flag).split(" "));
         assertEquals(2, run.status());
         assertTrue(run.err().contains(flag.split(" ")[0]), run.err());
+    }
+
+    @Test
+    void shouldFitAMillionUsersOnOneMachineAndCountTheirPayments() throws IOException
+    {
+        final JsonNode plan = plan("--users 1000000");
+        final long heaps = plan.path("nodeHeapBytes").asLong() + plan.path("gatewayHeapBytes").asLong() +
+            plan.path("clientGatewayHeapBytes").asLong() + 2 * plan.path("reporterHeapBytes").asLong();
+
+        assertTrue(heaps <= 18L << 30, plan::toString);
+        assertTrue(plan("--users 1000000 --payments-per-day 1000000").path("nodeHeapBytes").asLong() >
+            plan.path("nodeHeapBytes").asLong() + 10e9);
+        assertTrue(plan.path("reporterHeapBytes").asLong() > plan("--users 1000").path("reporterHeapBytes").asLong());
     }
 
     @Test

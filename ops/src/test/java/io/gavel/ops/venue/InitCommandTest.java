@@ -100,7 +100,7 @@ class InitCommandTest
             {
                 Run.parse(process.command().toArray(String[]::new));
             }
-            assertEquals("3g", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
+            assertEquals("3328m", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
             assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
             assertEquals(-1, Files.mismatch(
                 machine.resolve("secrets/master.key"), folder.resolve(hosts.get(0)).resolve("secrets/master.key")));

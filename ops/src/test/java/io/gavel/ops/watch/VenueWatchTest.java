@@ -71,6 +71,21 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldWarnOfABoundWithTheTimeLeft()
+    {
+        final ObjectNode bound = nodes[0].putObject("capacity").putArray("bounds").addObject()
+            .put("bound", "participants").put("used", 60_000).put("max", 65_536).put("secondsLeft", -1);
+        assertVerdict(0, Level.OK, HEALTHY);
+        final String sentence = "The venue has used 91% of its bound participants.";
+        final String reason = "The bound participants is 91% used, 60,000 of 65,536; time left at the present rate: ";
+
+        bound.put("near", true);
+        assertEquals(List.of(reason + "unknown."), assertVerdict(1, Level.WARNING, sentence).reasons());
+        bound.put("rateKnown", true).put("secondsLeft", 260_000);
+        assertEquals(List.of(reason + "3 days."), assertVerdict(2, Level.WARNING, sentence).reasons());
+    }
+
+    @Test
     void shouldWarnOfAStuckWithdrawal()
     {
         nodes[0].putObject("withdrawalWaitSeconds").put("requested", 7_200).put("taken", 7_200);

@@ -16,6 +16,9 @@ public final class DemandOptions
     private static final int HOLDINGS = 10;
     private static final int OPEN_ORDERS_PER_USER = 20;
     private static final int OPEN_ORDERS_PER_SYMBOL = 200;
+    private static final int CUSTOMERS_PER_OPEN_ORDER = 5;
+    private static final int DAYS_PER_PAYMENT = 30;
+    private static final int PAYMENTS_PER_DAY_MAX = 100_000_000;
     private static final int CONNECTIONS_MAX = 200;
     private static final int OWN_CONNECTIONS = 16;
 
@@ -38,17 +41,22 @@ public final class DemandOptions
     private Duration tradingDay;
 
     @Option(names = "--open-orders", paramLabel = "COUNT",
-        description = "Open orders at one time (default: 20 for each user and 200 for each instrument).")
+        description = "Open orders at one time (default: 200 for each instrument, 20 for each of the first 65,536 " +
+            "users, and one for every five further users).")
     private Integer openOrders;
 
     @Option(names = "--random-ids", paramLabel = "PERCENT",
         description = "Orders whose client order ids do not count up, such as UUIDs (default: 10).")
     private Integer randomIdsPercent;
 
+    @Option(names = "--payments-per-day", paramLabel = "COUNT",
+        description = "Deposits and withdrawals together (default: one for every 30 users).")
+    private Integer paymentsPerDay;
+
     /** Whether any of the flags was given. */
     public boolean isGiven()
     {
-        return Stream.of(ordersPerDay, symbols, users, keep, tradingDay, openOrders, randomIdsPercent)
+        return Stream.of(ordersPerDay, symbols, users, keep, tradingDay, openOrders, randomIdsPercent, paymentsPerDay)
             .anyMatch(Objects::nonNull);
     }
 
@@ -62,18 +70,24 @@ public final class DemandOptions
             throw output.wrongArgument("--orders-per-day " + given + ": expected a whole number from 1 to 1e11");
         }
         final int symbolCount = inRange(output, "--symbols", symbols, 100, 1, Limits.INSTRUMENTS_MAX);
-        final int userCount = inRange(output, "--users", users, 1_000, 1, Limits.PARTICIPANTS_MAX - 1);
-        final int open = inRange(output, "--open-orders", openOrders,
-            OPEN_ORDERS_PER_USER * userCount + OPEN_ORDERS_PER_SYMBOL * symbolCount, 1, Limits.ORDERS_MAX);
+        final int userCount = inRange(output, "--users", users, 1_000, 1, Limits.CUSTOMERS_MAX - Limits.STAFF_RESERVE);
+        final int busy = Math.min(userCount, Demand.BUSY_USERS_MAX);
+        final int customers = userCount - busy;
+        final int usualOpen =
+            OPEN_ORDERS_PER_USER * busy + customers / CUSTOMERS_PER_OPEN_ORDER + OPEN_ORDERS_PER_SYMBOL * symbolCount;
+        final int open =
+            inRange(output, "--open-orders", openOrders, Math.min(usualOpen, Limits.ORDERS_MAX), 1, Limits.ORDERS_MAX);
+        final int payments = inRange(
+            output, "--payments-per-day", paymentsPerDay, userCount / DAYS_PER_PAYMENT, 0, PAYMENTS_PER_DAY_MAX);
         final int percent = inRange(output, "--random-ids", randomIdsPercent, 10, 0, 100);
         final Duration day = Objects.requireNonNullElse(tradingDay, Duration.ofMinutes(390));
         final Duration kept = Objects.requireNonNullElse(keep, Duration.ofDays(30));
         output.checkRange("--trading-day, in minutes,", day.toMinutes(), 1, Duration.ofDays(1).toMinutes());
         output.checkRange("--keep, in hours,", kept.toHours(), 1, Duration.ofDays(36_500).toHours());
         return new Demand(given.longValueExact(), day, symbolCount, userCount, kept, open,
-            (long)userCount * Math.min(HOLDINGS, symbolCount),
+            (long)busy * Math.min(HOLDINGS, symbolCount) + customers,
             (long)(given.doubleValue() * Demand.IDS_PER_ORDER * percent / 100),
-            Math.min(CONNECTIONS_MAX, userCount) + OWN_CONNECTIONS);
+            Math.min(CONNECTIONS_MAX, userCount) + OWN_CONNECTIONS, payments);
     }
 
     private static int inRange(

@@ -20,6 +20,7 @@ public record GatewayPlan(Demand demand)
     private static final int SYMBOL_BYTES = 130_000;
     private static final int ORDER_BYTES = 150;
     private static final int STREAM_BYTES = 16_000;
+    private static final int SERVICE_USER_BYTES = 600;
     private static final long HEAP_STEP_BYTES = 256 * MIB;
 
     private static final int TRADE_ROW_BYTES = 37;
@@ -33,7 +34,7 @@ public record GatewayPlan(Demand demand)
     /** Market data gateways, one of them spare. */
     public long marketData()
     {
-        return withSpare(demand.users(), STREAMS);
+        return withSpare(demand.onlineUsers(), STREAMS);
     }
 
     /** Client gateways if the peak comes by REST alone, one in each group spare. */
@@ -75,6 +76,25 @@ public record GatewayPlan(Demand demand)
     {
         final long bytes = 3 * (usedHeapBytes() + (long)Math.min(STREAMS, demand.users()) * STREAM_BYTES);
         return (bytes / HEAP_STEP_BYTES + 1) * HEAP_STEP_BYTES;
+    }
+
+    /** For a client gateway's -Xmx. */
+    public long clientHeapBytes()
+    {
+        return serviceHeapBytes(1_024 * MIB);
+    }
+
+    /** For the -Xmx of a reporter, and of the console. */
+    public long reportsHeapBytes()
+    {
+        return serviceHeapBytes(512 * MIB);
+    }
+
+    // A reconciliation holds all balances, and a start from a snapshot all owners and open orders.
+    private long serviceHeapBytes(final long baseBytes)
+    {
+        final long bytes = (long)demand.users() * SERVICE_USER_BYTES + demand.openOrders() * ORDER_BYTES;
+        return baseBytes + bytes / HEAP_STEP_BYTES * HEAP_STEP_BYTES;
     }
 
     /** The history of a market data gateway in SQLite, with its journal. */

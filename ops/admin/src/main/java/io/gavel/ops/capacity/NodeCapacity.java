@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.ops.venue.NodeStatus;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.StreamSupport;
 
 /**
  * What a node's status says of the capacity. All figures are 0 where its build has none.
@@ -59,6 +62,19 @@ public record NodeCapacity(JsonNode document)
     public boolean isTight()
     {
         return percent() >= Capacity.TIGHT_PERCENT;
+    }
+
+    /** Every bound of the venue's behaviour; none where the node's build does not list them. */
+    public List<NodeBound> bounds()
+    {
+        return StreamSupport.stream(document.path("bounds").spliterator(), false).map(NodeBound::new).toList();
+    }
+
+    /** Those that the node warns of, the fullest first. */
+    public List<NodeBound> nearBounds()
+    {
+        return bounds().stream().filter(NodeBound::isNear)
+            .sorted(Comparator.comparingLong(NodeBound::percent).reversed()).toList();
     }
 
     /** Which table takes most, and which participant. */

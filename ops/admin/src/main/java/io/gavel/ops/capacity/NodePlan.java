@@ -2,8 +2,11 @@ package io.gavel.ops.capacity;
 
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.engine.account.Payments;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.funding.Forgetting;
+import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.UsedIds;
 import io.gavel.engine.trade.TradeHistory;
 
@@ -31,6 +34,12 @@ public record NodePlan(Demand demand)
     // In a snapshot.
     private static final int SNAPSHOT_ROW_BYTES = 100;
     private static final int SNAPSHOT_CONNECTION_BYTES = 170_000;
+    private static final int SNAPSHOT_CUSTOMER_BYTES = 400;
+    // Counted: a destination with its text.
+    private static final int DESTINATION_BYTES = 96;
+    // Balances of a customer beside his cash and what he trades today.
+    private static final int IDLE_HOLDINGS = 2;
+    private static final int DAYS_PER_YEAR = 365;
 
     private static final double COUNTING_ID_BYTES = 0.5;
     private static final int FULL_PERCENT = 70;
@@ -54,7 +63,14 @@ public record NodePlan(Demand demand)
     public long stateHeapBytes()
     {
         return IDLE_HEAP_BYTES + largeTableBytes() + (long)demand.users() * USER_BYTES +
-            (long)demand.symbols() * SYMBOL_BYTES + (long)demand.connections() * CONNECTION_BYTES;
+            (long)demand.symbols() * SYMBOL_BYTES + (long)demand.connections() * CONNECTION_BYTES +
+            yearlyPaymentBytes();
+    }
+
+    /** What the payments of a year leave in the state for good. The plan has room for one year. */
+    public long yearlyPaymentBytes()
+    {
+        return demand.paymentsPerDay() * DAYS_PER_YEAR * Payments.ROW_BYTES;
     }
 
     private long largeTableBytes()
@@ -91,13 +107,30 @@ public record NodePlan(Demand demand)
         bytes.put(Table.PRICE_LEVELS,
             Math.min(demand.openOrders(), (long)LEVELS_PER_SYMBOL * demand.symbols()) * OrderPool.LEVEL_BYTES_MAX);
         bytes.put(Table.EXPOSURES, 2 * demand.positions() * Table.EXPOSURE_BYTES);
-        bytes.put(Table.BALANCES, (demand.positions() + demand.users()) * Table.BALANCE_BYTES);
+        bytes.put(Table.BALANCES,
+            (demand.positions() + demand.users() + IDLE_HOLDINGS * demand.customers()) * Table.BALANCE_BYTES);
         bytes.put(Table.CL_ORD_IDS, demand.randomIds() * UsedIds.ID_BYTES_MAX +
+            Math.min(demand.users(), demand.ordersPerDay()) * IdTable.BUCKET_BYTES +
             (long)(demand.ordersPerDay() * Demand.IDS_PER_ORDER * COUNTING_ID_BYTES));
         bytes.put(Table.CONNECTIONS, (long)demand.connections() * Table.CONNECTION_BYTES);
         bytes.put(Table.REFERENCE_DATA, (long)demand.symbols() * (Table.ASSET_BYTES + Table.INSTRUMENT_BYTES) +
-            (long)demand.users() * (Table.PARTICIPANT_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES));
+            userBytes() + paymentBytes());
         return bytes;
+    }
+
+    private long userBytes()
+    {
+        final long members = demand.users() - demand.customers();
+        final long each = Table.ACCOUNT_BYTES + Table.KEY_ROW_BYTES + Table.IDENTITY_CHECK_BYTES + DESTINATION_BYTES;
+        return members * Table.PARTICIPANT_BYTES + demand.customers() * Table.CUSTOMER_BYTES + demand.users() * each;
+    }
+
+    // A day's payments may be open, and the newest finished ones stay whole.
+    private long paymentBytes()
+    {
+        final long whole = Math.min(Forgetting.KEPT_MAX, demand.paymentsPerDay() * DAYS_PER_YEAR);
+        return yearlyPaymentBytes() + whole * Table.DEPOSIT_BYTES +
+            demand.paymentsPerDay() * (Table.WITHDRAWAL_BYTES + Table.FUNDING_DAY_BYTES);
     }
 
     /** For -Xmx. It has room for the copy, so that snapshots do not stop trading. */
@@ -110,7 +143,8 @@ public record NodePlan(Demand demand)
     public long snapshotBytes()
     {
         return (demand.openOrders() + demand.positions() + demand.users() + keptTrades()) * SNAPSHOT_ROW_BYTES +
-            (long)demand.connections() * SNAPSHOT_CONNECTION_BYTES + demand.randomIds() * Long.BYTES;
+            (long)demand.connections() * SNAPSHOT_CONNECTION_BYTES + demand.randomIds() * Long.BYTES +
+            demand.customers() * SNAPSHOT_CUSTOMER_BYTES + yearlyPaymentBytes();
     }
 
     /** Log between two snapshots: a quarter of what is kept, and enough that snapshots add at most a quarter. */

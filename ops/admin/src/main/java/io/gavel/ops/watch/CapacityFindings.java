@@ -1,6 +1,7 @@
 package io.gavel.ops.watch;
 
 import io.gavel.cluster.config.NodeHeap;
+import io.gavel.ops.capacity.NodeBound;
 import io.gavel.ops.capacity.NodeCapacity;
 
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.stream.Stream;
 
 import static io.gavel.ops.capacity.NodeCapacity.text;
 
-/** What a verdict says of a venue that runs out of memory or disk. */
+/** What a verdict says of a venue that runs out of memory or disk, or nears a bound. */
 final class CapacityFindings
 {
     private CapacityFindings()
@@ -24,12 +25,21 @@ final class CapacityFindings
 
     static Stream<Verdict> warnings(final Sample sample)
     {
-        return Stream.concat(
+        return Stream.of(
             leader(sample).filter(NodeCapacity::isTight).map(capacity -> new Verdict(Verdict.Level.WARNING,
                 "The venue is " + capacity.percent() + "% full, and refuses its heaviest participants first.",
                 List.of(capacity.causes()),
                 "See ./gavel capacity show. Raise the capacity, or limit that participant.")),
-            sample.nodes().stream().filter(Sample.Node::isReachable).flatMap(CapacityFindings::heap));
+            leader(sample).flatMap(capacity -> capacity.nearBounds().stream()).map(CapacityFindings::bound),
+            sample.nodes().stream().filter(Sample.Node::isReachable).flatMap(CapacityFindings::heap))
+            .flatMap(found -> found);
+    }
+
+    private static Verdict bound(final NodeBound bound)
+    {
+        return new Verdict(Verdict.Level.WARNING,
+            "The venue has used " + bound.percent() + "% of its bound " + bound.name() + ".",
+            List.of("The bound " + bound.summary() + "."), bound.nextStep());
     }
 
     private static Stream<Verdict> heap(final Sample.Node node)

@@ -219,6 +219,9 @@ public final class InitCommand extends GavelCommand
             settings.groups = groups == null ? Math.min(GROUPS_MAX, gateways.groups()) : groups;
             settings.nodeHeap = NodePlan.setting(node.heapBytes());
             settings.gatewayHeap = NodePlan.setting(new GatewayPlan(ofShard).heapBytes());
+            settings.clientGatewayHeap = NodePlan.setting(gateways.clientHeapBytes());
+            settings.reporterHeap = NodePlan.setting(gateways.reportsHeapBytes());
+            settings.consoleHeap = settings.reporterHeap;
             node.settings().forEach((setting, value) -> settings.node.put(setting.key(), value));
             // The age is what was asked for. The sizes are a guard, well above what is expected.
             final String days = Long.toString((demand.keep().toHours() + 23) / 24);
