@@ -236,7 +236,7 @@ class FundingFlowTest
     void shouldBookLateNewsOfForgottenWithdrawalsInManySeeds()
     {
         forgets = true;
-        runFlows(60);
+        runFlows(Integer.getInteger("flow.seeds", 60));
 
         assertSeen("forgotten to COMPLETED", "forgotten to TAKEN", "SPLIT", "CASH_DIVIDEND");
     }

@@ -59,7 +59,9 @@ public final class PaymentIds
     /** Below 0 for none. */
     int rowOf(final long id)
     {
-        final int row = Ints.countUpTo(count(), this::highestUpTo, id - 1);
+        // Most commands are about the newest payment, or a new one.
+        final boolean isNewest = count() > 1 && id > highestUpTo(count() - 2);
+        final int row = isNewest ? count() - 1 : Ints.countUpTo(count(), this::highestUpTo, id - 1);
 
         return row < count() && id == id(row) ? row : (int)strayRows.get(id);
     }

@@ -12,6 +12,8 @@ import java.util.function.ToLongFunction;
 /** Some of the whole payments, by ascending group, and within a group by an ascending key. */
 final class PaymentIndex
 {
+    static final ToLongFunction<Payment> ONE_GROUP = (each) -> 0;
+
     private final SortedRows sorted = new SortedRows();
     private final PaymentRows rows;
     private final Predicate<Payment> isListed;
@@ -73,11 +75,15 @@ final class PaymentIndex
 
     long groupOf(final int row)
     {
-        return groups.applyAsLong(rows.at(row));
+        return ONE_GROUP == groups ? 0 : groups.applyAsLong(rows.at(row));
     }
 
     private IntPredicate isBefore(final long group, final long key)
     {
-        return (row) -> group == groupOf(row) ? keys.applyAsLong(row) < key : groupOf(row) < group;
+        return (row) ->
+        {
+            final long own = groupOf(row);
+            return group == own ? keys.applyAsLong(row) < key : own < group;
+        };
     }
 }

@@ -41,10 +41,13 @@ public record PaymentRows(PaymentIds ids, PagedInts lowNameHashes, PagedInts hig
     /** A forgotten one has no owner, account, amount or texts. Its times are the start of its first hour. */
     public Payment at(final int row)
     {
-        if (isWhole(row))
-        {
-            return slots.get(~states.get(row));
-        }
+        final int state = states.get(row);
+
+        return state < 0 ? slots.get(~state) : trace(row);
+    }
+
+    private Payment trace(final int row)
+    {
         final Profile of = profiles.get(states.get(row) - 1);
         final long hourNs = ids.hour(row) * PaymentIds.HOUR_NS;
 

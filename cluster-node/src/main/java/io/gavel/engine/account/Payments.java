@@ -14,6 +14,8 @@ import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
+import static io.gavel.engine.account.PaymentIndex.ONE_GROUP;
+
 /**
  * Every deposit and withdrawal that was ever made, in that order. A row is a payment's place, from 0. A finished one
  * may be forgotten. It is then in no list, but still found by its id and its name, so it can be repeated for good.
@@ -41,7 +43,7 @@ public final class Payments
     private final HashIndex byName = new HashIndex(rows.lowNameHashes(), NAMES_PER_BUCKET);
     private final Object2IntHashMap<PaymentRows.Profile> profileNumbers = new Object2IntHashMap<>(0);
     private final PagedInts freeSlots = new PagedInts();
-    private final PaymentIndex open = new PaymentIndex(rows, Payment::isOpen, (each) -> 0, (row) -> row);
+    private final PaymentIndex open = new PaymentIndex(rows, Payment::isOpen, ONE_GROUP, (row) -> row);
     private final PaymentIndex queues = new PaymentIndex(rows, Payment::isOpen, Payments::queueOf, (row) -> row);
     private final PaymentIndex provisional = new PaymentIndex(
         rows, (each) -> each.place().isProvisional(), (each) -> each.instruction().assetId(), (row) -> row);
@@ -50,9 +52,9 @@ public final class Payments
     private final PaymentIndex byOwnerAndId = new PaymentIndex(
         rows, (each) -> true, (each) -> each.instruction().participantId(), (row) -> -at(row).paymentId());
     private final PaymentIndex byChange =
-        new PaymentIndex(rows, (each) -> true, (each) -> 0, (row) -> at(row).changeId());
+        new PaymentIndex(rows, (each) -> true, ONE_GROUP, (row) -> at(row).changeId());
     private final PaymentIndex finished = new PaymentIndex(
-        rows, (each) -> !each.isOpen() && !each.place().isProvisional(), (each) -> 0, (row) -> at(row).changeId());
+        rows, (each) -> !each.isOpen() && !each.place().isProvisional(), ONE_GROUP, (row) -> at(row).changeId());
     private final List<PaymentIndex> indexes =
         List.of(open, queues, provisional, byOwnerAndRow, byOwnerAndId, byChange, finished);
     private int withdrawalCount;
