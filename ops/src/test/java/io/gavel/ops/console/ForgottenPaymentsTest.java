@@ -9,6 +9,7 @@ import io.gavel.client.Withdrawal;
 import io.gavel.engine.funding.Forgetting;
 import io.gavel.ops.Run;
 import io.gavel.reporter.Reporter;
+import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.LedgerPayments;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentStatus;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 import static io.gavel.trading.DialectClient.ok;
@@ -45,6 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ForgottenPaymentsTest
 {
     private static final String BINANCE = "/sapi/v1/capital/deposit/hisrec";
+    private static final int BATCH = 128;
 
     // Newest first.
     private final List<String> ids = new ArrayList<>();
@@ -59,22 +62,21 @@ class ForgottenPaymentsTest
     @Test
     void shouldListThemFromTheLedgerOrSayThatTheyAreMissing() throws IOException
     {
-        try (ConsoleVenue opened = ConsoleVenue.onASandbox())
+        final AtomicReference<LedgerPayments> ledger =
+            new AtomicReference<>(new LedgerPayments(Reports.at(folder.toString())));
+        // A sandbox keeps few events, so its readers start first.
+        try (ConsoleVenue opened = ConsoleVenue.onASandbox();
+            Reporter reporter = opened.reporter();
+            ClientGateway gateway = opened.venue.launch(settings -> settings.payments = it -> ledger.get().find(it)))
         {
             rig = opened;
             pay();
             assertWithoutLedger();
-            final LedgerPayments ledger = new LedgerPayments(rig.settings(0).reports);
-            try (ClientGateway gateway = rig.venue.launch(settings -> settings.payments = ledger))
-            {
-                assertEquals(503, new DialectClient(gateway.url(), trader).v1("GET", "/v1/deposits", "").status());
-                try (Reporter reporter = rig.reporter())
-                {
-                    final long eventSeq = trader.sdk().shard(0).self().join().eventSeq();
-                    await().atMost(Duration.ofMinutes(2)).until(() -> reporter.eventSeq() >= eventSeq);
-                    assertWithLedger(gateway.url());
-                }
-            }
+            assertEquals(503, new DialectClient(gateway.url(), trader).v1("GET", "/v1/deposits", "").status());
+            ledger.set(new LedgerPayments(reporter.reports()));
+            final long eventSeq = trader.sdk().shard(0).self().join().eventSeq();
+            await().atMost(Duration.ofMinutes(2)).until(() -> reporter.eventSeq() >= eventSeq);
+            assertWithLedger(gateway.url());
         }
     }
 
@@ -95,9 +97,11 @@ class ForgottenPaymentsTest
         done(staff.complete(done(staff.take(withdrawalId)), "paid"));
         IntStream.range(0, 250).forEach(this::deposit);
         final long otherId = rig.venue.trader().accountId();
-        for (int i = 0; i < Forgetting.KEPT_MAX; i++)
+        for (int i = 0; i < Forgetting.KEPT_MAX; i += BATCH)
         {
-            done(staff.reportDeposit("o" + i, otherId, "BTC", BigDecimal.ONE, PaymentStatus.REVERSED));
+            IntStream.range(i, i + BATCH)
+                .mapToObj(n -> staff.reportDeposit("o" + n, otherId, "BTC", BigDecimal.ONE, PaymentStatus.REVERSED))
+                .toList().forEach(TradedVenue::done);
         }
         IntStream.range(250, 290).forEach(this::deposit);
         done(staff.reportDeposit("d2", trader.accountId(), "USD", BigDecimal.TEN, PaymentStatus.REVERSED));
