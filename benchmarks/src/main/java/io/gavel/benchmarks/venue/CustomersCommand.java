@@ -41,6 +41,10 @@ public final class CustomersCommand extends Benchmark
         description = "Of each kind, in each of eight rounds (default: ${DEFAULT-VALUE}).")
     private int requests;
 
+    @Option(names = "--nodes", defaultValue = "3", paramLabel = "COUNT",
+        description = "1 or 3 (default: ${DEFAULT-VALUE}).")
+    private int nodes;
+
     @Option(names = "--dir", paramLabel = "DIR", description = "Where the venue writes (default: a temporary one).")
     private Path directory;
 
@@ -67,6 +71,7 @@ public final class CustomersCommand extends Benchmark
         }
         output.refuseIf(counts.isEmpty(), "--customers: expected at least one number");
         output.checkRange("--requests", requests, 1, 1_000);
+        output.checkValue("--nodes", nodes, 1 == nodes || 3 == nodes, "1 or 3");
         directory = writable("--dir", directory);
         output.refuseIf(ProcessorUse.of(List.of(ProcessHandle.current().pid())).busyNs().isEmpty(),
             "this benchmark needs the processor time of threads, which only Linux tells");
@@ -75,7 +80,7 @@ public final class CustomersCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws InterruptedException
     {
-        final ObjectNode document = Output.object().put("requests", requests);
+        final ObjectNode document = Output.object().put("nodes", nodes).put("requests", requests);
         final ArrayNode sizes = document.putArray("sizes");
         for (final int count : counts)
         {
@@ -104,7 +109,8 @@ public final class CustomersCommand extends Benchmark
     {
         progress.onProgress("starting a venue for " + count + " customers", 0, 1);
         final List<String> options = List.of("--users=" + (count + SPARE_USERS), "--symbols=3", "--groups=1",
-            "--open-orders=10000", "--orders-per-day=" + 2 * (count + SPARE_USERS), "--random-ids=100");
+            "--open-orders=10000", "--orders-per-day=" + 2 * (count + SPARE_USERS), "--random-ids=100",
+            "--nodes=" + nodes);
         try (UpVenue venue = new UpVenue(launcher, directory, options, Duration.ofHours(1).plusMillis(3L * count)))
         {
             try

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -100,8 +101,9 @@ final class CustomersRun
         {
             final GavelOperator desk = operator.operator().because("benchmark");
             done(desk.day().stopRoll());
-            // Measuring the leader's heap would stop the venue.
-            final long nodePid = statuses().stream().filter(node -> !node.isLeader()).findFirst().orElseThrow().pid();
+            // A follower if there is one, as measuring the heap stops the node.
+            final long nodePid =
+                statuses().stream().min(Comparator.comparing(NodeStatus::isLeader)).orElseThrow().pid();
             final long emptyBytes = LiveSizes.heapBytes(nodePid);
             catchUp();
             figures.accept(Figure.FILL, seconds(() -> customers.fill(count, progress)));
