@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.engine.account.Ledger;
 import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.process.Jvm;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import static io.gavel.engine.CustomerVenue.GATEWAY;
@@ -236,6 +238,23 @@ class CustomerRowsTest
 
         assertEquals(1, small.venue().accounts().balances().rowCountOf(customer));
         assertEquals(0, small.venue().accounts().identityChecks().count());
+    }
+
+    @Test
+    void shouldFindTheHoldersOfAssetsWhileRowsAreFreedAndUsedAgain()
+    {
+        activate();
+        tryNewInstruments(customers.addCustomer(), 20);
+        tryNewInstruments(customers.addCustomer(), 40);
+        final Ledger ledger = small.venue().accounts().balances();
+        final int[] assets = small.venue().assets().ids().all((id) -> 0 != id % 3);
+
+        final long[] expected = Arrays.stream(small.venue().accounts().ids().all()).boxed().flatMapToLong((account) ->
+            Arrays.stream(assets).filter((asset) -> Ledger.NIL != ledger.find(account, asset))
+                .mapToLong((asset) -> Ledger.key(account, asset))).toArray();
+        assertArrayEquals(expected, ledger.keysIn(assets));
+        small.restart();
+        assertArrayEquals(expected, small.venue().accounts().balances().keysIn(assets));
     }
 
     private void tryNewInstruments(final int customer, final int count)

@@ -6,10 +6,12 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.PagedInts;
+import io.gavel.engine.row.RowLists;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.LongArrayList;
 
 import java.util.Arrays;
 import java.util.function.IntConsumer;
@@ -42,6 +44,7 @@ public final class Ledger extends RowTable
     private int[] firstOfAccount = {};
     private final PagedInts rowsByParticipant = new PagedInts();
     private final Int2IntCounterMap rowsByAsset = new Int2IntCounterMap(0);
+    private final RowLists listsByAsset = new RowLists();
     private final IntHashSet counted = new IntHashSet();
     // What participants have of assets, by the number that each such pair is given.
     private long[] positions = new long[64];
@@ -223,6 +226,22 @@ public final class Ledger extends RowTable
         return rowsByAsset.get(asset);
     }
 
+    /** The {@link #key}s of all balances of some assets, ascending. It looks at no other balance. */
+    public long[] keysIn(final int... assets)
+    {
+        final LongArrayList keys = new LongArrayList();
+        for (final int asset : assets)
+        {
+            for (final int row : listsByAsset.rows(assetIds.index(asset), rowCountIn(asset)))
+            {
+                keys.addLong(key(accountId(row), asset));
+            }
+        }
+        final long[] sorted = keys.toLongArray();
+        Arrays.sort(sorted);
+        return sorted;
+    }
+
     /** All balances of an asset together: deposits less withdrawals, and what splits added or took. */
     public long total(final int asset)
     {
@@ -309,6 +328,7 @@ public final class Ledger extends RowTable
         final int owner = participantIds.index(accounts.participantId(accountId(row)));
         rowsByParticipant.set(owner, rowsByParticipant.get(owner) + delta);
         rowsByAsset.addAndGet(asset(row), delta);
+        listsByAsset.set(assetIds.index(asset(row)), row, delta > 0);
     }
 
     private void link(final int accountIndex, final int before, final int row)

@@ -2,7 +2,6 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.Participant;
-import io.gavel.engine.row.PagedInts;
 import io.gavel.venue.Feature;
 
 import java.util.Arrays;
@@ -10,36 +9,8 @@ import java.util.Arrays;
 /** The open orders that gateways have entered, in one list for each owner. A member's own orders pay nothing for it. */
 public final class CustomerOrders
 {
-    // An order is known here by its slot plus 1, so that 0 ends a list.
-    private final PagedInts firstOfOwner = new PagedInts();
-    private final PagedInts next = new PagedInts();
-    private final PagedInts previous = new PagedInts();
-
-    void onListed(final int ownerIndex, final int slot, final boolean isListed)
+    private CustomerOrders()
     {
-        final int order = slot + 1;
-        if (isListed)
-        {
-            link(ownerIndex, order, firstOfOwner.get(ownerIndex));
-            link(ownerIndex, 0, order);
-        }
-        else
-        {
-            link(ownerIndex, previous.get(order), next.get(order));
-        }
-    }
-
-    private void link(final int ownerIndex, final int before, final int after)
-    {
-        if (0 == before)
-        {
-            firstOfOwner.set(ownerIndex, after);
-        }
-        else
-        {
-            next.set(before, after);
-        }
-        previous.set(after, before);
     }
 
     /**
@@ -57,12 +28,7 @@ public final class CustomerOrders
         {
             return null;
         }
-        final CustomerOrders lists = venue.orders().ofCustomers;
-        final int[] slots = new int[owner.openOrders()];
-        for (int i = 0, order = lists.firstOfOwner.get(owner.index()); 0 != order; order = lists.next.get(order))
-        {
-            slots[i++] = order - 1;
-        }
+        final int[] slots = venue.orders().ofCustomers.rows(owner.index(), owner.openOrders());
         Arrays.sort(slots);
         return slots;
     }

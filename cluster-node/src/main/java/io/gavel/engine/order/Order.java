@@ -190,7 +190,7 @@ public final class Order
         venue.accounts().addOpenOrders(accountId, delta);
         if (Connection.participantIndex(connection) != owner.index())
         {
-            orders.ofCustomers.onListed(owner.index(), slot, delta > 0);
+            orders.ofCustomers.set(owner.index(), slot, delta > 0);
         }
         if (!isPlain)
         {

@@ -8,6 +8,7 @@ import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.OrderRows;
+import io.gavel.engine.row.RowLists;
 import io.gavel.schema.*;
 
 import java.util.Arrays;
@@ -100,7 +101,8 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private static final int SLOT_BITS = Integer.numberOfTrailingZeros(Limits.ORDERS_MAX);
     private static final int SLOT_MASK = Limits.ORDERS_MAX - 1;
 
-    final CustomerOrders ofCustomers = new CustomerOrders();
+    /** The slots of the {@link CustomerOrders}, by the index of their owner. */
+    final RowLists ofCustomers = new RowLists();
     private final Ids participantIds;
     private int[][] chunks = new int[1][];
     // The other words of the ids, by chunk: null where none of its orders had a second one.

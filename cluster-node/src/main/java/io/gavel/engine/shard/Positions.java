@@ -75,15 +75,13 @@ public final class Positions
     {
         final IntHashSet assetIds = shards.untoldAssetIds;
         assetIds.removeIfInt((id) -> !isTold(id) || 0 == ledger.rowCountIn(id));
-        for (int index = 1; !assetIds.isEmpty() && index <= venue.accounts().count(); index++)
+        if (assetIds.isEmpty())
         {
-            for (int row = ledger.first(venue.accounts().ids().id(index)); Ledger.NIL != row; row = ledger.next(row))
-            {
-                if (assetIds.contains(ledger.asset(row)))
-                {
-                    onChange(row);
-                }
-            }
+            return;
+        }
+        for (final long key : ledger.keysIn(venue.assets().ids().all(assetIds::contains)))
+        {
+            onChange(ledger.find((int)(key >> Integer.SIZE), (int)key));
         }
         assetIds.clear();
     }
