@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.process.Jvm;
@@ -114,6 +115,25 @@ class CustomerRowsTest
         small.restart();
         small.operate((seq) -> admin.kill(seq, Scope.ACCOUNT, customers.accountOf(second)));
         assertEquals(0, small.venue().participants().get(second).openOrders());
+    }
+
+    @Test
+    void shouldCancelAtOnceAsAnsweredWhileAnEarlierSearchStillWaits()
+    {
+        activate();
+        final int customer = customers.addCustomer();
+        for (int i = 0; i <= MassCancels.CANCELS_PER_SLICE; i++)
+        {
+            small.buy(MAKER, 1, GTC);
+            customers.enter(customer, 1, BUY, 2, GTC);
+        }
+        small.operate((seq) -> admin.kill(seq, Scope.PARTICIPANT, MAKER));
+        small.operate((seq) -> admin.kill(seq, Scope.PARTICIPANT, customer));
+        small.operate((seq) -> admin.release(seq, Scope.PARTICIPANT, customer));
+        assertEquals(NONE, customers.sendFor(customer, small.encoder.cancel(small.seq(GATEWAY), 0, 50)));
+
+        small.operate((seq) -> admin.kill(seq, Scope.PARTICIPANT, customer));
+        assertEquals(0, small.venue().participants().get(customer).openOrders());
     }
 
     private List<List<Long>> pagesOfOrders(final int customer)

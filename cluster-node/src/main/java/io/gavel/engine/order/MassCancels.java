@@ -92,7 +92,7 @@ public final class MassCancels
     {
         for (int i = 1; i < queue.size(); i++)
         {
-            if (massCancel.isLike(queue.get(i)))
+            if (massCancel.isLike(queue.get(i)) && mayTakeLonger(massCancel.participantId, massCancel.accountId))
             {
                 queue.get(i).from(venue.eventSeq(), 0);
                 remember(massCancel);
