@@ -2,6 +2,8 @@ package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.capacity.Table;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.engine.snapshot.FrozenSnapshot;
@@ -172,6 +174,33 @@ class CustomerRowsTest
         // Each pause may copy a reference or two.
         final long bytesEach = (allocatedInPauses() - fewBytes) / 8_000;
         assertTrue(bytesEach < 16, bytesEach + " bytes");
+    }
+
+    @Test
+    void shouldCopyNoRowOfTheOthersForOneCustomersRates()
+    {
+        activate();
+        small.operate((seq) -> admin.setFeeAccount(seq, 1));
+        customers.addTradedCustomers(8_000);
+        allocatedInPauses();
+        final long before = allocatedInPauses();
+        small.operate((seq) -> admin.setFees(seq, 8_000, 0, 1, 1, 1));
+
+        final long more = allocatedInPauses() - before;
+        assertTrue(more < 8_000, more + " bytes");
+    }
+
+    @Test
+    void shouldAskNoRoomForACopyOfWhatASnapshotShares()
+    {
+        activate();
+        final Capacity capacity = small.venue().capacity();
+        capacity.measure(small.venue());
+        final long before = capacity.copyBytesMax(small.venue());
+        assertEquals(NONE, customers.signUp());
+
+        capacity.measure(small.venue());
+        assertEquals(Table.ACCOUNT_BYTES, capacity.copyBytesMax(small.venue()) - before);
     }
 
     private long allocatedInPauses()

@@ -257,8 +257,12 @@ public final class Capacity
     /** The most that a frozen snapshot takes, from behaviour 5 on: no row's copy is larger than it counts here. */
     public long copyBytesMax(final Venue venue)
     {
+        // It shares the rows of customers, of keys and of finished payments.
+        final long customers = venue.participants().count() - venue.participants().passwordCount();
+        final long shared = customers * Table.CUSTOMER_BYTES + venue.custody().payments().traceBytes() +
+            (long)venue.participants().apiKeys().count() * Table.KEY_ROW_BYTES;
         // The ids of an older behaviour take up to four times as much in a snapshot's records.
-        return usedBytes + 3 * olderIdBytes + (long)venue.trades().count() * TRADE_BYTES_MAX;
+        return usedBytes - shared + 3 * olderIdBytes + (long)venue.trades().count() * TRADE_BYTES_MAX;
     }
 
     /** What the rows of a table take that are in use. */

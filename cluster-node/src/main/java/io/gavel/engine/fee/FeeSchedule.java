@@ -2,6 +2,7 @@ package io.gavel.engine.fee;
 
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.PagedRows;
 
 import java.util.Arrays;
 
@@ -43,7 +44,7 @@ public final class FeeSchedule
     private final FeeTiers tiers;
     private final Ids participantIds;
     // By the participant's index; null without any rate. A change replaces the array, which a snapshot may share.
-    private int[][] own = new int[16][];
+    private PagedRows<int[]> own = new PagedRows<>();
     private final SortedKeys ownerIndexes = new SortedKeys();
     private int accountId = NO_ACCOUNT;
 
@@ -110,16 +111,12 @@ public final class FeeSchedule
     public void set(final int participantId, final int feeClass, final int maker, final int taker, final int auction)
     {
         final int index = participantIds.index(participantId);
-        if (index >= own.length)
-        {
-            own = Arrays.copyOf(own, Math.max(index + 1, own.length * 2));
-        }
-        final int[] rates = participantId < 0 ? common : null == own[index] ? noRates() : own[index].clone();
+        final int[] rates = participantId < 0 ? common : null == own.get(index) ? noRates() : own.get(index).clone();
         put(rates, feeClass, maker, taker, auction);
         if (participantId >= 0)
         {
-            own[index] = Arrays.equals(rates, noRates()) ? null : rates;
-            ownerIndexes.set(index, null != own[index]);
+            own.set(index, Arrays.equals(rates, noRates()) ? null : rates);
+            ownerIndexes.set(index, null != own.get(index));
         }
         highest[feeClass] = highestOf(-1, feeClass);
     }
@@ -156,7 +153,7 @@ public final class FeeSchedule
         final FeeSchedule frozen = new FeeSchedule(new Ids(0));
         participantIds.copyTo(frozen.participantIds);
         System.arraycopy(common, 0, frozen.common, 0, common.length);
-        frozen.own = own.clone();
+        frozen.own = own.freeze();
         return frozen;
     }
 
@@ -205,8 +202,7 @@ public final class FeeSchedule
 
     private int[] ownRates(final int participantId)
     {
-        final int index = participantIds.index(participantId);
-        return index >= 0 && index < own.length ? own[index] : null;
+        return own.get(participantIds.index(participantId));
     }
 
     /** Whether a participant has rates of its own in a class; with -1, whether a common rate is not 0. */

@@ -30,7 +30,6 @@ public record Access(
     // The stored key follows the name, if there is a password.
     private static final int NAME = SERVER_KEY + KEY_LENGTH;
     private static final Role[] ROLES = Role.values();
-    private static final byte[] NO_KEY = new byte[KEY_LENGTH];
 
     public Access withCredential(final ParticipantCredential next)
     {
@@ -54,7 +53,7 @@ public record Access(
 
     boolean hasPassword()
     {
-        return 0 == credential.iterations() || !Arrays.equals(NO_KEY, credential.storedKey());
+        return credential.hasPassword();
     }
 
     byte[] pack()

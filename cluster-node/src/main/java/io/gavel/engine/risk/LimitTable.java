@@ -414,25 +414,22 @@ public final class LimitTable
     /** The same for another thread and a later time, with the limits as they are now. */
     public Consumer<Visitor> freeze()
     {
-        final Owner[] frozen = new Owner[Math.min(rowCount, owners.length)];
+        final Owner[] frozen = new Owner[ownerIndexes.count()];
         final int[] ids = new int[frozen.length];
         final long[] arrivalsNs = new long[frozen.length];
         final long[] excessStates = new long[frozen.length];
-        for (int index = 0, at = 0; index < owners.length; index++)
+        for (int at = 0; at < frozen.length; at++)
         {
-            final Owner owner = owners[index];
-            if (null != owner)
-            {
-                owner.isFrozen = true;
-                ids[at] = ownerIds.id(index);
-                arrivalsNs[at] = owner.arrivalNs;
-                excessStates[at] = owner.excessState();
-                frozen[at++] = owner;
-            }
+            final int index = (int)ownerIndexes.at(at);
+            frozen[at] = owners[index];
+            frozen[at].isFrozen = true;
+            ids[at] = ownerIds.id(index);
+            arrivalsNs[at] = frozen[at].arrivalNs;
+            excessStates[at] = frozen[at].excessState();
         }
         return (visitor) ->
         {
-            for (int at = 0; at < frozen.length && null != frozen[at]; at++)
+            for (int at = 0; at < frozen.length; at++)
             {
                 tell(ids[at], frozen[at], arrivalsNs[at], excessStates[at], visitor);
             }
