@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.row.BinarySearch;
 import org.agrona.collections.IntArrayList;
 
 import java.util.function.IntPredicate;
@@ -15,16 +16,7 @@ public final class Ints
     /** How many of some ascending ids, which are read by their index from 0, are not above a number. */
     public static int countUpTo(final int count, final IntToLongFunction ids, final long last)
     {
-        int from = 0;
-        int to = count;
-        while (from < to)
-        {
-            final int middle = from + to >>> 1;
-            final boolean isAbove = ids.applyAsLong(middle) > last;
-            from = isAbove ? from : middle + 1;
-            to = isAbove ? middle : to;
-        }
-        return from;
+        return BinarySearch.countUpTo(count, ids, last);
     }
 
     /** The first wanted numbers that are at least {@code from} and less than {@code end}. */

@@ -1,7 +1,7 @@
 package io.gavel.engine.fee;
 
-import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.MarkedRows;
 import io.gavel.engine.row.PagedRows;
 
 import java.util.Arrays;
@@ -45,7 +45,8 @@ public final class FeeSchedule
     private final Ids participantIds;
     // By the participant's index; null without any rate. A change replaces the array, which a snapshot may share.
     private PagedRows<int[]> own = new PagedRows<>();
-    private final SortedKeys ownerIndexes = new SortedKeys();
+    private final MarkedRows ownerIndexes = new MarkedRows();
+    private int ownerCount;
     private int accountId = NO_ACCOUNT;
 
     public FeeSchedule(final Ids participantIds)
@@ -115,8 +116,10 @@ public final class FeeSchedule
         put(rates, feeClass, maker, taker, auction);
         if (participantId >= 0)
         {
-            own.set(index, Arrays.equals(rates, noRates()) ? null : rates);
-            ownerIndexes.set(index, null != own.get(index));
+            final boolean hasAny = !Arrays.equals(rates, noRates());
+            ownerCount += (hasAny ? 1 : 0) - (hasOwnRates(participantId) ? 1 : 0);
+            own.set(index, hasAny ? rates : null);
+            ownerIndexes.set(index, hasAny);
         }
         highest[feeClass] = highestOf(-1, feeClass);
     }
@@ -138,13 +141,14 @@ public final class FeeSchedule
     /** The first index from one on whose participant has rates of its own; else -1. */
     public int nextOwner(final int fromIndex)
     {
-        return (int)ownerIndexes.after(fromIndex - 1L);
+        final int index = ownerIndexes.next(fromIndex);
+        return MarkedRows.END == index ? -1 : index;
     }
 
     /** How many participants have rates of their own. */
     public int ownerCount()
     {
-        return ownerIndexes.count();
+        return ownerCount;
     }
 
     /** The common and the own rates as they are now, for a snapshot to read. */

@@ -1,7 +1,5 @@
 package io.gavel.engine.row;
 
-import io.gavel.engine.Ints;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -138,6 +136,6 @@ public final class SortedBytes
     // The last leaf whose first row is not above the key, or else the first leaf.
     private int leafOf(final byte[] key)
     {
-        return Ints.countUpTo(leaves.size() - 1, (i) -> order.compare(leaves.get(i + 1)[0], key), 0);
+        return BinarySearch.countUpTo(leaves.size() - 1, (i) -> order.compare(leaves.get(i + 1)[0], key), 0);
     }
 }

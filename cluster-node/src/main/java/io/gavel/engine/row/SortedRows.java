@@ -1,6 +1,5 @@
 package io.gavel.engine.row;
 
-import io.gavel.engine.Ints;
 import org.agrona.collections.IntArrayList;
 
 import java.util.ArrayList;
@@ -89,7 +88,7 @@ public final class SortedRows
 
     private static int countBefore(final int count, final IntPredicate isBefore)
     {
-        return Ints.countUpTo(count, (i) -> isBefore.test(i) ? 0 : 1, 0);
+        return BinarySearch.countUpTo(count, (i) -> isBefore.test(i) ? 0 : 1, 0);
     }
 
     private static IntArrayList newLeaf()
