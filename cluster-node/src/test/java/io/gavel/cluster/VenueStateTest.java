@@ -50,6 +50,7 @@ class VenueStateTest
         source.onMessage(SESSION, buffer, 0, SchemaVersion.FIRST.rewrite(buffer, 0, resume.limit()), 2);
         final AddParticipantEncoder add = new AddParticipantEncoder().wrapAndApplyHeader(buffer, 0, header);
         add.clientSeq(1).iterations(4_096).role(Role.TRADER).name("broker").ofParticipantId(-1).why("test");
+        add.storedKey(0, (short)1);
         source.onMessage(SESSION, buffer, 0, SchemaVersion.FIRST.rewrite(buffer, 0, add.limit()), 3);
         assertEquals(2, source.venue().participants().count());
         source.writeSnapshot((record, offset, length) ->
