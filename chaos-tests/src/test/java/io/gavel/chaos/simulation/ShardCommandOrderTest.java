@@ -10,6 +10,7 @@ import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.schema.TradingPhase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import static io.gavel.chaos.simulation.VirtualTime.SECOND;
 import static io.gavel.schema.RejectReason.INSTRUMENT_HALTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Staff's commands overtake no change that they depend on, and a halt waits for nothing else. */
 class ShardCommandOrderTest extends TwoShards
@@ -121,6 +123,32 @@ class ShardCommandOrderTest extends TwoShards
         assertEquals(RejectReason.DAY_LOTS_LIMIT, sell());
         assertEquals(0, first.venue().orders().openCount());
         assertEquals(AccountStatus.SUSPENDED, first.venue().accounts().status(3));
+    }
+
+    @Test
+    void shouldLetNobodyBackInBeforeAnEarlierPayment()
+    {
+        final int ownerId = first.venue().accounts().participantId(3);
+        load.done(load.admin().risk().setAccountStatus(2, AccountStatus.SUSPENDED));
+        load.done(load.admin().disableParticipant(ownerId));
+        load.done(load.admin().day().setPhase(-1, TradingPhase.OPENING_AUCTION));
+        withdrawFromAMissingShard();
+        final CompletableFuture<AdminReport> taken = load.admin().withdraw(2, "AAA", BigDecimal.ONE);
+        load.admin().risk().setAccountStatus(2, AccountStatus.VERIFIED);
+        load.admin().enableParticipant(ownerId);
+        load.admin().day().setPhase(-1, TradingPhase.CONTINUOUS);
+        load.admin().risk().setAccountStatus(1, AccountStatus.SUSPENDED);
+        load.admin().risk().setAccountStatus(2, AccountStatus.PENDING);
+        scene.pass(SECOND / 10);
+        assertEquals(AccountStatus.SUSPENDED, first.venue().accounts().status(1));
+        assertEquals(AccountStatus.SUSPENDED, first.venue().accounts().status(2));
+        assertTrue(first.venue().participants().get(ownerId).isDisabled());
+        assertEquals(TradingPhase.OPENING_AUCTION, first.venue().instruments().at(1).trading().phase());
+
+        load.done(taken);
+        scene.pass(SECOND);
+        assertEquals(AccountStatus.PENDING, first.venue().accounts().status(2));
+        assertEquals(TradingPhase.CONTINUOUS, first.venue().instruments().at(1).trading().phase());
     }
 
     @ParameterizedTest

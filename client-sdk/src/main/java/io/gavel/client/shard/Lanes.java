@@ -110,7 +110,7 @@ final class Lanes
 
     final class Lane
     {
-        /** By an instrument's pair of assets: completes once its newest resumption is sent. */
+        /** By an instrument's pair of assets, or a gate: completes once its newest resumption is sent. */
         final Map<Object, CompletableFuture<?>> resumed = new ConcurrentHashMap<>();
         /** Completes once all restrictions that were sent so far are answered. */
         volatile CompletableFuture<?> restricted = completedFuture(null);
@@ -202,6 +202,11 @@ final class Lanes
 
             return earlier(step.names()).thenCompose((answered) -> funded()).thenCompose((done) -> step.start())
                 .handle((started, failure) -> true);
+        }
+
+        synchronized void onRestriction(final CompletableFuture<?> answer)
+        {
+            restricted = CompletableFuture.allOf(restricted, answer).exceptionally((itsFailure) -> null);
         }
 
         /** Completes once a step may pass all that are still before it. */

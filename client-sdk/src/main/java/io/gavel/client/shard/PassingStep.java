@@ -17,29 +17,37 @@ final class PassingStep implements Lanes.Step
         sent = turn.thenCompose((now) -> command.start());
     }
 
-    /** A halt waits only for the instrument's earlier resumptions. Unlike its id, its assets outlast a move. */
-    void haltOrResume(final boolean isHalt, final Object assetIds)
+    /** A halt waits only for its gate's earlier resumptions. An instrument's gate is its assets, as ids change. */
+    void haltOrResume(final boolean isHalt, final Object gate)
     {
         lane.add(this);
         if (isHalt)
         {
-            lane.resumed.getOrDefault(assetIds, CompletableFuture.completedFuture(null)).thenRun(this::start);
+            resumed(gate).thenRun(this::start);
         }
         else
         {
-            lane.resumed.put(assetIds, sent);
-            sent.thenRun(() -> lane.resumed.remove(assetIds, sent));
+            lane.resumed.put(gate, sent);
+            sent.thenRun(() -> lane.resumed.remove(gate, sent));
         }
     }
 
-    /** It waits only for the earlier commands that are no payments. */
-    void passPayments()
+    /** It passes payments, and what opens another gate than its own, which may be null. */
+    void passPayments(final Object gate)
     {
         lane.add(this);
         if (!turn.isDone())
         {
-            lane.othersSent(this).thenCompose((done) -> lane.earlier(names())).thenRun(this::start);
+            CompletableFuture.allOf(lane.othersSent(this), resumed(gate))
+                .thenCompose((done) -> lane.earlier(names())).thenRun(this::start);
         }
+    }
+
+    private CompletableFuture<?> resumed(final Object gate)
+    {
+        final CompletableFuture<?> none = CompletableFuture.completedFuture(null);
+
+        return gate == null ? none : lane.resumed.getOrDefault(gate, none);
     }
 
     @Override

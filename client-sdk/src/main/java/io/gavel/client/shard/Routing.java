@@ -13,12 +13,15 @@ import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
 import io.gavel.schema.PlacePaymentDecoder;
 import io.gavel.schema.ReportDepositDecoder;
+import io.gavel.schema.ReportIdentityCheckDecoder;
 import io.gavel.schema.ReportWithdrawalDecoder;
 import io.gavel.schema.RestateWithdrawalDecoder;
 import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
 import io.gavel.schema.SetLimitDecoder;
+import io.gavel.schema.SetPhaseDecoder;
 import io.gavel.schema.SettleDebtDecoder;
+import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Reach;
@@ -43,11 +46,11 @@ public final class Routing
 
     private static final Set<AdminCommand> PAYMENTS = EnumSet.of(AdminCommand.ADJUST_BALANCE, AdminCommand.TRANSFER,
         AdminCommand.PAY_DIVIDEND, AdminCommand.SETTLE_DEBT, AdminCommand.BUST_TRADE, AdminCommand.CORRECT_TRADE);
-    // The controls, and the commands that often stand between them. No payment depends on those.
+    // The controls, and the commands that often stand between them.
     private static final Set<AdminCommand> PASS_PAYMENTS = EnumSet.of(
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.CANCEL_ORDERS, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.REVOKE_API_KEY,
-        AdminCommand.SET_PHASE, AdminCommand.ENABLE_PARTICIPANT, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT,
+        AdminCommand.SET_PHASE, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT,
         AdminCommand.ADD_PARTICIPANT, AdminCommand.ONBOARD_TRADER, AdminCommand.SET_LEASE, AdminCommand.LIFT_LEASE);
 
     Reach reach;
@@ -79,6 +82,10 @@ public final class Routing
     boolean isPayment;
     /** Whether it may leave before earlier payments, which may wait long for funds. */
     boolean passesPayments;
+    /** What it opens, shuts or needs open: an account, participants or the phases. Else null. */
+    Object gate;
+    /** Whether it lets somebody trade or withdraw, which an earlier payment may be meant to precede. */
+    boolean opensGate;
 
     private final DirectBuffer message;
     private final MessageHeaderDecoder header;
@@ -177,13 +184,39 @@ public final class Routing
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :
             settlesDebt ? read(new SettleDebtDecoder()).payerAccountId() > 0 : reach == Reach.BY_ASSET;
-        if (command == AdminCommand.SET_ACCOUNT_STATUS)
-        {
-            final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());
-            closedAccountId = status.statusRaw() == AccountStatus.CLOSED.value() ? status.accountId() : 0;
-        }
+        readGate(command);
         isPayment = reach == Reach.FIRST_ONLY || PAYMENTS.contains(command);
-        passesPayments = PASS_PAYMENTS.contains(command) && closedAccountId == 0;
+        passesPayments = PASS_PAYMENTS.contains(command) && closedAccountId == 0 && !opensGate;
+    }
+
+    private void readGate(final AdminCommand command)
+    {
+        switch (command)
+        {
+            case SET_ACCOUNT_STATUS ->
+            {
+                final SetAccountStatusDecoder status = read(new SetAccountStatusDecoder());
+                closedAccountId = status.statusRaw() == AccountStatus.CLOSED.value() ? status.accountId() : 0;
+                gate = status.accountId();
+                opensGate = status.statusRaw() == AccountStatus.VERIFIED.value();
+            }
+            case REPORT_IDENTITY_CHECK ->
+            {
+                gate = read(new ReportIdentityCheckDecoder()).accountId();
+                opensGate = read(new ReportIdentityCheckDecoder()).statusRaw() == AccountStatus.VERIFIED.value();
+            }
+            case SET_PHASE ->
+            {
+                gate = command;
+                opensGate = read(new SetPhaseDecoder()).phaseRaw() == TradingPhase.CONTINUOUS.value();
+            }
+            case ENABLE_PARTICIPANT, DISABLE_PARTICIPANT, ADD_API_KEY ->
+            {
+                gate = AdminCommand.ENABLE_PARTICIPANT;
+                opensGate = command == AdminCommand.ENABLE_PARTICIPANT;
+            }
+            default -> gate = null;
+        }
     }
 
     private void byInstrument(final int id, final Reach without)

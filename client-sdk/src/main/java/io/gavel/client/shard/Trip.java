@@ -106,9 +106,13 @@ final class Trip<T extends Report> implements Lanes.Step
             lane.payments.incrementAndGet();
             answer.whenComplete((report, failure) -> lane.payments.decrementAndGet());
         }
+        else if (routing.opensGate)
+        {
+            new PassingStep(this, lane).haltOrResume(false, routing.gate);
+        }
         else if (routing.passesPayments && lane.payments.get() > 0)
         {
-            new PassingStep(this, lane).passPayments();
+            new PassingStep(this, lane).passPayments(routing.gate);
         }
         else
         {
@@ -139,7 +143,8 @@ final class Trip<T extends Report> implements Lanes.Step
     @Override
     public CompletableFuture<?> passable()
     {
-        return routing.isPayment || routing.haltsInstrument || routing.resumesInstrument ? null : sent;
+        return routing.isPayment || routing.haltsInstrument || routing.resumesInstrument || routing.opensGate ?
+            null : sent;
     }
 
     private void dropNote()
@@ -161,7 +166,7 @@ final class Trip<T extends Report> implements Lanes.Step
         }
         if (routing.restricts)
         {
-            lane.restricted = CompletableFuture.allOf(lane.restricted, answer).exceptionally((itsFailure) -> null);
+            lane.onRestriction(answer);
         }
         lane.awaits(routing.newId(), answer);
         lane.awaits(routing.replacedId(), answer);
