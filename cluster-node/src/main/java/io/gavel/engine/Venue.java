@@ -84,6 +84,12 @@ public record Venue(
         return venue;
     }
 
+    /** Whether traders' money has to stay where it is, as this shard may have missed a kill switch. */
+    public boolean holdsPayouts()
+    {
+        return shards().isBehind() && behaviour.has(Feature.CAUGHT_UP_PAYOUTS);
+    }
+
     private void shareLimits()
     {
         final LimitShare share = shards().isSharded() && behaviour.has(Feature.SHARED_LIMITS) ?

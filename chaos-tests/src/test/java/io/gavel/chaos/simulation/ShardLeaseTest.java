@@ -1,10 +1,17 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.ApiKey;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FundingDesk;
+import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
+import io.gavel.client.Withdrawal;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.KeyKind;
+import io.gavel.schema.KeyRights;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.ShardStepType;
 import io.gavel.schema.Side;
@@ -21,6 +28,8 @@ import static io.gavel.chaos.simulation.VirtualTime.SECOND;
 import static io.gavel.schema.RejectReason.ACCOUNT_KILLED;
 import static io.gavel.schema.RejectReason.NONE;
 import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
+import static java.math.BigDecimal.ONE;
+import static java.math.BigDecimal.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,6 +82,28 @@ class ShardLeaseTest extends TwoShards
         scene.pass(15 * SECOND);
         expect(ACCOUNT_KILLED, shardId);
         assertEquals(NONE, sell(shardId, 2).rejectReason());
+    }
+
+    @Test
+    void shouldLetNoMoneyGoThatAMissedKillWouldHold()
+    {
+        final FundingDesk own = trader().funding();
+        final int bankId =
+            (int)await(load.admin().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN)).resultId();
+        load.done(
+            at(0).funding().setTerms(new FundingTerms("USD", bankId, ZERO, ZERO, null, null, Duration.ZERO, null)));
+        load.done(at(0).addApiKey(new ApiKey("key", 1, KeyKind.ED25519, KeyRights.TRADE, 0, "", new byte[1], true)));
+        load.done(own.addDestination("USD", "home", "", "key"));
+        final long paymentId = await(own.withdraw(new Withdrawal("a", 1, "USD", ONE, "home", ""), "key")).resultId();
+        faults.killCourier(0);
+        scene.pass(11 * SECOND);
+
+        List.of(at(0).funding().take(paymentId), own.withdraw(new Withdrawal("b", 1, "USD", ONE, "home", ""), "key"),
+            own.addDestination("USD", "away", "", "key"), trader().transfer(1, 2, "BBB", ONE, 0))
+            .forEach((each) -> assertEquals(SHARD_NOT_READY, await(each).rejectReason()));
+        faults.startCourier(0);
+        scene.pass(3 * SECOND);
+        load.done(at(0).funding().take(paymentId));
     }
 
     @Test

@@ -190,7 +190,8 @@ public final class WithdrawalCommands
             !venue.accounts().isVerified(wanted.accountId()) ? RejectReason.ACCOUNT_NOT_VERIFIED :
             null == destination ? RejectReason.UNKNOWN_DESTINATION :
             venue.timeNs() - destination.registeredNs() < terms(wanted.assetId()).destinationWaitNs() ?
-                RejectReason.DESTINATION_TOO_NEW : NONE;
+                RejectReason.DESTINATION_TOO_NEW :
+            venue.holdsPayouts() ? RejectReason.SHARD_NOT_READY : NONE;
     }
 
     private int row(final Payment.Instruction withdrawal)
