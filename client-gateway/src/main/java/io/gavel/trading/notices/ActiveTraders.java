@@ -37,7 +37,7 @@ final class ActiveTraders
 
     interface Listener
     {
-        /** The trader has nothing untold up to an event, which is not before his cursor. */
+        /** The trader has nothing untold up to an event. His cursor may lie before or behind it. */
         void onActive(String person, long cursor, long toldId);
     }
 
@@ -99,10 +99,11 @@ final class ActiveTraders
         return !known.restores().isEmpty() && eventId < Epochs.id(known.current(), known.afterSeq());
     }
 
+    // What another gateway has told is read too. Only its time shows that it was told, once a restore renumbers it.
     private void handOn(final Map<String, Long> cursors)
     {
-        final long toldId = null == passedPerson ? walkedId() : storedId;
-        cursors.forEach((person, cursor) -> listener.onActive(person, cursor, Math.max(cursor, toldId)));
+        cursors.forEach((person, cursor) ->
+            listener.onActive(person, cursor, null == passedPerson ? walkedId() : Math.max(cursor, storedId)));
     }
 
     /** A trader who was told all up to this event is handed on again when he has more. */

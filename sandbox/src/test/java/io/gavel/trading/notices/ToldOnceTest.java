@@ -184,6 +184,27 @@ class ToldOnceTest
     }
 
     @Test
+    void shouldReadWhatAnotherGatewayHasToldAlready() throws Exception
+    {
+        start(new TradedVenue(new SandboxCore()));
+        try (Notifier notifier = Notifier.open(notifier()))
+        {
+            final Subscriptions subscriptions = venue.gateway().service().subscriptions();
+            final List<Long> beginIds = new CopyOnWriteArrayList<>();
+            final ActiveTraders active = new ActiveTraders(
+                notifier.outbox(), subscriptions, ParticipantSet.ALL, (name, cursor, toldId) -> beginIds.add(toldId));
+            active.walk(0);
+            fill(1);
+            final long fillSeq =
+                send(venue.gateway(), "GET", "/v1/executions", "").body().at("/executions/0/eventSeq").asLong();
+            notifier.outbox().begin(TraderNotices.person(buyer.participantId(), "t1"), fillSeq);
+
+            await().atMost(LONG).until(() -> !active.walk(Long.MAX_VALUE) && !beginIds.isEmpty());
+            assertTrue(beginIds.get(0) < fillSeq);
+        }
+    }
+
+    @Test
     void shouldGoOnBehindWhatTheRecordsNoLongerKeep() throws Exception
     {
         start(new TradedVenue(new SandboxCore()));
@@ -258,9 +279,15 @@ class ToldOnceTest
         Restore.run(directory.resolve("backup"), List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE,
             ReadingProgress.NONE);
         cluster.startAll();
-        try (GavelClient desk = GavelClient.connect(venue.context("desk").connectionId(1)))
+        try (GavelClient desk = GavelClient.connect(venue.context("desk").connectionId(1));
+            GavelClient operator = GavelClient.connect(venue.context("operator").connectionId(1)))
         {
             fill(desk.onBehalfOf(buyer.participantId()), desk.onBehalfOf(seller.participantId()), 6);
+            if (operator.isSharded())
+            {
+                // Until then nobody counts as lost, as shard 0 may get him back from the other.
+                assertEquals(List.of(0), operator.shards().reconcile().join());
+            }
         }
         await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(lost).isEmpty());
         await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(gone).isEmpty());
