@@ -1,7 +1,10 @@
 package io.gavel.ops.apply;
 
 import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.venue.Feature;
+import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,8 +20,8 @@ public final class ExportCommand extends VenueCommand
     @Mixin
     private FixDirectory fixDirectory;
 
-    @Option(names = "--customers", description = "Include all traders who have signed up, with their accounts.")
-    private boolean withCustomers;
+    @Option(names = "--no-customers", description = "Leave out the traders who have signed up, and their accounts.")
+    private boolean omitsCustomers;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -27,7 +30,12 @@ public final class ExportCommand extends VenueCommand
         output.refuseIf(sessions != null && !Files.isDirectory(sessions), "--fix-dir " + sessions + " is no directory");
         try (GavelClient client = venue.connectOperator(output))
         {
-            final Export export = new Export(client, sessions, withCustomers);
+            if (omitsCustomers)
+            {
+                Behaviours.require(
+                    client, SchemaVersion.numberOf(Feature.MANY_CUSTOMERS.behaviour()), "--no-customers");
+            }
+            final Export export = new Export(client, sessions, !omitsCustomers);
             output.print(export.document(), export.yaml());
         }
         if (sessions == null)

@@ -139,11 +139,11 @@ class CustomerListsTest
     {
         final Run alike = run(applying("participants: [{name: C1100}]"));
         assertTrue(alike.err().contains("differs from the participant c1100 only by case"), alike.err());
-        assertTrue(done("export --customers").out().contains("c1149"));
-        assertEquals(List.of("c1003", "c1004", "c1005", "c1006"), done("export --json").json().path("participants")
-            .findValuesAsText("name").stream().filter(name -> name.startsWith("c1")).toList());
+        assertTrue(done("export").out().contains("c1149"));
+        assertEquals(List.of("c1003", "c1004", "c1005", "c1006"), done("export --no-customers --json").json()
+            .path("participants").findValuesAsText("name").stream().filter(name -> name.startsWith("c1")).toList());
 
-        final String exported = done("export").out();
+        final String exported = done("export --no-customers").out();
         end();
         console = null;
         sandbox = Sandbox.start();
@@ -174,7 +174,7 @@ class CustomerListsTest
         for (final String line : List.of("kill participant c1100 --why x", "release participant c1100 --why x",
             "account show 100", "account list --of c1100", "account debts", "limit list participant c1006", "fees list",
             "fees show --for c1100", "participant list --prefix c110", "participant list --no-customers",
-            "participant list --limit 5", "funding terms", "export", applying(MARKET)))
+            "participant list --limit 5", "funding terms", "export --no-customers", applying(MARKET)))
         {
             costs.put(line, cost(() -> done(line)));
         }

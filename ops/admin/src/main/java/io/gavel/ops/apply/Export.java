@@ -22,7 +22,7 @@ final class Export
     /** Asks the venue. Without a directory of FIX sessions, there are none. */
     Export(final GavelClient client, final Path fixDirectory) throws InterruptedException
     {
-        this(client, fixDirectory, false);
+        this(client, fixDirectory, true);
     }
 
     /** Without customers, it still has those whom another entry names. */
