@@ -31,6 +31,8 @@ final class KeyCache
         final Key held;
         final Key current;
         volatile long trustedUntilNs;
+        // The key may have changed since the venue's last answer.
+        volatile boolean isDoubted;
         private long usedNs;
 
         Entry(final Key held, final Key current, final long askedNs)
@@ -84,13 +86,13 @@ final class KeyCache
     {
         final List<String> ids = byOwner.subSet(new Owned(participantId, ""), new Owned(participantId, "~")).stream()
             .map(Owned::keyId).toList();
-        ids.forEach(id -> use(id, nowNs).trustedUntilNs = nowNs);
+        ids.forEach(id -> use(id, nowNs).isDoubted = true);
         return ids;
     }
 
-    synchronized void doubtAll(final long nowNs)
+    synchronized void doubtAll()
     {
-        byId.values().forEach(entry -> entry.trustedUntilNs = nowNs);
+        byId.values().forEach(entry -> entry.isDoubted = true);
     }
 
     /** Those that were used, and did not open. */

@@ -71,7 +71,7 @@ final class KeyFetcher
     {
         final long nowNs = nanoClock.getAsLong();
         final Entry entry = cache.use(keyId, nowNs);
-        if (entry != null && entry.trustedUntilNs - nowNs < EARLY_NS && wanted.add(keyId))
+        if (entry != null && (entry.isDoubted || entry.trustedUntilNs - nowNs < EARLY_NS) && wanted.add(keyId))
         {
             // If this fails, the next use asks again.
             rounds.ask();
@@ -84,7 +84,7 @@ final class KeyFetcher
     {
         final long nowNs = nanoClock.getAsLong();
         final Entry entry = cache.use(keyId, nowNs);
-        if (entry == null ? !ApiKey.isId(keyId) : entry.trustedUntilNs - nowNs > 0)
+        if (entry == null ? !ApiKey.isId(keyId) : entry.trustedUntilNs - nowNs > 0 && !isDoubted(entry))
         {
             return completedFuture(null);
         }
@@ -92,13 +92,26 @@ final class KeyFetcher
         final long silenceNs = sinceNs == null ? 0 : nowNs - sinceNs;
         if (entry != null)
         {
-            // While the venue is away, a known key counts as it was.
-            return silenceNs > KNOWN_WAIT_NS ? completedFuture(null) :
-                reload(keyId).orTimeout(KNOWN_WAIT_NS, TimeUnit.NANOSECONDS).exceptionally(away -> null);
+            return silenceNs > KNOWN_WAIT_NS ? unconfirmed(entry) : reload(keyId)
+                .orTimeout(KNOWN_WAIT_NS, TimeUnit.NANOSECONDS).exceptionallyCompose(away -> unconfirmed(entry));
         }
         ifUnknown.run();
         return silenceNs > UNKNOWN_WAIT_NS || wanted.size() >= WANTED_MAX ? notReady() :
             reload(keyId).orTimeout(UNKNOWN_WAIT_NS, TimeUnit.NANOSECONDS).exceptionallyCompose(away -> notReady());
+    }
+
+    // The entry comes last, as a round marks it before it takes the owner from the set.
+    private boolean isDoubted(final Entry entry)
+    {
+        return changedOwners.contains(EVERYBODY) || changedOwners.contains(entry.held.participantId()) ||
+            entry.isDoubted;
+    }
+
+    // While the venue is away, a known key counts as it was. One that may be revoked does so only for its time.
+    private CompletableFuture<Void> unconfirmed(final Entry entry)
+    {
+        return isDoubted(entry) && entry.trustedUntilNs - nanoClock.getAsLong() <= 0 ? notReady() :
+            completedFuture(null);
     }
 
     private static CompletableFuture<Void> notReady()
@@ -129,13 +142,14 @@ final class KeyFetcher
     private CompletableFuture<Void> round()
     {
         // Only now, as the last round may have brought a key from before its owner's change.
-        for (final int owner : take(changedOwners))
+        for (final int owner : List.copyOf(changedOwners))
         {
             if (owner == EVERYBODY)
             {
-                cache.doubtAll(nanoClock.getAsLong());
+                cache.doubtAll();
             }
             wanted.addAll(cache.doubt(owner, nanoClock.getAsLong()));
+            changedOwners.remove(owner);
         }
         CompletableFuture<Void> last = completedFuture(null);
         for (final List<List<String>> queries : split(split(take(wanted), venue.idsPerQuery()), QUERIES_AT_ONCE))
@@ -176,6 +190,7 @@ final class KeyFetcher
         if (hasSameRole && known.current.isSame(found.key()))
         {
             known.trustedUntilNs = askedNs + KeyCache.TRUSTED_NS;
+            known.isDoubted = false;
             return completedFuture(null);
         }
         return venue.keyOf(found).thenAccept(current ->

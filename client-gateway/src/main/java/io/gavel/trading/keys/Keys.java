@@ -72,7 +72,7 @@ public final class Keys implements AutoCloseable
 
     /**
      * Completes once {@link #known} is right about a key, which mostly is at once. It fails with {@code NOT_READY}
-     * where the key is unknown and the venue does not answer.
+     * where the key is unknown, or may be revoked, and the venue does not answer.
      *
      * @param ifUnknown runs before the venue is asked for an unknown key, and may forbid that by throwing.
      */

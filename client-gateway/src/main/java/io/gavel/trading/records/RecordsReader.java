@@ -295,7 +295,8 @@ public final class RecordsReader
     {
         final long afterId = Tables.lastId(afterSeq);
         final long toId = store.blocks.pageEnd(afterId);
-        return 0 != toId && toId < store.blocks.lastId() ? List.of(Updates.ANYBODY) :
+        final boolean hasTooMany = 0 != toId && toId < store.blocks.lastId();
+        return hasTooMany || afterSeq < extent().forgottenSeq() ? List.of(Updates.ANYBODY) :
             store.blocks.owners(afterId, toId, Blocks.HAS_KEY_CHANGE);
     }
 

@@ -40,7 +40,7 @@ import java.util.function.IntConsumer;
  */
 public final class Updates implements AutoCloseable
 {
-    /** In place of a participant whose keys have changed, where there is too much to look through. */
+    /** In place of a participant whose keys have changed, where the rows are too many or are not kept. */
     public static final int ANYBODY = -1;
 
     private static final Logger LOGGER = System.getLogger(Updates.class.getName());

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The test is the venue. It has each key whose id begins with k, until that is revoked. */
@@ -95,6 +97,37 @@ class KeyFetcherTest implements KeyFetcher.Source
         pass(60);
         assertSame(held, use("k1"));
         assertTrue(fetch("k3").isCompletedExceptionally());
+    }
+
+    @Test
+    void shouldHoldAChangedKeyBackWhileOthersAreAskedFor()
+    {
+        use("k1");
+        answers = new CompletableFuture<>();
+        keys.reload("k2");
+        await().until(() -> 2 == queries.get());
+        revoked.add("k1");
+        keys.onChange(OWNER);
+
+        final CompletableFuture<Key> used = fetch("k1").thenApply(fetched -> keys.known("k1"));
+        answers.complete(null);
+
+        assertNull(used.join());
+    }
+
+    @Test
+    void shouldNotLetAnOutageReviveAKeyThatMayHaveBeenRevokedLongAgo()
+    {
+        use("k1");
+        final Key confirmed = use("k2");
+        revoked.add("k1");
+        keys.onChange(KeyFetcher.EVERYBODY).join();
+        use("k2");
+        pass(3_600);
+        answers = CompletableFuture.failedFuture(new IllegalStateException("away"));
+
+        assertThrows(CompletionException.class, () -> use("k1"));
+        assertSame(confirmed, use("k2"));
     }
 
     @Test

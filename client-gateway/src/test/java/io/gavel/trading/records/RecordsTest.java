@@ -407,6 +407,7 @@ class RecordsTest
             assertTrue(read(records, reader -> reader.executions(0, closed.orderId, 0, 10)).isEmpty());
             assertEquals(List.of(7L, 8L, 8L), read(records,
                 reader -> List.of(reader.keptAfter(0, 2), reader.keptAfter(0, 8), reader.keptAfter(1, 2))));
+            assertEquals(List.of(Updates.ANYBODY), read(records, reader -> reader.keyChanges(6)));
             try (Updates updates = new Updates(records, keyChanges::add))
             {
                 assertTrue(listen(updates, 0, 6).awaitFailure().startsWith("afterSeq 6: updates are kept after 7"));
