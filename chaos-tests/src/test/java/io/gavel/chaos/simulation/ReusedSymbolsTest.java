@@ -6,7 +6,7 @@ import io.gavel.schema.Side;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -64,14 +64,14 @@ class ReusedSymbolsTest extends TwoShards
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void shouldPlaceANewAssetWithTheFormerBearerAndKnowRetriesAfterMoves(final int homeId)
+    @CsvSource({"0, 0", "1, 0", "0, 2", "1, 2"})
+    void shouldPlaceANewAssetWithTheFormerBearerAndKnowRetriesAfterMoves(final int homeId, final int decimals)
     {
         if (0 == homeId)
         {
             move("OLD", 0);
         }
-        load.done(load.admin().addAsset("BBB", 0));
+        load.done(load.admin().addAsset("BBB", decimals));
         await(load.operator.api().assets());
         assertEquals(NONE, list("BBB", "BBB"));
         for (final int shardId : List.of(homeId, 1 - homeId))

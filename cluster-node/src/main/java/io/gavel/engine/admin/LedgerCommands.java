@@ -16,6 +16,7 @@ import io.gavel.schema.*;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 
+import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 
@@ -192,32 +193,44 @@ final class LedgerCommands
         final long key, final int templateId, final long account, final long amount, final long asset, final long to)
     {
         requestKey = Long.MIN_VALUE == key || context.isCopy() ? 0 : key;
-        final long terms = SaltedHash.mix(amount, SaltedHash.mix(account, templateId));
-        digest = SaltedHash.mix(to, SaltedHash.mix(asset, terms));
+        final long terms = SaltedHash.mix(account, templateId);
+        digest = digest(terms, amount, asset, to);
         keyOwnerId = context.isOfTrader() ? context.participantId() : RequestKeys.OF_OPERATORS;
         return requestKey > 0 && (repeatAnswer(venue.requestKeys(keyOwnerId), requestKey) ||
-            repeatMovedAnswer(terms, (int)asset, to));
+            repeatMovedAnswer(terms, amount, (int)asset, to));
+    }
+
+    private static long digest(final long terms, final long amount, final long asset, final long to)
+    {
+        return SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(amount, terms)));
     }
 
     // A moved key is found by its request's content, and a retry by a reused symbol names another asset.
-    private boolean repeatMovedAnswer(final long terms, final int assetId, final long to)
+    private boolean repeatMovedAnswer(final long terms, final long amount, final int assetId, final long to)
     {
-        final RequestKeys moved = venue.shards().movedKeys;
-        if (0 == moved.count())
+        if (0 == venue.shards().movedKeys.count())
         {
             return false;
         }
         final boolean mayBeHeir = venue.behaviour().has(Feature.BOUND_NAMESAKES) && venue.assets().exists(assetId);
         for (final int id : mayBeHeir ? venue.assets().actionLog().namesakesOf(assetId) : List.of(assetId))
         {
-            final long content = SaltedHash.mix(to, SaltedHash.mix(id, terms));
-            if (repeatAnswer(moved, RequestKeys.movedKey(keyOwnerId, requestKey, content)))
+            // An amount of money counts each asset's own minor units. Other figures, such as a ratio, stay the same.
+            final int shift = id == assetId ? 0 : venue.assets().decimals(id) - venue.assets().decimals(assetId);
+            final long formerAmount = BigDecimal.valueOf(amount).movePointRight(shift).longValue();
+            if (repeatMovedAnswer(digest(terms, amount, id, to)) ||
+                repeatMovedAnswer(digest(terms, formerAmount, id, to)))
             {
                 return true;
             }
         }
 
         return false;
+    }
+
+    private boolean repeatMovedAnswer(final long content)
+    {
+        return repeatAnswer(venue.shards().movedKeys, RequestKeys.movedKey(keyOwnerId, requestKey, content));
     }
 
     private boolean repeatAnswer(final RequestKeys keys, final long key)
