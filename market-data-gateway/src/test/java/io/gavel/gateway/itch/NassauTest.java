@@ -138,7 +138,9 @@ class NassauTest
 
     private MoldUDP64Client client(final DatagramChannel feed, final ItchPublisher publisher) throws IOException
     {
-        return new MoldUDP64Client(feed, channel(LOOPBACK), new InetSocketAddress(LOOPBACK, publisher.requestPort()),
+        // It is connected, as another test's process may still send to the port's last owner.
+        final InetSocketAddress server = new InetSocketAddress(LOOPBACK, publisher.requestPort());
+        return new MoldUDP64Client(feed, channel(LOOPBACK).connect(server), server,
             (message) ->
             {
                 received++;
