@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.client.query.FundingQueries;
 import io.gavel.client.query.FundsPage;
 import io.gavel.client.query.Futures;
+import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
@@ -21,11 +22,15 @@ import static io.gavel.schema.RejectReason.ACTION_UNDER_WAY;
 import static io.gavel.schema.RejectReason.WRONG_SHARD;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** A split or a dividend needs its asset's balances, debts and payments on one shard. This brings them together. */
+/**
+ * A split or a dividend needs its asset's balances, debts and payments on one shard, and a reused symbol needs its
+ * former bearer's shard. This brings them together.
+ */
 final class ActionAcrossShards
 {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int POLLS_MAX = 25;
+    private static final long SYMBOL_BOUND_NS = Duration.ofDays(7).toNanos();
 
     private final GavelOperator operator;
     private final ShardDesk shards;
@@ -53,6 +58,40 @@ final class ActionAcrossShards
                 return isFundedAway && first.rejectReason() == WRONG_SHARD ? askFirstShard() :
                     isFundedAway ? completedFuture(first) : retryAtHome(first).thenCompose(this::retryWithDebts);
             }));
+    }
+
+    /** Repeats a refused change of symbol, after a move to the shard that knows the retries by that symbol. */
+    CompletableFuture<AdminReport> retryRename(final String symbol, final AdminReport first)
+    {
+        if (first.rejectReason() != WRONG_SHARD || !mayHelp(WRONG_SHARD))
+        {
+            return completedFuture(first);
+        }
+
+        return operator.core().ask(Queries.corporateActions(0)).thenCompose((log) ->
+        {
+            final List<Integer> homeIds = homesOfFormerBearers(log, symbol);
+            if (homeIds.size() != 1 || homeIds.get(0) == homeId())
+            {
+                return completedFuture(first);
+            }
+            // As in runOnFirstShard, a task of this courier that fails is tried again.
+            final Courier courier = shards.courier((task, failure) -> {});
+
+            return move(homeIds.get(0))
+                .thenCompose((moved) -> moved.isRejected() ? completedFuture(first) : operator.submit(command))
+                .whenComplete((report, failure) -> courier.close());
+        });
+    }
+
+    private List<Integer> homesOfFormerBearers(final List<CorporateActionNotice> log, final String symbol)
+    {
+        final long newestNs = log.stream().mapToLong(CorporateActionNotice::timeNs).max().orElse(0);
+
+        return log.stream().filter((each) -> each.newSymbol() != null && each.timeNs() > newestNs - SYMBOL_BOUND_NS)
+            .filter((each) -> symbol.equals(each.symbol()) || symbol.startsWith(each.symbol() + "/"))
+            .filter((each) -> each.assetId() != asset.assetId())
+            .map((each) -> shards.placement().home(each.assetId()).shardId()).distinct().toList();
     }
 
     // Shares that were fetched for another asset's dividend are on their way back.

@@ -86,8 +86,11 @@ public final class CorporateActionDesk
         AdminChecks.symbol(symbol);
         AdminChecks.requestKey(requestKey);
         final Asset of = renamed(asset, symbol, requestKey);
-        return operator.submitSymbol(symbol, operator.core().about(of, message(new ChangeSymbolEncoder()))
-            .requestKey(requestKey).assetId(of.assetId()).symbol(symbol).why(operator.why()));
+        final ChangeSymbolEncoder command = operator.core().about(of, message(new ChangeSymbolEncoder()))
+            .requestKey(requestKey).assetId(of.assetId()).symbol(symbol).why(operator.why());
+        final CompletableFuture<AdminReport> answer = operator.submitSymbol(symbol, command);
+        return !operator.route().isSpread() ? answer :
+            answer.thenCompose((first) -> new ActionAcrossShards(operator, of, command).retryRename(symbol, first));
     }
 
     /** The newest action; all earlier ones have ended. Empty before the first. For risk officers too. */

@@ -247,7 +247,12 @@ final class History
         {
             final String old = place.symbols.put(company, symbol);
             note("rename", place.venue.name + " " + old + " " + symbol);
+            final int homeId = place.venue.homeOf(old);
             place.venue.rename(old, symbol);
+            if (homeId != place.venue.homeOf(symbol))
+            {
+                place.trades.removeIf(trade -> trade.company == company);
+            }
             place.listed.replaceAll(each -> each.equals(old) ? symbol : each);
         });
     }

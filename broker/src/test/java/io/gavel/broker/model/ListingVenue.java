@@ -102,11 +102,15 @@ public final class ListingVenue implements AutoCloseable
     /** Moves an asset to the next shard. */
     public void move(final String asset)
     {
+        finish(sandbox.operatorClient().shards().move(asset, (homeOf(asset) + 1) % sandbox.shardCount()));
+    }
+
+    public int homeOf(final String asset)
+    {
         final GavelClient client = sandbox.operatorClient();
         final int assetId = client.assets().join().stream().filter(each -> each.symbol().equals(asset)).findAny()
             .orElseThrow().assetId();
-        finish(client.shards()
-            .move(asset, (client.shards().placement().home(assetId).shardId() + 1) % sandbox.shardCount()));
+        return sandbox.shardCount() == 1 ? 0 : client.shards().placement().home(assetId).shardId();
     }
 
     /** What the omnibus account really has. */

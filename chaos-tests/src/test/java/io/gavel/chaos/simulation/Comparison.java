@@ -48,7 +48,8 @@ final class Comparison
     private static final Set<AdminCommand> GIVE_NAMES = EnumSet.of(
         AdminCommand.ADD_ASSET, AdminCommand.ADD_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.CHANGE_SYMBOL);
     // They take an asset with funding terms to shard 0 and back.
-    private static final Set<AdminCommand> MAY_MOVE = EnumSet.of(AdminCommand.SPLIT_ASSET, AdminCommand.PAY_DIVIDEND);
+    private static final Set<AdminCommand> MAY_MOVE =
+        EnumSet.of(AdminCommand.SPLIT_ASSET, AdminCommand.PAY_DIVIDEND, AdminCommand.CHANGE_SYMBOL);
     private static final Set<AdminCommand> STOPS = EnumSet.of(AdminCommand.KILL, AdminCommand.RELEASE);
     private static final Set<AdminCommand> ROLL_TIERS = EnumSet.of(
         AdminCommand.SET_FEE_TIERS, AdminCommand.CLOSE_DAY, AdminCommand.SET_CALENDAR, AdminCommand.SET_PHASE);

@@ -53,13 +53,23 @@ class ReusedSymbolsTest extends TwoShards
     @Test
     void shouldGiveTheSymbolToNoAssetOfAnotherShard()
     {
-        assertEquals(WRONG_SHARD, await(load.admin().corporateActions().changeSymbol("AAA", "BBB", 0)).rejectReason());
+        assertEquals(WRONG_SHARD, await(
+            load.operator.api().shard(0).operator().corporateActions().changeSymbol("AAA", "BBB", 0)).rejectReason());
         assertEquals(WRONG_SHARD, list("BBB", "AAA"));
         assertEquals(WRONG_SHARD, list("BBB/EUR", "AAA"));
         assertEquals(NONE, list("BBBB", "AAA"));
 
         move("AAA", 1);
         assertEquals(NONE, list("BBB", "AAA"));
+        assertEquals(DUPLICATE_CL_ORD_ID, retryAt(1));
+    }
+
+    @Test
+    void shouldMoveAnAssetThatIsRenamedToTheSymbol()
+    {
+        load.done(load.admin().corporateActions().changeSymbol("AAA", "BBB", 0));
+        scene.pass(SECOND);
+
         assertEquals(DUPLICATE_CL_ORD_ID, retryAt(1));
     }
 
