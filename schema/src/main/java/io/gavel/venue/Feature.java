@@ -88,6 +88,8 @@ public enum Feature
     REOPENED_ACCOUNTS(18),
     /** A shard may be set to stop trading unless it keeps getting the stops of all others. */
     LEASES(18),
+    /** A moving instrument keeps the market's reopening auction, also if older terms of it arrive afterwards. */
+    KEPT_REOPENINGS(18),
     /** A shard that may have missed a kill switch refuses the withdrawals and transfers that one would stop. */
     CAUGHT_UP_PAYOUTS(18),
     /** An order that reuses a client order id is accepted once, also where the id is not known as used. */

@@ -32,7 +32,9 @@ public record Arrivals(CommandContext context, Venue venue)
         {
             return;
         }
-        instrument.trading().pausedUntilNs = Math.max(0, terms.pausedUntilNs());
+        final long ownUntilNs =
+            venue.behaviour().has(Feature.KEPT_REOPENINGS) ? instrument.trading().pausedUntilNs : 0;
+        instrument.trading().pausedUntilNs = Math.max(ownUntilNs, terms.pausedUntilNs());
         venue.assets().actionLog().onMoved(instrument.baseAssetId(), terms.lastActionId());
         if (0 != terms.lastMatchId())
         {
