@@ -100,6 +100,8 @@ public enum Feature
     WHOLE_FILLS(17),
     /** An idle customer is a row, and the capacity bounds how many there are. */
     MANY_CUSTOMERS(18),
+    /** A full venue, and one that is filling a new shard, takes every restriction. */
+    RESTRICTIONS_WHEN_FULL(19),
     /** The capacity bounds the changes that a shard may lack, and sign-ups don't set a move back. */
     LONG_BACKLOGS(18),
     /** Only fingerprints stay of older finished payments, and only the capacity bounds destinations. */
