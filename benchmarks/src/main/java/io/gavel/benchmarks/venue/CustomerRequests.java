@@ -87,6 +87,12 @@ final class CustomerRequests
         Wires.expect(page.contains(customers.key(customer).key().keyId()), "a page with the customer's key", page);
     }
 
+    /** Whether the console's audit trail has all commands. Asking makes it read on for some seconds. */
+    boolean isAudited() throws IOException, InterruptedException
+    {
+        return !console("views/audit", null).toString().contains("may be missing");
+    }
+
     /** The console itself verifies each result at the venue. */
     void killAndRelease() throws IOException, InterruptedException
     {

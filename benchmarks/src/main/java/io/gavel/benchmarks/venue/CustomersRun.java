@@ -107,7 +107,7 @@ final class CustomersRun
             final long emptyBytes = LiveSizes.heapBytes(nodePid);
             catchUp();
             figures.accept(Figure.FILL, seconds(() -> customers.fill(count, progress)));
-            figures.accept(Figure.CATCH_UP, seconds(this::catchUp));
+            figures.accept(Figure.CATCH_UP, seconds(this::catchUp) + seconds(() -> awaitAudit(customers)));
             measureCosts(new CustomerRequests(venue, customers, count));
             final int grown = count + (WARM_UP_ROUNDS + ROUNDS) * requests;
             customers.checkSold(grown);
@@ -147,6 +147,17 @@ final class CustomersRun
             Wires.expect(restarts == venue.deaths().size(), "no process to end by itself", venue.deaths());
             Wires.expect(!patience.isOver(), "all to reach event " + eventSeq, parts.reached());
             progress.onProgress("waiting for " + slowest.getKey(), leastSeq, eventSeq);
+        }
+    }
+
+    private void awaitAudit(final Customers customers) throws IOException, InterruptedException
+    {
+        final CustomerRequests asked = new CustomerRequests(venue, customers, count);
+        for (final Patience patience = new Patience(BOUND.plusMillis(count), POLL_MS); !asked.isAudited(); )
+        {
+            Wires.expect(!patience.isOver(), "the console's audit trail to catch up", "it is still behind");
+            progress.onProgress("waiting for the audit trail", 0, 1);
+            patience.pause();
         }
     }
 
