@@ -7,10 +7,7 @@ import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.order.StopFunds;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
-import io.gavel.engine.participant.ReportWindow;
 import io.gavel.engine.risk.KillSwitches;
-import io.gavel.schema.ExecutionReportDecoder;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.ShardMap;
@@ -18,7 +15,6 @@ import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,8 +26,6 @@ public final class Shards
     // A courier brings a page of sendings at least every three seconds.
     private static final long SILENT_AFTER_NS = 5_000_000_000L;
     private static final long BLIND_FOR_NS = 7 * 86_400_000_000_000L;
-    private static final int REPORT_TIME_OFFSET =
-        MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
 
     public final CopyLog copies = new CopyLog();
     public final StopFunds stopFunds = new StopFunds();
@@ -418,7 +412,7 @@ public final class Shards
         {
             if (null != connection && !usesAllShards(connection) &&
                 (Connection.NO_SESSION != connection.ownerSessionId() ||
-                hasReportSince(connection, nowNs - BLIND_FOR_NS)))
+                connection.reports().hasOneSince(nowNs - BLIND_FOR_NS)))
             {
                 return true;
             }
@@ -432,18 +426,10 @@ public final class Shards
         boolean hasOne = false;
         for (final Connection connection : participant.connections())
         {
-            hasOne |= null != connection && hasReportSince(connection, timeNs);
+            hasOne |= null != connection && connection.reports().hasOneSince(timeNs);
         }
 
         return hasOne;
-    }
-
-    private static boolean hasReportSince(final Connection connection, final long timeNs)
-    {
-        final ReportWindow reports = connection.reports();
-
-        return reports.last() > 0 && timeNs <
-            reports.buffer().getLong(reports.offset(reports.last()) + REPORT_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
     public ShardMap map()

@@ -7,6 +7,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.capacity.ConnectionRoom;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.Instruments;
@@ -224,6 +225,7 @@ public record Venue(
     public void beginClOrdIds()
     {
         participants.beginDay(behaviour.version() >= Behaviour.FIFTH);
+        ConnectionRoom.narrowIdle(this);
         capacity().recount(this);
     }
 

@@ -4,6 +4,8 @@ import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.participant.Connection;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
@@ -30,6 +32,8 @@ class ReserveTest
 {
     private static final int WITH_RESERVE = Feature.EXIT_RESERVE.behaviour();
     private static final long CAPACITY = 6 << 20;
+    private static final int MENDED = Feature.RECLAIMED_ROOM.behaviour();
+    private static final long DAY_NS = 86_400_000_000_000L;
     private static final int ALICE = 1;
     private static final int BOB = 2;
     private static final int BANK = 3;
@@ -92,10 +96,11 @@ class ReserveTest
         bringStaffIn();
     }
 
-    @Test
-    void shouldLeaveHalfOfTheReserveWhateverOneTraderAndStaffDo()
+    @ParameterizedTest
+    @ValueSource(ints = {18, 19})
+    void shouldLeaveHalfOfTheReserveWhateverOneTraderAndStaffDo(final int behaviour)
     {
-        open(WITH_RESERVE);
+        open(behaviour);
         prepare(BOB);
         final int assets = 100;
         for (int assetId = 3; assetId < assets; assetId++)
@@ -122,6 +127,7 @@ class ReserveTest
         assertEquals(TOO_MANY, withdraw(BOB, 1));
         measured();
         assertEquals(0.5, (double)Reserve.usedBytes(small.venue()) / Reserve.bytes(small.venue()), 0.05);
+        assertEquals(behaviour < MENDED ? TOO_MANY : NONE, small.window(BOB, 100));
         leave(ALICE);
     }
 
@@ -139,6 +145,127 @@ class ReserveTest
         assertEquals(NONE, small.addAccount(late));
         assertTrue(small.connect(late));
         assertTrue(measured().liveBytes(Table.CONNECTIONS) > measured().shareBytes(Table.CONNECTIONS));
+    }
+
+    @Test
+    void shouldKeepTheRoomOfLimitsApartFromThatOfWithdrawals()
+    {
+        open(MENDED);
+        for (int i = 0; i < 40; i++)
+        {
+            small.addInstrument();
+        }
+        fill("sign-ups");
+        untilRefused(() -> restrict(++names, 1));
+        small.restart();
+
+        assertEquals(TOO_MANY, restrict(names, 1));
+        assertTrue(Reserve.usedByLimits(small.venue()) > (8 << 20) - Table.LIMIT_BYTES);
+        assertEquals(0, Reserve.usedBytes(small.venue()));
+        assertEquals(NONE, restrict(names - 1, -1));
+        assertEquals(NONE, restrict(names, 1));
+        leave(ALICE);
+        assertEquals(NONE, small.setCapacity(OPERATOR, 2 * CAPACITY));
+        assertEquals(NONE, restrict(++names, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {18, 19})
+    void shouldFreeExpiredKeysThoughNoKeyIsAccepted(final int behaviour)
+    {
+        open(behaviour);
+        for (int i = 0; i < 30; i++)
+        {
+            accept(OPERATOR, "AddApiKey kind=ED25519 rights=TRADE participantId=2 expireTimeNs=9 keyId=old" + i);
+        }
+        fill("sign-ups");
+        closeDay(6);
+        assertEquals(TOO_MANY, signUp("late"));
+
+        closeDay(8);
+
+        assertEquals(behaviour < MENDED ? TOO_MANY : NONE, signUp("late"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {18, 19})
+    void shouldNotFillUpWithTheConnectionsOfThoseWhoHaveLeft(final int behaviour)
+    {
+        open(behaviour);
+        assertEquals(NONE, small.setCapacity(OPERATOR, 2 * CAPACITY));
+        int visitors = 0;
+        while (visitors < 100 && NONE == small.addParticipant() && small.connect(newest()))
+        {
+            small.send(newest(), small.encoder.cancel(1, 0, "none"));
+            small.exchange.onSessionClosed(newest(), 1);
+            closeDay(8 * ++visitors);
+        }
+
+        assertEquals(behaviour >= MENDED, 100 == visitors);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldExecuteNoCommandOfANarrowedConnectionTwice(final boolean isFull)
+    {
+        open(MENDED);
+        prepare(BOB);
+        while (small.seq(BOB) <= 50)
+        {
+            assertEquals(NONE, small.buy(BOB, 100, IOC));
+        }
+        small.exchange.onSessionClosed(ALICE, 1);
+        small.exchange.onSessionClosed(BOB, 1);
+        closeDay(6);
+        assertFalse(connection(BOB).isNarrow());
+        closeDay(8);
+        assertFalse(connection(ALICE).isNarrow() || connection(BANK).isNarrow(), "an open order, and a session");
+        for (int i = 0; isFull && i < 6; i++)
+        {
+            bringStaffIn();
+        }
+        restartAlike();
+        assertTrue(connection(BOB).isNarrow());
+
+        small.connect(BOB);
+        restartAlike();
+
+        assertEquals(isFull, connection(BOB).isNarrow());
+        assertEquals(3, connection(BOB).reports().last() - connection(BOB).reports().first());
+        final long eventSeq = small.venue().eventSeq();
+        for (int seq = 1; seq <= 50; seq++)
+        {
+            assertEquals(seq <= 50 - Connection.NARROW_WINDOW ? RejectReason.CLIENT_SEQ_TOO_OLD : null,
+                small.send(BOB, small.encoder.newOrder(seq, small.order)));
+        }
+        assertEquals(eventSeq, small.venue().eventSeq());
+        assertEquals(NONE, withdraw(BOB, 1));
+    }
+
+    private void restartAlike()
+    {
+        final long hash = small.exchange.stateHash();
+        final long usedBytes = measured().usedBytes();
+        small.restart();
+        assertEquals(hash, small.exchange.stateHash());
+        assertEquals(usedBytes, measured().usedBytes());
+    }
+
+    private Connection connection(final int participant)
+    {
+        return small.venue().participants().get(participant).connection(0);
+    }
+
+    private void closeDay(final int day)
+    {
+        small.exchange.onTimer(0, day * DAY_NS);
+        small.operate(small.encoder::closeDay);
+    }
+
+    private RejectReason restrict(final int number, final long value)
+    {
+        return small.send(OPERATOR, new AdminEncoder(small.encoder).setLimit(
+            small.seq(OPERATOR), Scope.ACCOUNT, 1 + number / 40, 1 + number % 40, LimitType.RESTRICTED, value, 0));
     }
 
     private void fill(final String cause)

@@ -112,6 +112,10 @@ public enum Feature
     KEPT_FIRST_DAY(15),
     /** A full venue has a reserve for withdrawals and staff. */
     EXIT_RESERVE(18),
+    /** A venue that is filling up takes back the room of idle connections and of expired keys. */
+    RECLAIMED_ROOM(19),
+    /** A full shard takes the funds that are on their way to it, and asks for none for an order that has no room. */
+    ARRIVALS_WHEN_FULL(19),
     /** Staff can ask what a participant pays, and remove its own rates. */
     PARTICIPANT_FEES(12),
     /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */

@@ -69,6 +69,9 @@
         <field name="deadManNs" id="8" type="int64" description="0 or -1 for never"/>
         <field name="deadManEndNs" id="9" type="int64" description="0 where it does not run"/>
         <field name="allShards" id="10" type="uint8" sinceVersion="10" description="1 where its client uses all shards"/>
+        <field name="firstClientSeq" id="11" type="int64" sinceVersion="20" description="of the oldest outcome that is kept"/>
+        <field name="firstReportSeq" id="12" type="int64" sinceVersion="20" description="of the oldest report that is kept"/>
+        <field name="narrow" id="13" type="uint8" sinceVersion="20" description="1 where it keeps only four of each"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOutcomes" id="7" description="By ascending participant, connection and client sequence">
@@ -389,6 +392,7 @@
         <field name="accountExposuresPeak" id="6" type="int32"/>
         <field name="participantExposuresPeak" id="7" type="int32"/>
         <field name="diskFull" id="8" type="uint8"/>
+        <field name="reservedLimits" id="9" type="int32" sinceVersion="20" description="risk limits that were added beyond the capacity"/>
     </sbe:message>
 
     <sbe:message name="SnapshotIdTable" id="34" sinceVersion="6" description="By ascending participant: a table of the client order ids that it used today. The first SnapshotClOrdIds have the cells of these tables, by bucket and age, and ids of behaviour 1 to 4 come behind them">

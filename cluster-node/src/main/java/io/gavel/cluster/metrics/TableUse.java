@@ -69,6 +69,7 @@ public final class TableUse
                 v -> v.capacity().shareBytes(table));
         }
         add("capacity_reserve", Reserve::usedBytes, Reserve::bytes);
+        add("capacity_reserve_for_limits", Reserve::usedByLimits, Reserve::bytesForLimits);
     }
 
     private void addMarket()

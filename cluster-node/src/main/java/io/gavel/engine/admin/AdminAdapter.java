@@ -124,6 +124,7 @@ public final class AdminAdapter
         {
             shards.onAnswered(message, reason);
         }
+        keys.makeRoom();
     }
 
     /** The next slice of a corporate action is due. */

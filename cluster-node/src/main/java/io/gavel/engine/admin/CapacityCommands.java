@@ -40,6 +40,7 @@ final class CapacityCommands
         if (context.answer(bytes, reason))
         {
             capacity.bytes(bytes);
+            context.reserve.countLimits(0);
             context.events.begin(new CapacitySetEncoder()).capacityBytes(bytes);
         }
     }
@@ -58,7 +59,7 @@ final class CapacityCommands
     {
         if (venue.behaviour().has(Feature.EXIT_RESERVE))
         {
-            return !isNew || admission.isRoomy() || context.reserve.coversAid(Table.LIMIT_BYTES);
+            return !isNew || admission.isRoomy() || context.reserve.coversLimit();
         }
         final Capacity capacity = venue.capacity();
         final long beyondShare = capacity.liveBytes(Table.REFERENCE_DATA) - capacity.shareBytes(Table.REFERENCE_DATA);

@@ -1,6 +1,8 @@
 package io.gavel.engine.admin;
 
+import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.ApiKeys;
@@ -25,16 +27,20 @@ final class KeyCommands
     private static final long EXPIRED_KEPT_NS = 7 * 86_400_000_000_000L;
     // More than one, so that expired keys go faster than new ones come.
     private static final int FORGOTTEN_PER_KEY = 2;
+    // Their room is more than a sign-up needs.
+    private static final int FORGOTTEN_WHEN_TIGHT = 32;
 
     private final CommandContext context;
     private final Venue venue;
     private final ApiKeys keys;
+    private final Admission admission;
 
     KeyCommands(final CommandContext context)
     {
         this.context = context;
         venue = context.venue;
         keys = venue.participants().apiKeys();
+        admission = new Admission(venue);
     }
 
     /** Emits AdminReport and ApiKeyAdded. */
@@ -88,13 +94,34 @@ final class KeyCommands
         if (forgetsExpired())
         {
             forget(hasRoomFor(key) ? null : replacedBy(key));
-            for (int i = 0; i < FORGOTTEN_PER_KEY; i++)
-            {
-                forget(keys.firstExpired(venue.timeNs() - EXPIRED_KEPT_NS));
-            }
+            forgetExpired(FORGOTTEN_PER_KEY);
         }
         keys.add(key);
         context.events.begin(new ApiKeyAddedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+    }
+
+    /** Removes some expired keys from a venue that is filling up, as it may take no new key. Emits ApiKeyRevoked. */
+    void makeRoom()
+    {
+        if (!admission.isRoomy() && venue.behaviour().has(Feature.RECLAIMED_ROOM) && mayTellShards())
+        {
+            forgetExpired(FORGOTTEN_WHEN_TIGHT);
+        }
+    }
+
+    private boolean mayTellShards()
+    {
+        final Shards shards = venue.shards();
+        return 0 == shards.ownId && (!shards.isSharded() || !shards.isAnyJoining() &&
+            shards.mayLogCopies(FORGOTTEN_WHEN_TIGHT) && shards.backlog.hasRoomForCustomers());
+    }
+
+    private void forgetExpired(final int countMax)
+    {
+        for (int i = 0; i < countMax; i++)
+        {
+            forget(keys.firstExpired(venue.timeNs() - EXPIRED_KEPT_NS));
+        }
     }
 
     private boolean hasRoomFor(final ApiKey key)

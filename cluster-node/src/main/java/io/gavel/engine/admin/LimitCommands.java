@@ -57,7 +57,9 @@ final class LimitCommands
                     ownerId, venue.participants().get(ownerId).accountIds());
             }
             final boolean isLower = Long.compareUnsigned(value, limits.get(ownerId, instrumentId, type)) < 0;
+            final int rowsBefore = limits.rowCount();
             limits.set(ownerId, instrumentId, type, value, burst);
+            context.reserve.countLimits(limits.rowCount() - rowsBefore);
             if (isLower && venue.behaviour().has(Feature.STRICT_SHARES))
             {
                 countOtherShards(limits, ownerId, type);

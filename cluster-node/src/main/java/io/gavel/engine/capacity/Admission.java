@@ -130,7 +130,7 @@ public final class Admission
             case EXPOSURES -> Math.min(capacity.liveBytes(table), 2 * balances * Table.EXPOSURE_BYTES);
             case BALANCES -> balances * Table.BALANCE_BYTES;
             case CL_ORD_IDS -> idBytes(participant);
-            case CONNECTIONS -> (long)participant.connectionCount() * Table.CONNECTION_BYTES;
+            case CONNECTIONS -> ConnectionRoom.bytes(participant);
             case REFERENCE_DATA -> (long)participant.requestKeys().count() * Table.REQUEST_KEY_BYTES;
         };
     }

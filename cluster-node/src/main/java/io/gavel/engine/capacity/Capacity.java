@@ -27,6 +27,9 @@ public final class Capacity
         2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES) +
         4 * Table.STOP_LINK_BYTES + 2 * Table.FUNDS_BYTES + Table.CUSTOMER_EXTRA_BYTES;
 
+    /** The risk limits that were added beyond the capacity. {@link Reserve} counts them. */
+    int reservedLimits;
+
     private final long[] shareBytes = new long[TABLES.length];
     private final long[] liveBytes = new long[TABLES.length];
     private final long[] heldBytes = new long[TABLES.length];
@@ -36,7 +39,7 @@ public final class Capacity
     private boolean isDiskFull;
 
     // These follow from the state.
-    private long connections;
+    private long connectionBytes;
     private long requestKeys;
     private long olderIdBytes;
     private long usedBytes;
@@ -90,12 +93,12 @@ public final class Capacity
     /** Counts what lies with each participant, as it is after a snapshot was loaded or a day began. */
     public void recount(final Venue venue)
     {
-        connections = 0;
+        connectionBytes = 0;
         requestKeys = 0;
         olderIdBytes = 0;
         for (final Participant participant : venue.participants().active())
         {
-            connections += participant.connectionCount();
+            connectionBytes += ConnectionRoom.bytes(participant);
             requestKeys += participant.requestKeys().count();
             olderIdBytes += participant.clOrdIds().bytes();
         }
@@ -103,7 +106,17 @@ public final class Capacity
 
     public void onConnectionMade()
     {
-        connections++;
+        connectionBytes += Table.CONNECTION_BYTES;
+    }
+
+    public void onConnectionWidened()
+    {
+        connectionBytes += Table.CONNECTION_BYTES - Table.NARROW_CONNECTION_BYTES;
+    }
+
+    long connectionBytes()
+    {
+        return connectionBytes;
     }
 
     /** A trader has one request key more. */
@@ -170,7 +183,7 @@ public final class Capacity
         note(Table.BALANCES, (long)venue.accounts().balances().usedRows() * Table.BALANCE_BYTES +
             (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES + debts * Table.DEBT_BYTES +
             stopLinks * Table.STOP_LINK_BYTES, 0);
-        note(Table.CONNECTIONS, connections * Table.CONNECTION_BYTES, 0);
+        note(Table.CONNECTIONS, connectionBytes, 0);
         note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
         isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));
     }
@@ -298,13 +311,14 @@ public final class Capacity
         return record.capacityBytes(bytes).leaderMaxBytes(leaderMaxBytes).diskFull((short)(isDiskFull ? 1 : 0))
             .clOrdIdPeakBytes(venue.participants().idBlocks().peakBytes()).pagesPeak(venue.pool().pagesPeak())
             .treeNodesPeak(venue.pool().treeNodesPeak()).accountExposuresPeak(venue.accountExposures().peakRows())
-            .participantExposuresPeak(venue.participantExposures().peakRows());
+            .participantExposuresPeak(venue.participantExposures().peakRows()).reservedLimits(reservedLimits);
     }
 
     /** Puts back what a snapshot has, before the tables are loaded. */
     public void restore(final SnapshotCapacityDecoder record, final Venue venue)
     {
         bytes(record.capacityBytes());
+        reservedLimits = Math.max(0, record.reservedLimits());
         onLeader(record.leaderMaxBytes(), 0 != record.diskFull());
         venue.participants().idBlocks().restorePeak(record.clOrdIdPeakBytes());
         venue.pool().restorePeaks(record.pagesPeak(), record.treeNodesPeak());

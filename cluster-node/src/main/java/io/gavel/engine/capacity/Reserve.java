@@ -37,7 +37,7 @@ public final class Reserve
     /** What is taken of it, as last measured. The connections of staff come on top, as they are never refused. */
     public static long usedBytes(final Venue venue)
     {
-        long beyond = venue.capacity().usedBytes() - venue.capacity().bytes();
+        long beyond = beyondCapacity(venue) - usedByLimits(venue);
         if (beyond <= 0 || 0 == bytes(venue))
         {
             return 0;
@@ -45,13 +45,46 @@ public final class Reserve
         for (final int id : venue.participants().staffIds())
         {
             final Participant staff = venue.participants().get(id);
-            beyond -= runsVenue(staff.role()) ? (long)staff.connectionCount() * Table.CONNECTION_BYTES : 0;
+            beyond -= runsVenue(staff.role()) ? ConnectionRoom.bytes(staff) : 0;
         }
 
         return Math.max(0, beyond);
     }
 
-    private static boolean runsVenue(final Role role)
+    /** The room of new risk limits. It comes on top, so that limits and withdrawals can't crowd each other out. */
+    public static long bytesForLimits(final Venue venue)
+    {
+        return venue.behaviour().has(Feature.RESTRICTIONS_WHEN_FULL) ? bytes(venue) / 2 : 0;
+    }
+
+    public static long usedByLimits(final Venue venue)
+    {
+        return Math.min((long)venue.capacity().reservedLimits * Table.LIMIT_BYTES, beyondCapacity(venue));
+    }
+
+    private static long beyondCapacity(final Venue venue)
+    {
+        return Math.max(0, venue.capacity().usedBytes() - venue.capacity().bytes());
+    }
+
+    public boolean coversLimit()
+    {
+        return 0 == bytesForLimits(venue) ? coversAid(Table.LIMIT_BYTES) :
+            usedByLimits(venue) + Table.LIMIT_BYTES <= bytesForLimits(venue);
+    }
+
+    /** Counts new or removed risk limits. Those that fit into the capacity by now count no more. */
+    public void countLimits(final int more)
+    {
+        if (0 != bytesForLimits(venue))
+        {
+            venue.capacity().measure(venue);
+            venue.capacity().reservedLimits = Math.max(0, venue.capacity().reservedLimits + more);
+            venue.capacity().reservedLimits = (int)(usedByLimits(venue) / Table.LIMIT_BYTES);
+        }
+    }
+
+    public static boolean runsVenue(final Role role)
     {
         return Role.OPERATOR == role || Role.RISK_OFFICER == role || Role.GATEWAY == role ||
             Roles.isOutsideSystem(role);
@@ -86,12 +119,12 @@ public final class Reserve
         return usedBytes(venue) + bytes < bytes(venue) / 4;
     }
 
-    /** For any connection of staff, and for the first one of a trader who has a balance. */
+    /** For any connection of staff, and for the only wide one of a trader who has a balance. */
     boolean coversConnection(final Participant participant)
     {
         final long beyondShare =
             venue.capacity().liveBytes(Table.CONNECTIONS) - venue.capacity().shareBytes(Table.CONNECTIONS);
-        final boolean isNeeded = 0 == participant.connectionCount() &&
+        final boolean isNeeded = ConnectionRoom.bytes(participant) < Table.CONNECTION_BYTES &&
             venue.accounts().balances().rowCountOf(participant.participantId()) > 0;
 
         return coversStaff(participant.role()) ||

@@ -30,6 +30,7 @@ public enum Table
     public static final int FUNDS_BYTES = 256;
     public static final int DEBT_BYTES = 384;
     public static final int CONNECTION_BYTES = 256 * 1024;
+    public static final int NARROW_CONNECTION_BYTES = 2_048;
     public static final int ASSET_BYTES = 128;
     public static final int INSTRUMENT_BYTES = 2_048;
     public static final int PARTICIPANT_BYTES = 2_560;

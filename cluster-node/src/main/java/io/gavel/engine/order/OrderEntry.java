@@ -146,6 +146,13 @@ public final class OrderEntry
             reason = Orders.NIL == slot && massCancels.hasOvertaken(command, rows, connection.handle(), form) ?
                 RejectReason.CANCEL_UNDER_WAY : needs.decide(own, command.attempt(), rows, slot);
         }
+        if (RejectReason.NEEDS_FUNDS == reason && Orders.NIL == slot && !admission.isRoomy() &&
+            venue.behaviour().has(Feature.ARRIVALS_WHEN_FULL))
+        {
+            // Funds that come in vain would use up the reserve.
+            final RejectReason room = checkCapacity(venue.participants().get(rows.participantId));
+            reason = NONE == room ? reason : room;
+        }
         if (RejectReason.NEEDS_FUNDS == reason)
         {
             // The command comes again, and counts against the rates only then.

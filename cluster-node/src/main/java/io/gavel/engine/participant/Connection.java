@@ -17,6 +17,9 @@ public record Connection(
     /** No session owns the connection. */
     public static final long NO_SESSION = Long.MIN_VALUE;
 
+    /** The outcomes and reports that a narrow connection keeps. */
+    public static final int NARROW_WINDOW = 4;
+
     private static final int ID_BITS = Integer.numberOfTrailingZeros(Limits.CONNECTIONS_PER_PARTICIPANT_MAX);
 
     Connection(final int handle, final int participantId)
@@ -50,6 +53,21 @@ public record Connection(
     public long ownerSessionId()
     {
         return owner.get();
+    }
+
+    public boolean isNarrow()
+    {
+        return NARROW_WINDOW == outcomes.capacityMax();
+    }
+
+    /** Gives up the memory of its windows, or takes it again. Its sequences go on, so no command is executed twice. */
+    public void narrow(final boolean isNarrow)
+    {
+        if (isNarrow != isNarrow())
+        {
+            outcomes.keepAtMost(isNarrow ? NARROW_WINDOW : Limits.COMMAND_WINDOW);
+            reports.keepAtMost(isNarrow ? NARROW_WINDOW : Limits.REPORT_WINDOW);
+        }
     }
 
     /** Puts back what a snapshot has, before outcomes and reports are added: the sequences before the first of each. */

@@ -30,6 +30,8 @@ public final class ReportWindow extends Window
     static final int RECORD_BYTES = UsualReport.BYTES + SHORT_IDS_BYTES;
     static final int OVERFLOW_BYTES = REPORT_LENGTH_MAX - (RECORD_BYTES - Long.BYTES);
     private static final int READ_AHEAD_REPORTS = 32;
+    private static final long TIME_AT =
+        MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
 
     private final int senderId;
     private final int connectionId;
@@ -110,6 +112,13 @@ public final class ReportWindow extends Window
         }
     }
 
+    @Override
+    void keepAtMost(final int count)
+    {
+        overflows = 0 == overflows.length ? overflows : moved(overflows, OVERFLOW_BYTES, count);
+        super.keepAtMost(count);
+    }
+
     private static int overflowAt(final int at)
     {
         return at / RECORD_BYTES * OVERFLOW_BYTES;
@@ -122,6 +131,12 @@ public final class ReportWindow extends Window
         final int at = at(reportSeq);
         return Words.get(
             records, at + Long.BYTES + (UsualReport.isAt(records, at) ? 0 : MessageHeaderDecoder.ENCODED_LENGTH));
+    }
+
+    /** Whether the newest report is later than a log time. All kinds of reports begin with the same fields. */
+    public boolean hasOneSince(final long timeNs)
+    {
+        return last() > 0 && timeNs < Words.get(report, offset(last()) + TIME_AT);
     }
 
     /** Has the report whose {@link #offset} was asked for last. */

@@ -9,12 +9,14 @@ abstract class Window
     private static final int CAPACITY_INITIAL = 16;
     private static final int LINE_BYTES = 64;
 
-    private final int capacityMax;
     private final int recordLength;
     private final int readAheadBytes;
     // Record n is at n less 1 modulo the capacity, which doubles up to its most before any is written over.
     byte[] records = {};
     private int capacity;
+    private int capacityMax;
+    // The records up to this one are gone, even if they would fit now.
+    private long dropped;
     private long last;
     private int nextAt;
     // Invariant: a whole number of records lies between nextAt and this, all of them in the array.
@@ -39,7 +41,36 @@ abstract class Window
     /** The oldest record that is kept: 1 or more; above {@link #last()} where there is none. */
     public final long first()
     {
-        return Math.max(1, last - capacityMax + 1);
+        return Math.max(dropped, last - capacityMax) + 1;
+    }
+
+    /** The most records that it keeps. */
+    public final int capacityMax()
+    {
+        return capacityMax;
+    }
+
+    /** From now on it keeps so many records, a power of two. */
+    void keepAtMost(final int count)
+    {
+        records = moved(records, recordLength, count);
+        dropped = first() - 1;
+        capacity = count;
+        capacityMax = count;
+        nextAt = at(last + 1);
+        readEnd = nextAt;
+    }
+
+    /** Copies what an array has of the newest records into one for so many records. */
+    final byte[] moved(final byte[] from, final int length, final int count)
+    {
+        final byte[] whole = Arrays.copyOf(from, capacity * length);
+        final byte[] to = new byte[count * length];
+        for (long seq = Math.max(first(), last - count + 1); seq <= last; seq++)
+        {
+            System.arraycopy(whole, at(seq) / recordLength * length, to, ((int)seq - 1 & count - 1) * length, length);
+        }
+        return to;
     }
 
     /** The event of a record that is kept. */
@@ -101,6 +132,7 @@ abstract class Window
             resize(capacityMax);
         }
         last = seq;
+        dropped = seq;
         nextAt = at(seq + 1);
         readEnd = nextAt;
     }

@@ -104,6 +104,12 @@ public final class Connections implements ExpiryQueue.Terms
                 Math.min(venue.eventSeq(), lineage.events().keptSeq(resume.epoch(), resume.epochAfterSeq())));
             return;
         }
+        // Without room it stays narrow, as who has had a connection must be able to come back for his money.
+        if (connection.isNarrow() && new Admission(venue).hasRoomForConnection(participant))
+        {
+            connection.narrow(false);
+            venue.capacity().onConnectionWidened();
+        }
         final long olderSessionId = connection.ownerSessionId();
         connection.owner().set(sessionId);
         if (venue.shards().isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS))

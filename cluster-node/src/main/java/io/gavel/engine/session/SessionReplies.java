@@ -42,7 +42,8 @@ public final class SessionReplies
             .correlationId(correlationId).nextClientSeq(null == owned ? 0 : owned.outcomes().last() + 1)
             .firstReportSeq(null == owned ? 0 : owned.reports().first())
             .lastReportSeq(null == owned ? 0 : owned.reports().last()).participantId(participantId)
-            .connectionId(connectionId).commandWindow(Limits.COMMAND_WINDOW).reason(reason)
+            .connectionId(connectionId).reason(reason)
+            .commandWindow(null == owned ? Limits.COMMAND_WINDOW : owned.outcomes().capacityMax())
             .venueId(lineage.venueId()).epoch(lineage.epoch()).epochAfterSeq(lineage.events().afterSeq())
             .shardCount(shardCount.getAsInt());
         send(sessionId, resumeAck.encodedLength());

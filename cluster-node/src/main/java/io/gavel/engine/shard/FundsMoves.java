@@ -209,14 +209,15 @@ public final class FundsMoves
     {
         return venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
             !ledger.canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
-            hasRoomFor(accountId, assetId, shardId, amountMinor > 0 && mayArriveInReserve()) ?
+            hasRoomFor(accountId, assetId, shardId, mayArriveInReserve(amountMinor)) ?
                 RejectReason.NONE : RejectReason.TOO_MANY;
     }
 
-    // Most funds come to a further shard for orders, so they get only a part of its reserve.
-    private boolean mayArriveInReserve()
+    // News of a position has no amount, but a withdrawal waits for all that was sent before its funds.
+    private boolean mayArriveInReserve(final long amountMinor)
     {
-        return 0 == shards.ownId || new Reserve(venue).coversAid(Table.FUNDS_BYTES + Table.BALANCE_BYTES);
+        return venue.behaviour().has(Feature.ARRIVALS_WHEN_FULL) || amountMinor > 0 &&
+            (0 == shards.ownId || new Reserve(venue).coversAid(Table.FUNDS_BYTES + Table.BALANCE_BYTES));
     }
 
     /**

@@ -323,8 +323,11 @@ public final class SnapshotLoader
         final SnapshotConnectionDecoder from = read(new SnapshotConnectionDecoder());
         final Connection connection =
             venue.participants().get(from.participantId()).obtainConnection(from.connectionId());
-        final long outcomesBefore = Math.max(0, from.lastClientSeq() - Limits.COMMAND_WINDOW);
-        final long reportsBefore = Math.max(0, from.lastReportSeq() - Limits.REPORT_WINDOW);
+        final long outcomesBefore =
+            Math.max(Math.max(1, from.firstClientSeq()) - 1, from.lastClientSeq() - Limits.COMMAND_WINDOW);
+        final long reportsBefore =
+            Math.max(Math.max(1, from.firstReportSeq()) - 1, from.lastReportSeq() - Limits.REPORT_WINDOW);
+        connection.narrow(1 == from.narrow());
         connection.restore(outcomesBefore, reportsBefore, from.ownerSessionId());
         venue.shards().onResume(connection, 1 == from.allShards());
         missing += from.lastClientSeq() - outcomesBefore + from.lastReportSeq() - reportsBefore;

@@ -216,6 +216,8 @@ public final class SnapshotWriter extends RecordWriter
                 .graceNs(connection.disconnectTimer().durationNs).graceEndNs(connection.disconnectTimer().deadlineNs)
                 .deadManNs(connection.deadMansTimer().durationNs)
                 .deadManEndNs(connection.deadMansTimer().deadlineNs)
+                .firstClientSeq(connection.outcomes().first()).firstReportSeq(connection.reports().first())
+                .narrow(flag(connection.isNarrow()))
                 .allShards(flag(venue.shards().usesAllShards(connection))));
         }
         connections.forEach(this::writeOutcomes);

@@ -55,6 +55,11 @@ class ReportWindowTest
                 window.addUsual(Arrays.copyOf(report, 2 * report.length), 0, report.length);
             }
 
+            if (added.size() > 2 * Limits.REPORT_WINDOW && 0 == random.nextInt(20))
+            {
+                window.keepAtMost(random.nextBoolean() ? Connection.NARROW_WINDOW : Limits.REPORT_WINDOW);
+            }
+
             final long asked = random.nextLong(Math.max(restoredSeq + 1, window.first()), seq + 1);
             final byte[] kept = new byte[window.length(asked)];
             window.buffer().getBytes(window.offset(asked), kept);

@@ -1,0 +1,74 @@
+package io.gavel.chaos.simulation;
+
+import io.gavel.client.NewOrder;
+import io.gavel.client.RiskLimit;
+import io.gavel.engine.Venue;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+/** Shards that are full, and have used about half of their reserve. */
+class FullShardTest extends TwoShards
+{
+    private static void fill(final SimulatedShard shard)
+    {
+        shard.append((exchange, nowNs) ->
+        {
+            final Venue venue = exchange.venue();
+            venue.accountExposures().restorePeak(200_000);
+            venue.participants().idBlocks().restorePeak(1 << 20);
+            venue.capacity().measure(venue);
+            venue.capacity().bytes(venue.capacity().usedBytes() - (9 << 20));
+        });
+    }
+
+    @AfterEach
+    void compareNodes()
+    {
+        scene.shards.forEach(SimulatedShard::compare);
+    }
+
+    @Test
+    void shouldTakeANewLimitEverywhere()
+    {
+        scene.shards.forEach(FullShardTest::fill);
+
+        load.done(load.admin().risk().setLimit(new RiskLimit(Scope.ACCOUNT, 1, LimitType.RESTRICTED, null, 1, 0)));
+
+        assertEquals(1, second.venue().accountLimits().get(1, 0, LimitType.RESTRICTED));
+    }
+
+    @Test
+    void shouldFetchNoFundsForAnOrderThatHasNoRoom()
+    {
+        fill(second);
+
+        assertEquals(RejectReason.ORDERS_FULL,
+            await(trader().placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "1.00").account(1))).rejectReason());
+        assertEquals(0, first.venue().accounts().funds().rowCount());
+    }
+
+    @Test
+    void shouldPayOutFundsThatWereOnTheirWayWhenTheShardFilled()
+    {
+        final var ledger = first.venue().accounts().balances();
+        final var usd = await(trader().assets()).stream().filter((each) -> "USD".equals(each.symbol())).toList().get(0);
+        final BigDecimal all = BigDecimal.valueOf(ledger.balance(ledger.find(1, usd.assetId())), usd.decimals());
+        faults.killCourier(0);
+        final var order = trader().placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "1.00").account(1));
+        scene.until(() -> first.venue().accounts().funds().rowCount() > 0, () -> "the sending");
+        scene.shards.forEach(FullShardTest::fill);
+        faults.startCourier(0);
+        assertNotEquals(RejectReason.NONE, await(order).rejectReason());
+
+        load.done(load.admin().withdraw(1, "USD", all));
+    }
+}
