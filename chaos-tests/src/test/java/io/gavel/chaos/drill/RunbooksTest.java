@@ -25,7 +25,9 @@ class RunbooksTest
         "DNS is down", "A machine's clock is wrong", "The venue's clock is ahead", "Another server's clock was ahead",
         "Shared memory was deleted", "Messages are given up", "Messages are late", "The notifier's database is away",
         "No gateway watches some price alerts",
-        "A withdrawal is stuck", "A bound is near");
+        "A withdrawal is stuck");
+    // It breaks nothing, so CapacityOnNodesTest runs its commands in place of a drill.
+    private static final String RUN_BY_A_TEST = "A bound is near";
     private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
     private static final List<String> PARTS = List.of("Seen", "safe", "type", "over");
 
@@ -37,7 +39,8 @@ class RunbooksTest
         {
             final List<String> drills =
                 found("`(.+?)`", String.join(" ", found("(?m)^Drills: (.*)", String.join("\n", runbook))));
-            assertFalse(drills.isEmpty(), "the drills are missing in the runbook " + runbook.get(0));
+            assertEquals(RUN_BY_A_TEST.equals(runbook.get(0)), drills.isEmpty(),
+                "the drills are missing in the runbook " + runbook.get(0));
             named.addAll(drills);
         }
         assertEquals(

@@ -3,12 +3,15 @@ package io.gavel.ops.apply;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.VenueStatus;
 import io.gavel.schema.Role;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,6 +78,10 @@ public final class ApplyCommand extends VenueCommand
                 plan.mistakes().stream().limit(isDryRun ? Long.MAX_VALUE : SHOWN_MAX).forEach(output::progress);
             }
             plan.refuseMistakes();
+            if (plan.size() > 0)
+            {
+                requireRoom(plan);
+            }
             show(plan);
             if (!isDryRun && plan.size() > 0)
             {
@@ -86,6 +93,14 @@ public final class ApplyCommand extends VenueCommand
                 isDryRun ? plan.summary() + " planned, and none made" : plan.summary() + " made");
             return 0;
         }
+    }
+
+    private void requireRoom(final Plan plan) throws IOException, InterruptedException
+    {
+        VenueStatus.ask(venue.members(output), null).answers().stream().filter(NodeStatus::isLeader)
+            .map(NodeCapacity::of).filter(capacity -> !capacity.bounds().isEmpty()).findFirst()
+            .ifPresentOrElse(new Growth(plan)::requireRoom,
+                () -> plan.notes().add("the venue's room was not checked, as no leader's status port told of it"));
     }
 
     private MarketFile read() throws IOException

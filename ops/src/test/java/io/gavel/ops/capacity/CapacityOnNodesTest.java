@@ -19,6 +19,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
@@ -45,6 +46,42 @@ class CapacityOnNodesTest
     {
         final JsonNode shown = Output.JSON.readTree(gavel("capacity", "show", "--json").out());
         return shown.path("bytes").asLong() >> 20;
+    }
+
+    private Run applyInstruments(final int count) throws IOException
+    {
+        final Path file = Files.writeString(directory.resolve("more.yaml"),
+            "assets: [{symbol: USD, decimals: 2}]\ninstruments: " +
+            IntStream.range(0, count).mapToObj(i -> "{symbol: S" + i + "}").toList());
+        return gavel("apply", file.toString(), "--why", "test");
+    }
+
+    @Test
+    void shouldEndTheWarningsByTheRunbookABoundIsNear() throws Exception
+    {
+        try (LocalVenue started =
+            LocalVenue.start(new VenueContext().nodes(1).withGateway(false).directoryIn(directory).nodeHeap("256m")))
+        {
+            venue = started;
+            await().atMost(BOUND).until(() -> gavel("capacity", "set", "4m", "--why", "test").status() == 0);
+            await().atMost(BOUND).until(() -> capacityMib() == 4);
+            final Run tooMany = applyInstruments(1_000);
+            assertTrue(tooMany.err().matches("(?s).*bound capacity_reference_data.*nothing was changed.*"),
+                tooMany.err());
+            assertTrue(applyInstruments(900).out().contains("1801 changes made"));
+
+            await().atMost(BOUND).until(() -> gavel("status").out().contains("% full"));
+            for (final String command : new String[]{"status", "doctor"})
+            {
+                final String told = gavel(command).out();
+                assertTrue(told.matches("(?s).*capacity_reference_data is \\d+% used.*time left.*"), told);
+            }
+            assertTrue(gavel("capacity", "show").out().contains("(near)"));
+
+            assertEquals(0, gavel("capacity", "set", "auto", "--why", "test").status());
+            await().atMost(BOUND).until(() -> !gavel("status").out().matches("(?s).*(% full|its bound).*"));
+            assertEquals(0, applyInstruments(1_000).status());
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
 import io.gavel.engine.Limits;
+import io.gavel.engine.capacity.Reserve;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Pages;
@@ -179,6 +180,7 @@ final class People implements Part
         final Role role = wanted == Role.DROP_COPY_READER && of == null ? Role.MARKET_DATA_READER : wanted;
         final Id ofId = of == null ? null : of.id;
         final String password = plan.passwords().of(name + ".password");
+        plan.addsMembers |= !Reserve.runsVenue(role);
         final Step step = plan.add(Stage.PARTICIPANTS, entry,
             "add participant " + name + " as " + role + ", with " + plan.passwords().origin(name + ".password"),
             operator -> operator.addParticipant(name, password.toCharArray(), role, idOrNone(ofId)));

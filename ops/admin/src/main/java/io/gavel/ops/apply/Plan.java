@@ -10,6 +10,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.ops.yaml.Mistake;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
 import java.io.IOException;
@@ -30,6 +31,10 @@ public final class Plan
 {
     /** Commands or queries that are under way at a time: half of what the SDK queues. */
     static final int WINDOW = 512;
+
+    /** Whether it adds participants for whom a full venue has no reserve. */
+    boolean addsMembers;
+    long newLimits;
 
     private final MarketFile file;
     private final Passwords passwords;
@@ -82,6 +87,11 @@ public final class Plan
             part.plan(this);
         }
         return this;
+    }
+
+    boolean hasReserve()
+    {
+        return behaviour >= Feature.EXIT_RESERVE.behaviour();
     }
 
     MarketFile file()

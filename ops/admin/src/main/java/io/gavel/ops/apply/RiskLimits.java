@@ -118,6 +118,7 @@ record RiskLimits(GavelClient client, Instruments instruments, People people, Ac
         {
             final String sentence = value == RiskLimit.NONE ? "take " + title + " away" : "set " + title + " to " +
                 entry.decimal("value", BigDecimal.ONE).toPlainString() + (hasBurst ? ", " + burst + " at once" : "");
+            plan.newLimits += now == null ? 1 : 0;
             plan.add(Stage.LIMITS, entry, sentence, operator ->
                 operator.risk().setLimit(new RiskLimit(owner.scope, owner.id.get(), type, symbol, value, burst)));
         }

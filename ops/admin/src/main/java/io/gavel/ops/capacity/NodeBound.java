@@ -49,7 +49,13 @@ public record NodeBound(JsonNode document)
         return text(document.path("max").asLong());
     }
 
-    private String text(final long amount)
+    public long free()
+    {
+        return Math.max(0, document.path("max").asLong() - document.path("used").asLong());
+    }
+
+    /** An amount in the bound's unit. */
+    public String text(final long amount)
     {
         return isOfCapacity() ? NodeCapacity.text(amount) : String.format(Locale.ROOT, "%,d", amount);
     }

@@ -36,6 +36,11 @@ public record NodeCapacity(JsonNode document)
         return document.path("bytes").asLong();
     }
 
+    public long freeBytes()
+    {
+        return Math.max(0, bytes() - document.path("usedBytes").asLong());
+    }
+
     /** The least capacity that holds the state. */
     public long neededBytes()
     {
