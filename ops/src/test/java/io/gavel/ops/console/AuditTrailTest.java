@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -123,6 +124,42 @@ class AuditTrailTest
             assertEquals(1, trail.find("ann", 0, 10).size());
             assertEquals(1, trail.find("deleted, last of tom", 0, 10).size());
             assertEquals(List.of(), trail.find("tom", 4_000, 1));
+        }
+    }
+
+    @Test
+    void shouldNotLetCustomersNamesPushOutEntries(@TempDir final Path directory) throws IOException
+    {
+        try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), new Retention(0, 1 << 20)))
+        {
+            trail.putNames(LongStream.range(0, 20_000).boxed()
+                .collect(Collectors.toMap(id -> "participant " + id, id -> "c".repeat(32))));
+            trail.add(List.of(new AuditTrail.Entry(1, "ann", "", "Halt", "", "", AuditTrail.Outcome.DONE, "", 1)),
+                Checkpoint.BEGINNING);
+
+            assertEquals(1, trail.find("ann", 0, 10).size());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldCatchUpWithMoreCommandsThanOneTransactionTakes(@TempDir final Path directory) throws Exception
+    {
+        final int commands = 25_000;
+        final Members members = EventNode.freeMembers(1);
+        try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), Retention.ofDays(0));
+            EventNode node = new EventNode(members.nodes().get(0), directory.resolve("node")).start())
+        {
+            final EventEncoder events = new EventEncoder();
+            for (int sent = 0; sent < commands; sent += 100)
+            {
+                LongStream.range(0, 100).forEach(i -> events.raw(deposit("many")));
+                node.publish(events.batch());
+            }
+
+            assertTrue(new AuditAdapter(() -> new RecordedEvents(members, ArchiveCredentials.NONE), trail,
+                (name, ms) -> {}).catchUp(Duration.ofMinutes(1)));
+            assertEquals(1, trail.find("many", commands - 1, 10).size());
         }
     }
 

@@ -42,6 +42,7 @@ import java.util.regex.Pattern;
 final class AuditAdapter
 {
     private static final int COMMANDS_MAX = 10_000;
+    private static final Pattern INNER_CAPITAL = Pattern.compile("\\B[A-Z]");
     private static final Set<Integer> ACCESS_EVENTS =
         Set.of(PasswordSetDecoder.TEMPLATE_ID, ParticipantDisabledDecoder.TEMPLATE_ID, RoleSetDecoder.TEMPLATE_ID);
     // What follows these is no effect of the command before them.
@@ -97,21 +98,42 @@ final class AuditAdapter
         }
         try (PastEvents recorded = source.get())
         {
+            final long endNs = System.nanoTime() + patience.toNanos();
+            boolean isNewest;
+            do
+            {
+                isNewest = readOn(recorded, Duration.ofNanos(endNs - System.nanoTime()));
+            }
+            while (!isNewest && endNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted());
+            return isNewest;
+        }
+        finally
+        {
+            lock.unlock();
+        }
+    }
+
+    /** Copies as many commands as one transaction takes. */
+    private boolean readOn(final PastEvents recorded, final Duration patience)
+    {
+        try
+        {
             lastSeq = audit.reached(shardId).eventSeq();
             final RecordedEvents.End end =
                 recorded.read(audit.reached(shardId), 0, patience, this::onEvent, () -> commands.size() > COMMANDS_MAX);
+            // The newest names are still in memory.
+            final List<AuditTrail.Entry> entries = commands.stream().map(this::entry).toList();
             names.save();
             commands.stream().filter(each -> ACCESS_EVENTS.contains(each.effectTemplateId)).forEach(each ->
                 onAccessChanged.accept(names.participant(each.effect.path("participantId")),
                     TimeUnit.NANOSECONDS.toMillis(each.report.path("timeNs").asLong())));
-            audit.add(shardId, commands.stream().map(this::entry).toList(), end.place());
+            audit.add(shardId, entries, end.place());
             return end.isNewest();
         }
         finally
         {
             commands.clear();
             open = null;
-            lock.unlock();
         }
     }
 
@@ -186,7 +208,7 @@ final class AuditAdapter
         final ObjectNode report = command.report;
         final String reason = report.path("rejectReason").asText();
         final boolean isDone = RejectReason.NONE.name().equals(reason);
-        final String action = Pattern.compile("\\B[A-Z]")
+        final String action = INNER_CAPITAL
             .matcher(Objects.toString(admin.name(report.path("commandTemplateId").asInt()), "Unknown"))
             .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT));
         final String through = report.path("senderId").equals(report.path("participantId")) ? "" :

@@ -42,12 +42,17 @@ final class AuditNames
         AssetRenamedDecoder.TEMPLATE_ID, InstrumentRenamedDecoder.TEMPLATE_ID);
 
     private static final Pattern UNIT = Pattern.compile("(Id|Ticks|Lots|Minor|Ns)$");
+    private static final Pattern LIMIT = Pattern.compile("value|(dayLimit|approvalAbove|custodianDayLimit)Minor");
+    private static final Pattern RATE = Pattern.compile("(maker|makerRebate|taker|auction)Rate");
+    private static final Pattern SPAN = Pattern.compile("(pause|duration|destinationWait)Ns");
     private static final int ASKED_ROWS_MAX = 65_536;
     // With a kind, the key of the id up to which the trail has all of that kind.
     private static final String COMPLETE = "complete ";
 
     private final AuditTrail audit;
     private final Map<String, String> unsaved = new HashMap<>();
+    // What the trail has answered since the last save. Another shard's adapter may add to it at any time.
+    private final Map<String, Optional<String>> read = new HashMap<>();
 
     /** For one thread. */
     AuditNames(final AuditTrail audit)
@@ -127,6 +132,7 @@ final class AuditNames
     {
         audit.putNames(unsaved);
         unsaved.clear();
+        read.clear();
     }
 
     String participant(final JsonNode id)
@@ -143,7 +149,7 @@ final class AuditNames
         }
         final ObjectNode shown =
             event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs", "elsewhere", "ownShardId", "exactRole"));
-        if (event.path("exactRole").asText().matches("CUSTODIAN|ONBOARDING"))
+        if (List.of("CUSTODIAN", "ONBOARDING").contains(event.path("exactRole").asText()))
         {
             shown.set("role", event.get("exactRole"));
         }
@@ -236,15 +242,15 @@ final class AuditNames
 
     private String measured(final JsonNode event, final String key, final long value)
     {
-        if (key.matches("value|(dayLimit|approvalAbove|custodianDayLimit)Minor") && value < 0)
+        if (LIMIT.matcher(key).matches() && value < 0)
         {
             return "none";
         }
-        if (key.matches("(maker|makerRebate|taker|auction)Rate"))
+        if (RATE.matcher(key).matches())
         {
             return BigDecimal.valueOf(value, 2).toPlainString() + " bps";
         }
-        if (key.matches("(pause|duration|destinationWait)Ns"))
+        if (SPAN.matcher(key).matches())
         {
             return BigDecimal.valueOf(value, 9).stripTrailingZeros().toPlainString() + " s";
         }
@@ -296,6 +302,6 @@ final class AuditNames
 
     private Optional<String> known(final String key)
     {
-        return Optional.ofNullable(unsaved.get(key)).or(() -> audit.name(key));
+        return Optional.ofNullable(unsaved.get(key)).or(() -> read.computeIfAbsent(key, audit::name));
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.client.AdminReport;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Retention;
@@ -9,6 +10,7 @@ import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.trading.records.Statements;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -21,7 +23,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Who did what, when, why and with which result, in an SQLite file. For any thread. */
@@ -41,6 +45,11 @@ final class AuditTrail implements AutoCloseable
         "'End reconciliation', 'Onboard trader', 'Report identity check'))";
     private static final int ROWS_OF_SENDER_KEPT = 1_000;
     private static final int TEXT_LENGTH_MAX = 500;
+    private static final Pattern CONTROL = Pattern.compile("\\p{C}");
+    // About what a name takes, with its index.
+    private static final int NAME_BYTES = 90;
+    // Finding the busiest sender reads all their rows, so he stays it until this part of his is deleted.
+    private static final int PARTS_OF_BUSIEST = 8;
     private static final Progress REACHED = new Progress("reached", true);
     private static final List<Migration> STEPS = List.of(Migration.additive(REACHED.definition(),
         "CREATE TABLE IF NOT EXISTS audit (id INTEGER PRIMARY KEY, time_ns BIGINT, who TEXT, source TEXT, " +
@@ -66,6 +75,9 @@ final class AuditTrail implements AutoCloseable
     private final Retention limits;
     // Null after a failure, until the next transaction.
     private Connection connection;
+    private Statements statements;
+    // With the rows that he may lose before the next count.
+    private Sender busiest = new Sender("", 0);
 
     /** BEGUN stays where the console ended before the action did. */
     enum Outcome
@@ -110,8 +122,9 @@ final class AuditTrail implements AutoCloseable
     {
         connection = database.connect();
         connection.setAutoCommit(true);
-        update("PRAGMA synchronous = FULL");
+        Sql.execute(connection, "PRAGMA synchronous = FULL");
         connection.setAutoCommit(false);
+        statements = new Statements(connection);
     }
 
     /** Writes what the console was asked, before it is done. Gives the row's id. */
@@ -131,10 +144,11 @@ final class AuditTrail implements AutoCloseable
     void end(final long id, final Outcome outcome, final String result, final AdminReport report)
     {
         // Only the events say which shard has answered. They may have been read already.
+        // Without the plus, SQLite searches all of the sender's rows by their index.
         transaction(() -> update("UPDATE OR REPLACE audit SET outcome = ?1, result = ?2, event_seq = ?3, " +
             "time_ns = coalesce(?4, time_ns), " +
             "shard = coalesce((SELECT shard FROM audit told WHERE told.event_seq > 0 " +
-            "AND told.event_seq = ?3 AND told.time_ns = ?4 AND told.who = audit.who), 0) WHERE id = ?5",
+            "AND told.event_seq = ?3 AND told.time_ns = ?4 AND +told.who = audit.who), 0) WHERE id = ?5",
             outcome.name(), result, report == null ? 0 : report.eventSeq(), report == null ? null : report.timeNs(),
             id));
     }
@@ -177,7 +191,9 @@ final class AuditTrail implements AutoCloseable
     /** Deletes some of the oldest rows where they are beyond a limit. Row 0 says up to when. */
     private void trim(final long nowNs, final int count) throws SQLException
     {
-        final boolean isTooLarge = limits.bytes() != 0 && database.usedBytes(connection, "audit", 0) > limits.bytes();
+        // Names can't be deleted, and those of millions of customers would leave no room for any entry.
+        final boolean isTooLarge = limits.bytes() != 0 && database.usedBytes(connection, "audit", 0) -
+            NAME_BYTES * statements.number("SELECT MAX(rowid) FROM names") > limits.bytes();
         if (isTooLarge && trimBusiestSender(count))
         {
             return;
@@ -195,16 +211,22 @@ final class AuditTrail implements AutoCloseable
     }
 
     /** Gives false where no sender has too many rows. Row -1 says whose went last, and up to when. */
-    private boolean trimBusiestSender(final int count) throws SQLException
+    private boolean trimBusiestSender(final int count)
     {
-        final List<Sender> busiest = list(row -> new Sender(row.getString(1), row.getLong(2)),
-            "SELECT who, COUNT(*) FROM audit WHERE " + IS_ANYBODYS + " GROUP BY who ORDER BY 2 DESC LIMIT 1");
-        if (busiest.isEmpty() || busiest.get(0).rows <= ROWS_OF_SENDER_KEPT)
+        if (busiest.rows <= 0)
+        {
+            busiest = statements.first(row -> new Sender(row.getString(1),
+                Math.min(row.getLong(2) - ROWS_OF_SENDER_KEPT, Math.max(count, row.getLong(2) / PARTS_OF_BUSIEST))),
+                "SELECT who, COUNT(*) FROM audit WHERE " + IS_ANYBODYS + " GROUP BY who ORDER BY 2 DESC LIMIT 1")
+                .orElse(busiest);
+        }
+        if (busiest.rows <= 0)
         {
             return false;
         }
-        final String who = busiest.get(0).who;
-        final long spare = Math.min(count, busiest.get(0).rows - ROWS_OF_SENDER_KEPT);
+        final String who = busiest.who;
+        final long spare = Math.min(count, busiest.rows);
+        busiest = new Sender(who, busiest.rows - spare);
         final String oldest =
             " FROM (SELECT id, time_ns FROM audit WHERE who = ? AND " + IS_ANYBODYS + " ORDER BY time_ns LIMIT ?)";
         update("REPLACE INTO audit (id, time_ns, who, source, action, detail, why, outcome, result, event_seq) " +
@@ -227,18 +249,15 @@ final class AuditTrail implements AutoCloseable
     {
         transaction(() ->
         {
-            for (final Map.Entry<String, String> name : names.entrySet())
-            {
-                update("INSERT OR REPLACE INTO names (id, name) VALUES (?, ?)", name.getKey(), name.getValue());
-            }
+            statements.updateEach("INSERT INTO names VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET name = excluded.name",
+                new TreeMap<>(names).entrySet(), name -> printable(name.getKey(), name.getValue()));
             return null;
         });
     }
 
     Optional<String> name(final String id)
     {
-        return transaction(() -> list(row -> row.getString(1), "SELECT name FROM names WHERE id = ?", id))
-            .stream().findFirst();
+        return transaction(() -> statements.first(row -> row.getString(1), "SELECT name FROM names WHERE id = ?", id));
     }
 
     Checkpoint reached()
@@ -256,9 +275,17 @@ final class AuditTrail implements AutoCloseable
     /** The newest entries that have a text anywhere, in upper or lower case. */
     List<Entry> find(final String text, final long skipped, final int limit)
     {
-        return transaction(() -> list(AuditTrail::entry, "SELECT * FROM audit WHERE instr(lower(concat_ws(' ', who, " +
-            "source, action, detail, why, outcome, result)), lower(?)) ORDER BY time_ns DESC, id DESC " +
-            "LIMIT ? OFFSET ?", text, limit, skipped));
+        // A search may read all rows, and a kill switch must not wait for that.
+        try (Connection own = database.connect())
+        {
+            return Sql.list(own, AuditTrail::entry, "SELECT * FROM audit WHERE instr(lower(concat_ws(' ', who, " +
+                "source, action, detail, why, outcome, result)), lower(?)) ORDER BY time_ns DESC, id DESC " +
+                "LIMIT ? OFFSET ?", List.of(printable(text, limit, skipped)));
+        }
+        catch (final SQLException e)
+        {
+            throw new CommandFailure("the audit trail can't be read: " + e.getMessage(), e);
+        }
     }
 
     private static Entry entry(final ResultSet row) throws SQLException
@@ -268,29 +295,25 @@ final class AuditTrail implements AutoCloseable
             Outcome.valueOf(row.getString("outcome")), row.getString("result"), row.getLong("event_seq"));
     }
 
-    private void insert(final Entry entry, final int shardId) throws SQLException
+    private void insert(final Entry entry, final int shardId)
     {
-        update("INSERT OR IGNORE INTO audit (time_ns, who, source, action, detail, why, outcome, result, " +
-            "event_seq, shard) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", entry.timeNs, entry.who,
+        statements.update("INSERT OR IGNORE INTO audit (time_ns, who, source, action, detail, why, outcome, result, " +
+            "event_seq, shard) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", printable(entry.timeNs, entry.who,
             entry.source, entry.action, entry.detail, entry.why, entry.outcome.name(), entry.result, entry.eventSeq,
-            shardId);
+            shardId));
     }
 
-    private int update(final String sql, final Object... values) throws SQLException
+    private int update(final String sql, final Object... values)
     {
-        return Sql.update(connection, sql, printable(values));
-    }
-
-    private <T> List<T> list(final Sql.Mapper<T> mapper, final String sql, final Object... values) throws SQLException
-    {
-        return Sql.list(connection, mapper, sql, printable(values));
+        return statements.updateAndCount(sql, printable(values));
     }
 
     /** Cuts long texts short, and replaces their control characters. */
-    private static List<Object> printable(final Object[] values)
+    private static Object[] printable(final Object... values)
     {
         return Stream.of(values).map(value -> value instanceof String text ?
-            text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)).replaceAll("\\p{C}", "?") : value).toList();
+            CONTROL.matcher(text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX))).replaceAll("?") : value)
+            .toArray();
     }
 
     private synchronized <T> T transaction(final Sql.Query<T> work)
@@ -305,7 +328,7 @@ final class AuditTrail implements AutoCloseable
             connection.commit();
             return result;
         }
-        catch (final SQLException e)
+        catch (final SQLException | DatabaseException e)
         {
             // After some failures SQLite has ended the transaction by itself, and the driver begins no other.
             CloseHelper.close(e::addSuppressed, connection);
