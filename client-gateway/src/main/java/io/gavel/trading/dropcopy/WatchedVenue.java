@@ -196,7 +196,7 @@ final class WatchedVenue implements EventSource, ShardSources
     {
         private final Checkpoint from;
         private final EventListener records;
-        private EventFeed feed = new EventFeed(feeds.get().beginWithPrivateSnapshot(0).nodesMax(1).listener(notes));
+        private EventFeed feed = new EventFeed(feeds.get().beginWithReferenceData().nodesMax(1).listener(notes));
 
         private final long bytesMax;
 

@@ -8,6 +8,7 @@ import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
 import io.gavel.events.RestorePolicy;
 import io.gavel.events.TypedEvents;
+import io.gavel.gateway.feed.SnapshotRecords.Kept;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.venue.ArchiveCredentials;
@@ -87,9 +88,9 @@ public final class EventFeed implements Agent
      *
      * @param isSkipped whether it begins with the first event that is recorded; else with the newest snapshot.
      * @param replayMax with a snapshot also where there is nothing to go on from, and more than this to replay: bytes.
-     * @param isPrivate whether that snapshot keeps the accounts.
+     * @param kept      of that snapshot.
      */
-    record Missing(boolean isSkipped, long replayMax, boolean isPrivate)
+    record Missing(boolean isSkipped, long replayMax, Kept kept)
     {
     }
 
@@ -178,21 +179,28 @@ public final class EventFeed implements Agent
          */
         public Context beginWithSnapshot(final long replayMaxBytes)
         {
-            this.missing = new Missing(false, replayMaxBytes, false);
+            this.missing = new Missing(false, replayMaxBytes, Kept.PUBLIC);
             return this;
         }
 
         /** The same with a snapshot that also has accounts, balances, brackets and restores. It has no credentials. */
         public Context beginWithPrivateSnapshot(final long replayMaxBytes)
         {
-            this.missing = new Missing(false, replayMaxBytes, true);
+            this.missing = new Missing(false, replayMaxBytes, Kept.PRIVATE);
+            return this;
+        }
+
+        /** Begins with the newest private snapshot, but without participants, accounts, balances and orders. */
+        public Context beginWithReferenceData()
+        {
+            this.missing = new Missing(false, 0, Kept.REFERENCE_DATA);
             return this;
         }
 
         /** Begins with the first event that is recorded where the next one is not any more. */
         public Context skipPurged()
         {
-            this.missing = new Missing(true, Long.MAX_VALUE, false);
+            this.missing = new Missing(true, Long.MAX_VALUE, Kept.PUBLIC);
             return this;
         }
 

@@ -267,7 +267,7 @@ final class ReplayConnector
         final List<long[]> recordings = snapshotRecordings(archive);
         for (int i = recordings.size() - 1; i >= Math.max(0, recordings.size() - SNAPSHOTS_TRIED); i--)
         {
-            final SnapshotRecords records = new SnapshotRecords(missing.isPrivate());
+            final SnapshotRecords records = new SnapshotRecords(missing.kept());
             final long[] tried = recordings.get(i);
             replay(archive, node, tried[0], tried[1], tried[2] - tried[1], records, records::isComplete);
             if (records.isComplete() && records.place().position() >= recording.startPosition())

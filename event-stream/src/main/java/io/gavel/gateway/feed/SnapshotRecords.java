@@ -50,8 +50,12 @@ final class SnapshotRecords implements FragmentHandler
         SnapshotAccountsDecoder.TEMPLATE_ID, SnapshotBalancesDecoder.TEMPLATE_ID, SnapshotMarketDecoder.TEMPLATE_ID,
         SnapshotBracketsDecoder.TEMPLATE_ID, SnapshotDayRollDecoder.TEMPLATE_ID, SnapshotGroupDecoder.TEMPLATE_ID,
         SnapshotShardsDecoder.TEMPLATE_ID, SnapshotShardDecoder.TEMPLATE_ID, SnapshotFundsDecoder.TEMPLATE_ID);
+    private static final Set<Integer> OF_OWNERS = Set.of(SnapshotParticipantDecoder.TEMPLATE_ID,
+        SnapshotAccountsDecoder.TEMPLATE_ID, SnapshotBalancesDecoder.TEMPLATE_ID, SnapshotFundsDecoder.TEMPLATE_ID,
+        SnapshotOrdersDecoder.TEMPLATE_ID, SnapshotBracketsDecoder.TEMPLATE_ID);
 
     private final boolean isPrivate;
+    private final Set<Integer> skipped;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<DirectBuffer> records;
     private Checkpoint place;
@@ -66,9 +70,15 @@ final class SnapshotRecords implements FragmentHandler
     private boolean isComplete;
     private boolean isDamaged;
 
-    SnapshotRecords(final boolean isPrivate)
+    enum Kept
     {
-        this.isPrivate = isPrivate;
+        PUBLIC, PRIVATE, REFERENCE_DATA
+    }
+
+    SnapshotRecords(final Kept kept)
+    {
+        isPrivate = Kept.PUBLIC != kept;
+        skipped = Kept.REFERENCE_DATA == kept ? OF_OWNERS : Set.of();
         records = isPrivate ? new PackedRecords() : new ArrayList<>();
     }
 
@@ -106,6 +116,10 @@ final class SnapshotRecords implements FragmentHandler
         {
             isComplete = null != place && SchemaVersion.RETIRED != header.version() &&
                 count == new SnapshotEndDecoder().wrapAndApplyHeader(buffer, 0, header).records();
+        }
+        else if (skipped.contains(header.templateId()))
+        {
+            count++;
         }
         else
         {

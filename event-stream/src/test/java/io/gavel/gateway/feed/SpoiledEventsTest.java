@@ -1,6 +1,7 @@
 package io.gavel.gateway.feed;
 
 import io.gavel.gateway.EventEncoder;
+import io.gavel.gateway.feed.SnapshotRecords.Kept;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.Side;
@@ -56,14 +57,14 @@ class SpoiledEventsTest
             record(new SnapshotParticipantEncoder()), record(new SnapshotEndEncoder()));
 
         new MutationCheck(300).bytes(records,
-            record -> new SnapshotRecords(true).onFragment(new UnsafeBuffer(record), 0, record.length, null));
+            record -> new SnapshotRecords(Kept.PRIVATE).onFragment(new UnsafeBuffer(record), 0, record.length, null));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldNotCompleteASnapshotWithARecordThatIsCutShort(final int missingBytes)
     {
-        final SnapshotRecords snapshot = new SnapshotRecords(false);
+        final SnapshotRecords snapshot = new SnapshotRecords(Kept.PUBLIC);
         final UnsafeBuffer position = new UnsafeBuffer(record(new SnapshotEventPositionEncoder()));
         final UnsafeBuffer end = new UnsafeBuffer(record(new SnapshotEndEncoder()));
 
@@ -71,6 +72,18 @@ class SpoiledEventsTest
         snapshot.onFragment(end, 0, end.capacity(), null);
 
         assertEquals(0 == missingBytes, snapshot.isComplete());
+    }
+
+    @Test
+    void shouldKeepNoParticipantAmongReferenceData()
+    {
+        final SnapshotRecords snapshot = new SnapshotRecords(Kept.REFERENCE_DATA);
+        final byte[] epoch = record(new SnapshotEpochEncoder());
+
+        List.of(record(new SnapshotParticipantEncoder()), epoch)
+            .forEach(each -> snapshot.onFragment(new UnsafeBuffer(each), 0, each.length, null));
+
+        assertEquals(List.of(new UnsafeBuffer(epoch)), snapshot.records());
     }
 
     private static byte[] record(final MessageEncoderFlyweight kind)
