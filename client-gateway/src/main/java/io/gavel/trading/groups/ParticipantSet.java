@@ -136,7 +136,7 @@ public final class ParticipantSet
     }
 
     /** The lowest id that this set has and all the others lack; else -1. */
-    int firstOutside(final List<ParticipantSet> others)
+    public int firstOutside(final List<ParticipantSet> others)
     {
         final BitSet missing = (BitSet)ids.clone();
         others.forEach(other -> missing.andNot(other.ids));

@@ -7,6 +7,8 @@ import io.gavel.trading.service.Subscriptions;
 import io.gavel.venue.Epochs;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -16,16 +18,20 @@ import java.util.UUID;
  * Finds the traders who may have something to be told, by walking the records. The gateways of a group share one
  * cursor for that, up to which all their traders were told. So a trader without news costs nothing.
  *
- * <p>Where the group has no cursor yet, and after a restore, it also goes through all traders' cursors once. For one
- * thread, which it blocks.
+ * <p>A new group takes its cursor from the groups that had its traders. Only where there are none, it goes through all
+ * traders' cursors once. For one thread, which it blocks.
  */
 final class ActiveTraders
 {
     private static final System.Logger LOGGER = System.getLogger(ActiveTraders.class.getName());
     private static final int PAGE_CURSORS = 256;
+    private static final String NAMED_GROUP = "group:of ";
+    // PostgreSQL bounds the keys of an index.
+    private static final int NAME_LENGTH_MAX = 2_000;
 
     private final Outbox outbox;
     private final Subscriptions subscriptions;
+    private final ParticipantSet served;
     private final String source;
     private final Listener listener;
     // Null until it has begun.
@@ -47,7 +53,15 @@ final class ActiveTraders
         this.outbox = outbox;
         this.subscriptions = subscriptions;
         this.listener = listener;
-        source = "group:" + UUID.nameUUIDFromBytes(served.toString().getBytes(StandardCharsets.UTF_8));
+        this.served = served;
+        source = sourceOf(served);
+    }
+
+    /** The name of a group's cursor. */
+    static String sourceOf(final ParticipantSet group)
+    {
+        return group.toString().length() <= NAME_LENGTH_MAX ? NAMED_GROUP + group :
+            "group:" + UUID.nameUUIDFromBytes(group.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Hands the next traders to the listener. False once it has reached the records' newest event. */
@@ -82,21 +96,32 @@ final class ActiveTraders
     {
         final long newestSeq = subscriptions.eventSeq().join();
         final Epochs now = subscriptions.epochs();
-        storedId = outbox.begin(source, 0);
+        storedId = outbox.cursor(source).orElseGet(() -> outbox.begin(source, inheritedId()));
         if (storedId > now.id(subscriptions.eventSeq().join()))
         {
             // It is another venue's.
             outbox.post(source, storedId, 0, List.of());
             storedId = 0;
         }
-        passedPerson = 0 == storedId || isRestoredSince(storedId, now) ? "" : null;
+        passedPerson = 0 == storedId ? "" : null;
         walkedSeq = null == passedPerson ? now.seq(storedId) : newestSeq;
         epochs = now;
     }
 
-    static boolean isRestoredSince(final long eventId, final Epochs known)
+    /** The newest event up to which other groups have told all of this one's traders; else 0. */
+    private long inheritedId()
     {
-        return !known.restores().isEmpty() && eventId < Epochs.id(known.current(), known.afterSeq());
+        final List<ParticipantSet> groups = new ArrayList<>();
+        for (final Map.Entry<String, Long> group : outbox.cursors(NAMED_GROUP).entrySet().stream()
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).toList())
+        {
+            groups.add(ParticipantSet.parse(group.getKey().substring(NAMED_GROUP.length())));
+            if (served.firstOutside(groups) < 0)
+            {
+                return group.getValue();
+            }
+        }
+        return 0;
     }
 
     // What another gateway has told is read too. Only its time shows that it was told, once a restore renumbers it.

@@ -94,7 +94,7 @@ public final class TraderNotices implements AutoCloseable
         notifier.api().onChoices(this::onChoices);
         thread.scheduleWithFixedDelay(() -> attempt(this::walk), 0, WALK_MS, TimeUnit.MILLISECONDS);
         thread.scheduleWithFixedDelay(() -> attempt(this::poll), 0, POLL_SECONDS, TimeUnit.SECONDS);
-        symbolChanges = new SymbolChanges(outbox, lookups);
+        symbolChanges = new SymbolChanges(outbox, lookups, served);
     }
 
     /** The name by which the notifier knows a trader. */
@@ -220,10 +220,13 @@ public final class TraderNotices implements AutoCloseable
         {
             toldId = afterId;
             add(afterId, List.of());
+            final long namedId = Math.min(cursor, afterId);
             subscription = subscriptions.eventSeq().thenCompose(newest ->
             {
                 final Epochs known = subscriptions.epochs();
-                return (ActiveTraders.isRestoredSince(afterId, known) ? requireSameName() : completedFuture(null))
+                final boolean isRestoredSince =
+                    !known.restores().isEmpty() && namedId < Epochs.id(known.current(), known.afterSeq());
+                return (isRestoredSince ? requireSameName() : completedFuture(null))
                     .thenCompose(same -> subscriptions.follow(participantId, known.id(known.seq(afterId)), this));
             });
             followers.put(person, this);

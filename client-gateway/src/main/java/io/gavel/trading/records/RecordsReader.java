@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -217,6 +218,20 @@ public final class RecordsReader
         return sql.list(this::position, "SELECT instrument_id, lots, average_ticks FROM record_positions WHERE " +
             "participant_id = ? AND ? IN (0, account_id) AND lots > 0 ORDER BY account_id, instrument_id",
             participantId, accountId);
+    }
+
+    /** Whether the balances of all served accounts are known. A gap in the events hides the first account's too. */
+    public boolean knowsBalances()
+    {
+        return 1 == sql.number("SELECT is_complete FROM record_accounts WHERE id = 1");
+    }
+
+    /** The next accounts that may hold an asset, each with its owner. It needs {@link #knowsBalances}. */
+    public List<Map.Entry<Long, Integer>> holders(final int assetId, final long afterAccountId, final int limit)
+    {
+        return sql.list(row -> Map.entry(row.getLong(1), row.getInt(2)), "SELECT account_id, (SELECT participant_id " +
+            "FROM record_accounts WHERE id = account_id) FROM record_balances WHERE account_id > ? AND asset_id = ? " +
+            "AND minor <> 0 ORDER BY account_id LIMIT ?", afterAccountId, assetId, limit);
     }
 
     /** The time from which nothing is missing; empty where that is the venue's beginning. Open orders never are. */

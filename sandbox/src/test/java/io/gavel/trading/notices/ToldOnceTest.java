@@ -174,13 +174,37 @@ class ToldOnceTest
         {
             IntStream.range(10, 100).forEach(id -> notifier.outbox().begin(TraderNotices.person(id, "idle"), 1));
             final List<String> followed = new CopyOnWriteArrayList<>();
-            final ActiveTraders active = new ActiveTraders(
-                notifier.outbox(), subscriptions, ParticipantSet.ALL, (name, cursor, toldId) -> followed.add(name));
-            await().atMost(LONG).until(() -> !active.walk(Long.MAX_VALUE) && !followed.isEmpty());
-            assertEquals(List.of(person), followed.stream().distinct().toList());
+            for (final String group : List.of("all", "all,-500"))
+            {
+                followed.clear();
+                final ActiveTraders active = new ActiveTraders(notifier.outbox(), subscriptions,
+                    ParticipantSet.parse(group), (name, cursor, toldId) -> followed.add(name));
+                await().atMost(LONG).until(() -> !active.walk(Long.MAX_VALUE) && !followed.isEmpty());
+                assertEquals(List.of(person), followed.stream().distinct().toList(), group);
+            }
         }
         launch("own");
         awaitTold(List.of(1));
+    }
+
+    @Test
+    void shouldTellANewSymbolOnceThoughGroupsOverlapAndLookAtHoldersOnly() throws Exception
+    {
+        start(new TradedVenue(new SandboxCore()));
+        fill(1);
+        final ClientGateway first = launch("own");
+        launch("other", settings -> settings.serves = ParticipantSet.parse("all,-500"));
+        choose(first, "{\"CORPORATE_ACTION\":[\"WEBHOOK\"]}");
+        final Outbox outbox = first.notifier().orElseThrow().outbox();
+        // Whoever looks at this subscriber fails.
+        sql("notifier.db", "INSERT INTO notifier_people VALUES ('trader:999:idle', 'unreadable')",
+            "INSERT INTO notifier_cursors VALUES ('trader:999:idle', 1)");
+
+        assertFalse(venue.operator().corporateActions().changeSymbol("AAPL", "APPLE", 1).join().isRejected());
+
+        await().atMost(LONG).until(() ->
+            2 == outbox.cursors("symbol changes of group:").values().stream().filter(id -> id > 0).count());
+        assertEquals(List.of("AAPL, which you hold, has the new symbol APPLE."), told());
     }
 
     @Test
@@ -257,6 +281,8 @@ class ToldOnceTest
         final TestCluster cluster = venue.cluster();
         choose(launch("own"), "{\"FILL\":[\"WEBHOOK\"]}");
         fill(1);
+        final Outbox outbox = gateways.get(0).notifier().orElseThrow().outbox();
+        await().atMost(LONG).until(() -> outbox.cursors("group:").values().stream().anyMatch(id -> id > 0));
         cluster.stopAll();
         Restore.rebuild(cluster.dataDir(0), directory.resolve("backup"), ReadingProgress.NONE);
         cluster.startAll();
@@ -289,9 +315,9 @@ class ToldOnceTest
                 assertEquals(List.of(0), operator.shards().reconcile().join());
             }
         }
-        await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(lost).isEmpty());
-        await().atMost(LONG).until(() -> gateways.get(0).notifier().orElseThrow().outbox().cursor(gone).isEmpty());
+        await().atMost(LONG).until(() -> outbox.cursor(lost).isEmpty());
         awaitTold(List.of(1, 2, 3, 4, 5, 6));
+        assertTrue(outbox.cursor(gone).isPresent(), "a restore visits nobody without news");
     }
 
     private NotifierSettings notifier()
