@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 final class Changes
 {
     final List<Row> rows = new ArrayList<>();
+    /** The event and the id of each new API key. */
+    final List<Object[]> addedKeys = new ArrayList<>();
     /** The newest row of each order that it changes, unless that is young. */
     final Long2ObjectHashMap<Row> orders = new Long2ObjectHashMap<>(8, 0.65f, false);
 

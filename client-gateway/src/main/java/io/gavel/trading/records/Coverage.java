@@ -5,6 +5,8 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.groups.ParticipantSet;
 
+import java.util.Objects;
+
 /**
  * Whose orders records have. They keep this with their rows, since records that lack a participant's reports would
  * deny his orders.
@@ -65,6 +67,10 @@ public record Coverage(ParticipantSet participants, boolean forgetsOthers)
                 "SELECT participant_id FROM record_accounts").stream()
                 .filter(id -> !participants.has(PaymentRows.isShadow(id) ? PaymentRows.shadow(id) : id))
                 .forEach(id -> Tables.deleteParticipant(sql, id));
+            // No index finds an owner's accounts, so all are read once.
+            sql.list(row -> participants.has(row.getInt(2)) ? null : row.getLong(1),
+                "SELECT id, participant_id FROM record_accounts").stream().filter(Objects::nonNull)
+                .forEach(id -> sql.update("DELETE FROM record_balances WHERE account_id = ?", id));
         }
         sql.update("UPDATE record_state SET serves = ?", participants.toString());
     }

@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,7 @@ final class Holdings
     private final Map<Long, Owner> owners = new HashMap<>();
     private final Map<Key, Long> balances = new HashMap<>();
     private final Map<Key, Bought> positions = new HashMap<>();
+    private final Map<Long, Object[]> changedOwners = new LinkedHashMap<>();
     private final Set<Key> changedBalances = new HashSet<>();
     private final Set<Key> changedPositions = new HashSet<>();
     private long feeAccountId;
@@ -95,9 +97,7 @@ final class Holdings
         if (isComplete || NOBODY == participantId(accountId))
         {
             owners.put(accountId, new Owner(participantId, isComplete));
-            tables.now().update("INSERT INTO record_accounts (id, participant_id, is_complete) VALUES (?, ?, ?) " +
-                "ON CONFLICT (id) DO UPDATE SET participant_id = excluded.participant_id, " +
-                "is_complete = excluded.is_complete", accountId, participantId, isComplete ? 1 : 0);
+            changedOwners.put(accountId, new Object[]{accountId, participantId, isComplete ? 1 : 0});
         }
     }
 
@@ -339,6 +339,8 @@ final class Holdings
         final List<Object[]> positionRows = changedPositions.stream().map(key -> new Object[]{
             participantId(key.accountId()), key.accountId(), key.id(), positions.get(key).lots(),
             positions.get(key).averageTicks().toString()}).toList();
+        final List<Object[]> ownerRows = List.copyOf(changedOwners.values());
+        changedOwners.clear();
         changedBalances.clear();
         changedPositions.clear();
         if (isFull())
@@ -347,6 +349,9 @@ final class Holdings
         }
         return sql ->
         {
+            sql.updateEach("INSERT INTO record_accounts (id, participant_id, is_complete) VALUES (?, ?, ?) " +
+                "ON CONFLICT (id) DO UPDATE SET participant_id = excluded.participant_id, " +
+                "is_complete = excluded.is_complete", ownerRows, row -> row);
             sql.updateEach("INSERT INTO record_balances (account_id, asset_id, minor) VALUES (?, ?, ?) " +
                 "ON CONFLICT (account_id, asset_id) DO UPDATE SET minor = excluded.minor", balanceRows, row -> row);
             sql.updateEach("INSERT INTO record_positions (participant_id, account_id, instrument_id, lots, " +

@@ -631,9 +631,7 @@ final class RecordsWriter implements ProjectionWriter
     private void onKeyAdded(final ApiKeyAddedDecoder event)
     {
         final boolean isMarked = marks.takeNewKey() || !hasShards;
-        // Older builds take a row that has a body for a movement, so the key's id has a table of its own.
-        tables.now().update("INSERT INTO record_keys VALUES (?, ?) ON CONFLICT (event_seq) DO UPDATE SET " +
-            "key_id = excluded.key_id", eventSeq, event.keyId());
+        changes.addedKeys.add(new Object[]{eventSeq, event.keyId()});
         addRow(isMarked ? Tables.lastId(eventSeq) : Tables.id(eventSeq), event.participantId(), 0, ExecutionBody.EMPTY);
     }
 

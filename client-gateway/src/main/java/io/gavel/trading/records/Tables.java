@@ -142,7 +142,7 @@ final class Tables
         }
     }
 
-    /** Deletes a participant's rows and holdings. It stays known whose his accounts are. */
+    /** Deletes a participant's rows and positions. It stays known whose his accounts are. */
     static void deleteParticipant(final Statements sql, final int participantId)
     {
         final String own = " WHERE participant_id = ?";
@@ -153,8 +153,6 @@ final class Tables
         {
             sql.update("DELETE FROM " + table + own, participantId);
         }
-        sql.update("DELETE FROM record_balances WHERE account_id IN (SELECT id FROM record_accounts" + own + ")",
-            participantId);
     }
 
     /** Deletes everything, and counts that it did. */
