@@ -1,5 +1,6 @@
 package io.gavel.trading.binance;
 
+import io.gavel.cache.RecentMap;
 import io.gavel.client.ExecutionReport;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.CorporateActionType;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,16 +49,7 @@ final class OrderQueries
     private final Symbols symbols;
     private final TradingAnswers answers;
     /** The last order of recent pages, by the id that a client sends to go on behind them. */
-    private final Map<NextId, Long> pageEnds = Collections.synchronizedMap(new LinkedHashMap<>()
-    {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(final Map.Entry<NextId, Long> eldest)
-        {
-            return size() > PAGE_ENDS_MAX;
-        }
-    });
+    private final Map<NextId, Long> pageEnds = RecentMap.of(PAGE_ENDS_MAX);
 
     private record NextId(int participantId, int instrumentId, long id)
     {
