@@ -54,6 +54,12 @@ public final class AlpacaDialect implements Dialect
     }
 
     @Override
+    public boolean isCancel(final String method, final String path)
+    {
+        return "DELETE".equals(method) && path.matches("/v2/orders(/[\\w-]+)?");
+    }
+
+    @Override
     public String keyHeader()
     {
         return "APCA-API-KEY-ID";

@@ -84,6 +84,12 @@ public final class BinanceDialect implements Dialect
     }
 
     @Override
+    public boolean isCancel(final String method, final String path)
+    {
+        return "DELETE".equals(method) && path.matches("/api/v3/(order|orderList|openOrders)");
+    }
+
+    @Override
     public String keyHeader()
     {
         return "X-MBX-APIKEY";

@@ -5,6 +5,7 @@ import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.keys.Keys;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.TradingService;
@@ -42,6 +43,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int RENEWALS_PER_TIMEOUT = 4;
     private static final int HEARTBEAT_SECONDS_MAX = 3_600;
+    private static final Set<String> TRADES = Set.of(MsgType.ORDER_SINGLE, MsgType.ORDER_CANCEL_REPLACE_REQUEST);
     // A Reject of these would keep the session from ending or recovering.
     private static final Set<String> NEVER_REJECTED = Set.of(MsgType.LOGOUT, MsgType.REJECT, MsgType.SEQUENCE_RESET);
 
@@ -138,6 +140,11 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
                 {
                     link.send(reports.businessReject(
                         message, BusinessRejectReason.NOT_AUTHORIZED, "a drop copy session takes no orders"));
+                }
+                else if (TRADES.contains(type) && proof.key() != null && service.keys().hasLapsed(proof.key().keyId()))
+                {
+                    link.send(
+                        reports.businessReject(message, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, Keys.LAPSED));
                 }
                 else
                 {

@@ -40,6 +40,12 @@ public interface Dialect extends AutoCloseable
         return null;
     }
 
+    /** Whether a request only cancels orders. It is then served with a key that the venue can't confirm. */
+    default boolean isCancel(final String method, final String path)
+    {
+        return false;
+    }
+
     /** Where a message on a WebSocket names its API key, as JSON pointers. */
     default List<String> keyFields()
     {

@@ -2,6 +2,7 @@ package io.gavel.trading.http;
 
 import io.gavel.client.query.Futures;
 import io.gavel.gateway.http.ClientLimits;
+import io.gavel.trading.keys.Keys;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -15,6 +16,7 @@ import java.util.function.BiFunction;
 /** Holds a request until the API key that it names is fetched. So a key works at once at every gateway. */
 final class NewKeys extends Handler.Wrapper
 {
+    private final List<Dialect> dialects;
     private final List<String> headers;
     private final BiFunction<String, Runnable, CompletableFuture<?>> fetch;
     private final Requests requests;
@@ -24,6 +26,7 @@ final class NewKeys extends Handler.Wrapper
         final Requests requests, final ClientLimits limits, final Handler next)
     {
         super(next);
+        this.dialects = dialects;
         headers = dialects.stream().map(Dialect::keyHeader).filter(Objects::nonNull).distinct().toList();
         this.fetch = fetch;
         this.requests = requests;
@@ -58,10 +61,18 @@ final class NewKeys extends Handler.Wrapper
             final String keyId = request.getHeaders().get(header);
             if (keyId != null)
             {
-                all = CompletableFuture.allOf(all, fetch.apply(keyId, () -> requireWithinLimit(request)));
+                all = CompletableFuture.allOf(all, fetch.apply(keyId, () -> requireWithinLimit(request))
+                    .exceptionallyCompose(failure -> isExcused(request, failure) ?
+                    CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure)));
             }
         }
         return all;
+    }
+
+    private boolean isExcused(final Request request, final Throwable failure)
+    {
+        return Keys.LAPSED.equals(Futures.cause(failure).getMessage()) &&
+            dialects.stream().anyMatch(each -> each.isCancel(request.getMethod(), request.getHttpURI().getPath()));
     }
 
     // The request itself is counted later.

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -34,6 +34,8 @@ final class KeyFetcher
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     // A key in use is confirmed so long before its time, so that no request waits for that.
     private static final long EARLY_NS = TimeUnit.SECONDS.toNanos(10);
+    // A key outlasts its trusted time by so much while the venue is silent, which is enough for an election.
+    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(30);
     // Both end before a request's signature is too old.
     private static final long KNOWN_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long UNKNOWN_WAIT_NS = TimeUnit.SECONDS.toNanos(4);
@@ -42,9 +44,12 @@ final class KeyFetcher
 
     private final Source venue;
     private final LongSupplier nanoClock;
-    private final Set<String> wanted = ConcurrentHashMap.newKeySet();
-    private final Set<Integer> changedOwners = ConcurrentHashMap.newKeySet();
+    // Each round goes through both, and a hash table stays as large as it ever was.
+    private final Set<String> wanted = new ConcurrentSkipListSet<>();
+    private final Set<Integer> changedOwners = new ConcurrentSkipListSet<>();
     private final Coalesced<Void> rounds = new Coalesced<>(this::round);
+    // The records have told of all changes before this time.
+    private volatile long followedNs;
     // Null unless queries are under way.
     private volatile Long askingSinceNs;
     private volatile CompletableFuture<Void> pause = completedFuture(null);
@@ -64,6 +69,7 @@ final class KeyFetcher
     {
         this.venue = venue;
         this.nanoClock = nanoClock;
+        followedNs = nanoClock.getAsLong();
     }
 
     /** As {@link Keys#known}. */
@@ -107,17 +113,41 @@ final class KeyFetcher
             entry.isDoubted;
     }
 
-    // While the venue is away, a known key counts as it was. One that may be revoked does so only for its time.
+    // The venue is away. A key of which the records have told a change gets no grace, and may not even cancel.
     private CompletableFuture<Void> unconfirmed(final Entry entry)
     {
-        return isDoubted(entry) && entry.trustedUntilNs - nanoClock.getAsLong() <= 0 ? notReady() :
-            completedFuture(null);
+        return !hasLapsed(entry) ? completedFuture(null) : isDoubted(entry) ? notReady() : notReady(Keys.LAPSED);
+    }
+
+    /** As {@link Keys#hasLapsed}. */
+    boolean hasLapsed(final String keyId)
+    {
+        final Entry entry = cache.use(keyId, nanoClock.getAsLong());
+        return entry == null || hasLapsed(entry);
+    }
+
+    private boolean hasLapsed(final Entry entry)
+    {
+        final long nowNs = nanoClock.getAsLong();
+        final long overdueNs = nowNs - entry.trustedUntilNs;
+        final boolean isFollowed = nowNs - followedNs < KeyCache.TRUSTED_NS + GRACE_NS;
+        return overdueNs >= 0 && (isDoubted(entry) || overdueNs >= GRACE_NS && !isFollowed);
+    }
+
+    /** {@link #onChange} was called for all changes before a time. */
+    void onFollowed(final long timeNs)
+    {
+        followedNs = timeNs;
     }
 
     private static CompletableFuture<Void> notReady()
     {
-        return CompletableFuture.failedFuture(new ApiException(503, "NOT_READY",
-            "the gateway could not ask the venue for this API key: send it again").withHeader("Retry-After", 1));
+        return notReady("the gateway could not ask the venue for this API key: send it again");
+    }
+
+    private static CompletableFuture<Void> notReady(final String why)
+    {
+        return CompletableFuture.failedFuture(new ApiException(503, "NOT_READY", why).withHeader("Retry-After", 1));
     }
 
     /** Asks for a key, known or not. */

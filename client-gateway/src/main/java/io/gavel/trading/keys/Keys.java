@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The venue's API keys, as a gateway sees them. A key is fetched at its first use. It is asked for again when the
@@ -23,6 +24,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Keys implements AutoCloseable
 {
+    /** The message of a {@code NOT_READY} for a key that {@link #hasLapsed has lapsed}, and may still cancel. */
+    public static final String LAPSED =
+        "the venue has not confirmed this API key lately, so it may only cancel orders: send this again later";
+
     private static final System.Logger LOGGER = System.getLogger(Keys.class.getName());
     private static final long REFRESH_SECONDS = 30;
 
@@ -31,6 +36,7 @@ public final class Keys implements AutoCloseable
     private final Clock clock;
     private final KeyFetcher fetcher = new KeyFetcher(new VenueKeys(), System::nanoTime);
     private final Seals seals;
+    private volatile Supplier<CompletableFuture<Boolean>> isFollowed = () -> CompletableFuture.completedFuture(false);
     private volatile boolean isClosed;
     private CompletableFuture<Void> timer;
 
@@ -79,6 +85,18 @@ public final class Keys implements AutoCloseable
     public CompletableFuture<Void> fetch(final String keyId, final Runnable ifUnknown)
     {
         return fetcher.fetch(keyId, ifUnknown);
+    }
+
+    /** Whether a key may have been revoked a minute ago or earlier, as neither the venue nor the records tell. */
+    public boolean hasLapsed(final String keyId)
+    {
+        return fetcher.hasLapsed(keyId);
+    }
+
+    /** Names who can say whether {@link #refresh} was called for all changes so far. Idle keys lapse without that. */
+    public void followedBy(final Supplier<CompletableFuture<Boolean>> hasToldAll)
+    {
+        isFollowed = hasToldAll;
     }
 
     /**
@@ -227,8 +245,22 @@ public final class Keys implements AutoCloseable
                     LOGGER.log(System.Logger.Level.WARNING, "the API keys could not be read again: " + failure);
                 }
                 refreshLater();
+                checkRecords();
             });
         }
+    }
+
+    private void checkRecords()
+    {
+        final long askedNs = System.nanoTime();
+        // A failure means no. The records and the client tell the log of their outages.
+        isFollowed.get().thenAccept(hasToldAll ->
+        {
+            if (hasToldAll)
+            {
+                fetcher.onFollowed(askedNs);
+            }
+        });
     }
 
     private final class VenueKeys implements KeyFetcher.Source

@@ -48,6 +48,13 @@ public final class Subscriptions implements AutoCloseable
             keys.refresh(participantId);
         });
         this.keys = keys;
+        keys.followedBy(this::hasReadAll);
+    }
+
+    private CompletableFuture<Boolean> hasReadAll()
+    {
+        return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, reader -> eventSeq)
+            .thenCompose(updates::reached).thenApply(waited -> updates.tailSeq() >= eventSeq));
     }
 
     /** @deprecated a key is fetched at its first use: see {@link Keys#fetch}. */

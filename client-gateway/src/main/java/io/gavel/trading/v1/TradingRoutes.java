@@ -15,6 +15,7 @@ import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.keys.Keys;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
@@ -186,6 +187,13 @@ public final class TradingRoutes implements Dialect
     {
         return PrivateStream.PATH.equals(path) || PAGE.paths().contains(path) ||
             routes.stream().anyMatch(route -> route.isBeginningOf(path));
+    }
+
+    @Override
+    public boolean isCancel(final String method, final String path)
+    {
+        return "DELETE".equals(method) && path.matches("/v1/order(s|/\\d+)?") ||
+            "PUT".equals(method) && "/v1/kill-switch".equals(path);
     }
 
     @Override
@@ -407,6 +415,10 @@ public final class TradingRoutes implements Dialect
     private CompletableFuture<?> killSwitch(final Call call)
     {
         final KillSwitch asked = call.body(KillSwitch.class);
+        if (Boolean.FALSE.equals(asked.engaged) && service.keys().hasLapsed(call.key().keyId()))
+        {
+            throw new ApiException(503, "NOT_READY", Keys.LAPSED).withHeader("Retry-After", 1);
+        }
         return service.trading().killSwitch(call.participantId(), asked.accountId == null ? 0 : asked.accountId,
             required("engaged", asked.engaged))
             .thenApply(done -> Documents.of("engaged", asked.engaged, "accountId", asked.accountId));

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -94,9 +96,28 @@ class KeyFetcherTest implements KeyFetcher.Source
         answers = new CompletableFuture<>();
         keys.reload("k2");
         await().until(() -> 2 == queries.get());
-        pass(60);
+        pass(59);
         assertSame(held, use("k1"));
         assertTrue(fetch("k3").isCompletedExceptionally());
+    }
+
+    @Test
+    void shouldLetAKeyLapseAMinuteAfterVenueAndRecordsFellSilent()
+    {
+        final Key held = use("k1");
+        pass(3_600);
+        keys.onFollowed(nowNs.get());
+        answers = CompletableFuture.failedFuture(new IllegalStateException("away"));
+        pass(59);
+        assertSame(held, use("k1"));
+
+        pass(1);
+        assertEquals(Keys.LAPSED, assertThrows(CompletionException.class, () -> use("k1")).getCause().getMessage());
+        assertTrue(keys.hasLapsed("k1"));
+
+        answers = completedFuture(null);
+        assertSame(held, use("k1"));
+        assertFalse(keys.hasLapsed("k1"));
     }
 
     @Test
@@ -124,9 +145,10 @@ class KeyFetcherTest implements KeyFetcher.Source
         keys.onChange(KeyFetcher.EVERYBODY).join();
         use("k2");
         pass(3_600);
+        keys.onFollowed(nowNs.get());
         answers = CompletableFuture.failedFuture(new IllegalStateException("away"));
 
-        assertThrows(CompletionException.class, () -> use("k1"));
+        assertNotEquals(Keys.LAPSED, assertThrows(CompletionException.class, () -> use("k1")).getCause().getMessage());
         assertSame(confirmed, use("k2"));
     }
 
