@@ -12,8 +12,10 @@ import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +41,9 @@ class CustomerRowsTest
     private final SmallVenue small = customers.small;
     private final AdminEncoder admin = customers.admin;
 
+    @TempDir
+    private Path folder;
+
     private void activate()
     {
         small.exchange.onNewLeadershipTerm(1, BEHAVIOUR);
@@ -51,19 +56,20 @@ class CustomerRowsTest
         measure(16_000, "-XX:-UseTLAB");
     }
 
-    /** {@code -Dcustomers=10000000} needs 19 GB, as it loads the snapshot beside the venue that wrote it. */
+    /** {@code -Dcustomers=10000000} needs 13 GB of memory, and 8 GB of disk for the snapshot. */
     @Test
     @Tag("long")
     void shouldHoldSaveAndLoadMillions() throws Exception
     {
-        measure(Integer.getInteger("customers", 1_000_000), "-XX:TieredStopAtLevel=4");
+        measure(Integer.getInteger("customers", 1_000_000), "-XX:TieredStopAtLevel=4", "-XX:+UseTransparentHugePages");
     }
 
-    private static void measure(final int count, final String... flags) throws Exception
+    private void measure(final int count, final String... flags) throws Exception
     {
-        final int heapMib = Math.min(400, 100 + count / 500) + count / 570;
-        final String output = new Jvm(CustomerVenue.class, "-Xms" + heapMib + "m", "-Xmx" + heapMib + "m", "-Xmn64m")
-            .flags(flags).process(count).run(Duration.ofHours(1)).strip();
+        final int heapMib = Math.min(400, 100 + count / 500) + count / 870;
+        final String output = new Jvm(CustomerVenue.class, "-Xms" + heapMib + "m", "-Xmx" + heapMib + "m",
+            "-Xmn" + Math.max(64, heapMib / 12) + "m", "-XX:MarkSweepAlwaysCompactCount=1")
+            .flags(flags).process(count, folder.resolve("snapshot")).run(Duration.ofHours(1)).strip();
         System.out.println(output);
         assertTrue(Integer.parseInt(output.substring(output.lastIndexOf(' ') + 1)) <= 1_000, output);
     }

@@ -1,14 +1,19 @@
 package io.gavel.engine;
 
+import com.sun.management.ThreadMXBean;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.junit.jupiter.api.function.Executable;
 
-import java.lang.ref.Reference;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Map;
 
 import static io.gavel.schema.RejectReason.NONE;
@@ -22,6 +27,7 @@ final class CustomerVenue
     static final int SIGN_UP = 3;
     private static final int BANK = 4;
     private static final long CAPACITY_BYTES_EACH = 4_096;
+    private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
     final SmallVenue small;
     final CommandEncoder encoder;
@@ -48,9 +54,9 @@ final class CustomerVenue
     /** Signs one up, with a name and a key id in no order. */
     RejectReason signUp()
     {
-        final String name = Long.toHexString(SaltedHash.mix(small.venue().participants().count(), 1));
+        final String name = HexFormat.of().toHexDigits(SaltedHash.mix(small.venue().participants().count(), 1));
         return send(SIGN_UP, GoldenListings.begin(encoder, new OnboardTraderEncoder()).clientSeq(small.seq(SIGN_UP))
-            .name(name).keyId(name).kind(KeyKind.ED25519).rights(KeyRights.TRADE).why("test"));
+            .name(name + name).keyId(name).kind(KeyKind.ED25519).rights(KeyRights.TRADE).why("test"));
     }
 
     /** Adds one with a key, an identity check and a deposit, and gives his id. */
@@ -99,10 +105,28 @@ final class CustomerVenue
         }
     }
 
-    /** The bytes are those of the second half: the first fills what has a fixed size, such as the last payments. */
-    public static void main(final String[] args)
+    /** Takes the number of customers, and a file for their snapshot. */
+    public static void main(final String[] args) throws Throwable
     {
         final int half = Integer.parseInt(args[0]) / 2;
+        final Path file = Path.of(args[1]);
+        final Saved saved = fillAndSave(half, file);
+        // The first venue is collected fastest while nothing else is live.
+        System.gc();
+        final Exchange loaded = new Exchange(EngineOutput.NONE, NodeBuild.newestBehaviour());
+        time("load " + Files.size(file) + " bytes", () -> FullVenue.load(loaded, file));
+        time("hash", () -> assertEquals(saved.hash, loaded.stateHash()));
+        assertEquals(2L * half, loaded.venue().matchId());
+        System.out.println("heap bytes a customer: " + saved.heapBytesEach);
+    }
+
+    private record Saved(long hash, long heapBytesEach)
+    {
+    }
+
+    // The bytes are those of the second half: the first fills what has a fixed size, such as the last payments.
+    private static Saved fillAndSave(final int half, final Path file) throws Throwable
+    {
         final CustomerVenue customers = new CustomerVenue(NodeBuild.newestBehaviour());
         final Exchange exchange = customers.small.exchange;
         final FrozenSnapshot frozen = new FrozenSnapshot(exchange.venue());
@@ -113,37 +137,36 @@ final class CustomerVenue
             time("adding " + half, () -> customers.addTradedCustomers(half));
             frozen.reserve(Long.MAX_VALUE);
             time("freeze", () -> exchange.freezeSnapshot(frozen));
-            time("save", () -> frozen.write((buffer, offset, length) -> {}));
+            time("encode", () -> frozen.write((buffer, offset, length) -> {}));
             heapBytes[i] = heapBytesBeside(exchange.venue().trades());
         }
         final long hash = exchange.stateHash();
         time("freeze", () -> exchange.freezeSnapshot(frozen));
         time("roll", () -> customers.small.operate(customers.encoder::closeDay));
         time("new term", () -> exchange.onNewLeadershipTerm(1, NodeBuild.newestBehaviour()));
-        final Exchange loaded = new Exchange(customers.small, NodeBuild.newestBehaviour());
-        time("save and load", () -> frozen.write(loaded::onSnapshotRecord));
-        assertEquals(hash, loaded.stateHash());
-        assertEquals(2L * half, loaded.venue().matchId());
-        System.out.println("heap bytes a customer: " + (heapBytes[1] - heapBytes[0]) / half);
+        time("save", () -> FullVenue.save(frozen::write, file));
+
+        return new Saved(hash, (heapBytes[1] - heapBytes[0]) / half);
     }
 
     // The last trades have a bound of their own. The venue and its frozen snapshot each have them.
     private static long heapBytesBeside(final TradeHistory trades)
     {
-        final long bytes = FullVenue.heapBytes();
-        final TradeHistory copy = new TradeHistory();
+        System.gc();
+        final long bytes = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        System.out.println("heap: " + bytes + " bytes");
         final ArrayCopier copier = new ArrayCopier();
         copier.beginCopy();
-        trades.copyTo(copy, copier);
-        final long tradeBytes = FullVenue.heapBytes() - bytes;
-        Reference.reachabilityFence(copy);
-        return bytes - 2 * tradeBytes;
+        final long before = THREADS.getCurrentThreadAllocatedBytes();
+        trades.copyTo(new TradeHistory(), copier);
+
+        return bytes - 2 * (THREADS.getCurrentThreadAllocatedBytes() - before);
     }
 
-    private static void time(final String what, final Runnable work)
+    private static void time(final String what, final Executable work) throws Throwable
     {
         final long beganNs = System.nanoTime();
-        work.run();
+        work.execute();
         System.out.println(what + ": " + (System.nanoTime() - beganNs) / 1_000_000 + " ms");
     }
 }

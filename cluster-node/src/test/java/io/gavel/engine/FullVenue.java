@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 import static io.gavel.engine.SmallVenue.OPERATOR;
 import static io.gavel.schema.RejectReason.NONE;
@@ -166,10 +167,17 @@ final class FullVenue
 
     private void restart(final Path file) throws IOException
     {
+        save(small.exchange::writeSnapshot, file);
+        small.exchange = new Exchange(small, Behaviour.FIFTH);
+        load(small.exchange, file);
+    }
+
+    static void save(final Consumer<SnapshotOutput> snapshot, final Path file) throws IOException
+    {
         final byte[] record = new byte[32 << 10];
         try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file))))
         {
-            small.exchange.writeSnapshot((buffer, offset, length) ->
+            snapshot.accept((buffer, offset, length) ->
             {
                 try
                 {
@@ -183,7 +191,11 @@ final class FullVenue
                 }
             });
         }
-        small.exchange = new Exchange(small, Behaviour.FIFTH);
+    }
+
+    static void load(final Exchange exchange, final Path file) throws IOException
+    {
+        final byte[] record = new byte[32 << 10];
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file))))
         {
             int length;
@@ -192,7 +204,7 @@ final class FullVenue
                 length = in.readInt();
                 in.readFully(record, 0, length);
             }
-            while (!small.exchange.onSnapshotRecord(new UnsafeBuffer(record), 0, length));
+            while (!exchange.onSnapshotRecord(new UnsafeBuffer(record), 0, length));
         }
     }
 
