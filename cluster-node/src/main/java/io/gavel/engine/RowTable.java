@@ -5,7 +5,7 @@ import org.agrona.collections.IntArrayList;
 
 /**
  * Rows of figures, each found by two ids: whose it is, and of what. They are numbered from 0 as they are made. Where
- * there is no row, all figures are 0.
+ * there is no row, all figures are 0. A large table grows by one chunk of rows, or one segment of buckets, at a time.
  */
 public abstract class RowTable
 {
@@ -15,19 +15,29 @@ public abstract class RowTable
     /** Rows that there may be, until the bound is raised. */
     public static final int ROWS_MAX = Limits.BALANCES_MAX;
 
+    protected static final int CHUNK_SHIFT = 15;
+    protected static final int CHUNK_ROWS = 1 << CHUNK_SHIFT;
+    protected static final int CHUNK_MASK = CHUNK_ROWS - 1;
+
+    private static final int SEGMENT_SHIFT = 16;
     private static final int ROWS_INITIAL = 64;
-    // A larger table takes four steps to double, so that at most a fifth of it is spare.
+    // A larger array takes four steps to double, so that at most a fifth of it is spare.
     private static final int ROWS_DOUBLED_MAX = 1 << 16;
     // Each row that a search passes over is a place in memory to wait for, after a wrong guess of the processor.
-    private static final int BUCKETS_PER_ROW = 2;
+    private static final int BUCKETS_PER_ROW = 3;
     // Odd, so that no two keys become one. The venue gives out the ids: nobody chooses keys that meet.
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     // A row is together, so that it is one place in memory that an order waits for. Its first cell is its key.
-    private long[] cells;
+    private long[][] chunks;
+    // Null once there are several. It spares a small table the look into the chunks.
+    private long[] soleChunk;
     // The first row of each bucket, and of each row the next one: few bytes, which the caches keep.
-    private int[] buckets = new int[BUCKETS_PER_ROW * ROWS_INITIAL];
-    private int[] nextInBucket = new int[ROWS_INITIAL];
+    // From segmentCount on, each segment is the same array as its counterpart in the lower half.
+    private int[][] segments = {emptyBuckets(ROWS_INITIAL)};
+    private int[][] nextInBucket = {new int[ROWS_INITIAL]};
+    private int segmentCount = 1;
+    private int roomRows = ROWS_INITIAL;
     private final int rowShift;
     // Their cells are 0, and they are in no bucket. The table grows only when there are none.
     private final IntArrayList freeRows = new IntArrayList();
@@ -40,14 +50,15 @@ public abstract class RowTable
     {
         this.rowShift = rowShift;
         this.rowsMax = rowsMax;
-        cells = new long[ROWS_INITIAL << rowShift];
-        Arrays.fill(buckets, NIL);
+        soleChunk = new long[ROWS_INITIAL << rowShift];
+        chunks = new long[][]{soleChunk};
     }
 
     /** Copies the rows, for a snapshot to read by their numbers. */
     protected final void copyRowsTo(final RowTable copy, final ArrayCopier copier)
     {
-        copy.cells = copier.copy(cells, rowCount << rowShift, copy.cells);
+        copy.chunks = copier.copy(chunks, copy.chunks);
+        copy.soleChunk = null;
         copy.rowCount = rowCount;
     }
 
@@ -60,10 +71,10 @@ public abstract class RowTable
     public final int find(final int owner, final int item)
     {
         final long key = key(owner, item);
-        int row = buckets[bucket(key)];
-        while (NIL != row && key != cells[row << rowShift])
+        int row = firstInBucket(key);
+        while (NIL != row && key != keyOf(row))
         {
-            row = nextInBucket[row];
+            row = nextInBucket(row);
         }
         return row;
     }
@@ -71,26 +82,63 @@ public abstract class RowTable
     /** The row that {@link #find} looks at first, which is mostly the right one; 0 where it looks at none. */
     public int likelyRow(final int owner, final int item)
     {
-        final int row = buckets[bucket(key(owner, item))];
+        final int row = firstInBucket(key(owner, item));
         return row & ~(row >> 31);
     }
 
     /** Reads both ends of a row, which may lie in two lines of the cache. */
     public final long readAhead(final int row)
     {
-        return cells[row << rowShift] ^ cells[(row + 1 << rowShift) - 1];
+        final long[] cells = cells(row);
+        return cells[offset(row)] ^ cells[offset(row) + (1 << rowShift) - 1];
     }
 
-    private int bucket(final long key)
+    private int offset(final int row)
     {
-        return (int)(key * SPREAD >>> Integer.SIZE) & buckets.length - 1;
+        return (row & CHUNK_MASK) << rowShift;
+    }
+
+    private long keyOf(final int row)
+    {
+        return cells(row)[offset(row)];
+    }
+
+    private static int hash(final long key)
+    {
+        return (int)(key * SPREAD >>> Integer.SIZE);
+    }
+
+    private int[] segment(final long key)
+    {
+        return segments[hash(key) >>> SEGMENT_SHIFT & segments.length - 1];
+    }
+
+    private int firstInBucket(final long key)
+    {
+        final int[] buckets = segment(key);
+        return buckets[hash(key) & buckets.length - 1];
+    }
+
+    private void firstInBucket(final long key, final int row)
+    {
+        final int[] buckets = segment(key);
+        buckets[hash(key) & buckets.length - 1] = row;
+    }
+
+    private int nextInBucket(final int row)
+    {
+        return nextInBucket[row >> CHUNK_SHIFT][row & CHUNK_MASK];
+    }
+
+    private void nextInBucket(final int row, final int next)
+    {
+        nextInBucket[row >> CHUNK_SHIFT][row & CHUNK_MASK] = next;
     }
 
     private void link(final int row)
     {
-        final int bucket = bucket(cells[row << rowShift]);
-        nextInBucket[row] = buckets[bucket];
-        buckets[bucket] = row;
+        nextInBucket(row, firstInBucket(keyOf(row)));
+        firstInBucket(keyOf(row), row);
     }
 
     /** The next size of a flat table that is full with so many rows. */
@@ -101,19 +149,52 @@ public abstract class RowTable
 
     private void grow()
     {
-        final int rows = grown(rowCount);
-        cells = Arrays.copyOf(cells, rows << rowShift);
-        nextInBucket = Arrays.copyOf(nextInBucket, rows);
-        if (buckets.length >= BUCKETS_PER_ROW * rows)
+        if (roomRows < CHUNK_ROWS)
         {
+            roomRows *= 2;
+            soleChunk = Arrays.copyOf(soleChunk, roomRows << rowShift);
+            chunks[0] = soleChunk;
+            nextInBucket[0] = Arrays.copyOf(nextInBucket[0], roomRows);
             return;
         }
-        buckets = new int[buckets.length * 2];
-        Arrays.fill(buckets, NIL);
-        for (int row = 0; row < rowCount; row++)
+        roomRows += CHUNK_ROWS;
+        soleChunk = null;
+        chunks = Arrays.copyOf(chunks, chunks.length + 1);
+        chunks[chunks.length - 1] = new long[CHUNK_ROWS << rowShift];
+        nextInBucket = Arrays.copyOf(nextInBucket, chunks.length);
+        nextInBucket[chunks.length - 1] = new int[CHUNK_ROWS];
+    }
+
+    // The first segment doubles until it has its full size. From then on, the segments are split in turn.
+    private void addBuckets()
+    {
+        final boolean isSplit = 1 << SEGMENT_SHIFT == segments[0].length;
+        if (isSplit && segmentCount == segments.length)
         {
-            link(row);
+            segments = Arrays.copyOf(segments, 2 * segmentCount);
+            System.arraycopy(segments, 0, segments, segmentCount, segmentCount);
         }
+        final int number = isSplit ? segmentCount++ : 0;
+        final int[] old = segments[number];
+        segments[number] = emptyBuckets(isSplit ? old.length : 2 * old.length);
+        for (int bucket = 0; bucket < old.length; bucket++)
+        {
+            int row = old[bucket];
+            old[bucket] = NIL;
+            while (NIL != row)
+            {
+                final int next = nextInBucket(row);
+                link(row);
+                row = next;
+            }
+        }
+    }
+
+    private static int[] emptyBuckets(final int count)
+    {
+        final int[] buckets = new int[count];
+        Arrays.fill(buckets, NIL);
+        return buckets;
     }
 
     // Gives up a row for another owner.
@@ -137,18 +218,17 @@ public abstract class RowTable
 
     private void clear(final int row)
     {
-        final int bucket = bucket(cells[row << rowShift]);
-        int before = buckets[bucket];
-        while (row != before && row != nextInBucket[before])
+        int before = firstInBucket(keyOf(row));
+        while (row != before && row != nextInBucket(before))
         {
-            before = nextInBucket[before];
+            before = nextInBucket(before);
         }
         if (row == before)
         {
-            buckets[bucket] = nextInBucket[row];
+            firstInBucket(keyOf(row), nextInBucket(row));
         }
-        nextInBucket[before] = nextInBucket[row];
-        Arrays.fill(cells, row << rowShift, row + 1 << rowShift, 0);
+        nextInBucket(before, nextInBucket(row));
+        Arrays.fill(cells(row), offset(row), offset(row) + (1 << rowShift), 0);
     }
 
     /** Whether so many rows more would fit. */
@@ -172,7 +252,7 @@ public abstract class RowTable
             return found;
         }
         final int row = freeRows.isEmpty() ? addOrReuse() : freeRows.popInt();
-        cells[row << rowShift] = key(owner, item);
+        set(row, 0, key(owner, item));
         link(row);
         onRow(row);
         return row;
@@ -180,10 +260,14 @@ public abstract class RowTable
 
     private int addOrReuse()
     {
-        final boolean isNew = roomFor(1) && (rowCount < nextInBucket.length || !hasManyIdleRows());
-        if (isNew && rowCount == nextInBucket.length)
+        final boolean isNew = roomFor(1) && (rowCount < roomRows || !hasManyIdleRows());
+        if (isNew && rowCount == roomRows)
         {
             grow();
+        }
+        if (rowCount > segmentCount * segments[0].length / BUCKETS_PER_ROW)
+        {
+            addBuckets();
         }
         return isNew ? rowCount++ : reuse();
     }
@@ -194,7 +278,7 @@ public abstract class RowTable
         return NIL;
     }
 
-    /** Whether rows are better used again than the table doubled. */
+    /** Whether rows are better used again than the table grown. */
     protected boolean hasManyIdleRows()
     {
         return false;
@@ -236,19 +320,19 @@ public abstract class RowTable
         return (int)get(row, 0);
     }
 
-    /** All rows, one behind the other. It is replaced when a row is made. */
-    protected final long[] cells()
+    /** The chunk that has a row, at its number within {@link #CHUNK_MASK}. It may be replaced when a row is made. */
+    protected final long[] cells(final int row)
     {
-        return cells;
+        return null != soleChunk ? soleChunk : chunks[row >> CHUNK_SHIFT];
     }
 
     protected final long get(final int row, final int cell)
     {
-        return NIL == row ? 0 : cells[(row << rowShift) + cell];
+        return NIL == row ? 0 : cells(row)[offset(row) + cell];
     }
 
     protected final void set(final int row, final int cell, final long value)
     {
-        cells[(row << rowShift) + cell] = value;
+        cells(row)[offset(row) + cell] = value;
     }
 }

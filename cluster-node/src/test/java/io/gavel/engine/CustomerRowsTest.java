@@ -1,11 +1,11 @@
 package io.gavel.engine;
 
-import com.sun.management.ThreadMXBean;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.EmptyBalances;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.process.Jvm;
 import io.gavel.schema.*;
@@ -14,15 +14,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import static io.gavel.engine.CustomerVenue.GATEWAY;
 import static io.gavel.engine.CustomerVenue.MAKER;
+import static io.gavel.engine.CustomerVenue.THREADS;
 import static io.gavel.schema.RejectReason.NONE;
 import static io.gavel.schema.Side.BUY;
 import static io.gavel.schema.Side.SELL;
@@ -209,16 +210,38 @@ class CustomerRowsTest
         assertEquals(Table.ACCOUNT_BYTES, capacity.copyBytesMax(small.venue()) - before);
     }
 
+    @Test
+    void shouldGrowALargeTableInSmallSteps()
+    {
+        final Exposures table = new Exposures();
+        final int rows = 300_000;
+        for (int row = 0; row < rows; row++)
+        {
+            final long before = THREADS.getCurrentThreadAllocatedBytes();
+            table.onTrade(table.obtain(rows - row, row % 3), row, 1);
+            assertTrue(THREADS.getCurrentThreadAllocatedBytes() - before < 3 << 20);
+        }
+        table.forgetTraded((instrumentId) -> 0 == instrumentId);
+
+        final List<Integer> owners = new ArrayList<>();
+        table.forEachTraded((ownerId, instrumentId, lots, notionalMinor) ->
+        {
+            assertEquals(lots, table.find(ownerId, instrumentId));
+            owners.add(ownerId);
+        });
+        assertEquals(IntStream.range(0, rows).filter((id) -> 0 != id % 3).boxed().toList(), owners);
+        assertEquals(owners.size(), table.liveRows());
+    }
+
     private long allocatedInPauses()
     {
-        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final FrozenSnapshot frozen = new FrozenSnapshot(small.venue());
         frozen.reserve(Long.MAX_VALUE);
-        final long before = threads.getCurrentThreadAllocatedBytes();
+        final long before = THREADS.getCurrentThreadAllocatedBytes();
         small.exchange.freezeSnapshot(frozen);
         small.exchange.onNewLeadershipTerm(1, BEHAVIOUR);
         small.venue().beginDay(1);
-        return threads.getCurrentThreadAllocatedBytes() - before;
+        return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
     @Test

@@ -27,7 +27,7 @@ final class CustomerVenue
     static final int SIGN_UP = 3;
     private static final int BANK = 4;
     private static final long CAPACITY_BYTES_EACH = 4_096;
-    private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+    static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
     final SmallVenue small;
     final CommandEncoder encoder;

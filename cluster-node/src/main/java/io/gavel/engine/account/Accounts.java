@@ -11,6 +11,9 @@ import java.util.Arrays;
 /** Accounts, with their balances. */
 public final class Accounts
 {
+    private static final AccountStatus[] STATUSES = AccountStatus.values();
+    private static final int VERIFIED = AccountStatus.VERIFIED.ordinal();
+
     private final Ids ids = new Ids(1);
     private final Ids assetIds;
     private final Ledger balances;
@@ -18,7 +21,8 @@ public final class Accounts
     private final IdentityChecks identityChecks = new IdentityChecks(ids);
     private final Debtors debtors;
     private int[] participantIds = new int[1024];
-    private AccountStatus[] statuses = new AccountStatus[1024];
+    // Ordinals, as the collector would have to scan each new copy of references.
+    private int[] statuses = new int[1024];
     private int[] openOrders = new int[1024];
     private int count;
 
@@ -46,7 +50,7 @@ public final class Accounts
             openOrders = Arrays.copyOf(openOrders, participantIds.length);
         }
         participantIds[index] = participantId;
-        statuses[index] = status;
+        statuses[index] = status.ordinal();
         return ids.add();
     }
 
@@ -54,7 +58,7 @@ public final class Accounts
     public void copyTo(final Accounts copy, final ArrayCopier copier)
     {
         copy.participantIds = copier.copy(participantIds, copy.participantIds);
-        copy.statuses = copier.isCopying() ? Arrays.copyOf(statuses, count + 1) : copy.statuses;
+        copy.statuses = copier.copy(statuses, copy.statuses);
         copy.count = count;
         ids.copyTo(copy.ids);
         assetIds.copyTo(copy.assetIds);
@@ -76,17 +80,17 @@ public final class Accounts
     /** What is known of the customer; only VERIFIED trades. */
     public AccountStatus status(final int accountId)
     {
-        return statuses[ids.index(accountId)];
+        return STATUSES[statuses[ids.index(accountId)]];
     }
 
     public boolean isVerified(final int accountId)
     {
-        return AccountStatus.VERIFIED == statuses[ids.index(accountId)];
+        return VERIFIED == statuses[ids.index(accountId)];
     }
 
     public void status(final int accountId, final AccountStatus status)
     {
-        statuses[ids.index(accountId)] = status;
+        statuses[ids.index(accountId)] = status.ordinal();
     }
 
     /** Whether all balances of an account that is there are zero. */

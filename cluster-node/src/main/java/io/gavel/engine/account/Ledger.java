@@ -81,7 +81,7 @@ public final class Ledger extends RowTable
     /** What may be spent: the balance without the held part. */
     public long available(final int row)
     {
-        return NIL == row ? 0 : cells()[(row << ROW_SHIFT) + BALANCE] - cells()[(row << ROW_SHIFT) + HELD];
+        return NIL == row ? 0 : cells(row)[at(row) + BALANCE] - cells(row)[at(row) + HELD];
     }
 
     /** What belongs to the account, held part included. */
@@ -99,8 +99,8 @@ public final class Ledger extends RowTable
     /** Sets aside more, or less. */
     public void hold(final int row, final long delta)
     {
-        final long[] cells = cells();
-        final int at = row << ROW_SHIFT;
+        final long[] cells = cells(row);
+        final int at = at(row);
         final long heldAfter = cells[at + HELD] + delta;
         require(heldAfter >= 0 && heldAfter <= cells[at + BALANCE], row, 0, delta);
         cells[at + HELD] = heldAfter;
@@ -125,7 +125,7 @@ public final class Ledger extends RowTable
     /** Puts in what was taken out elsewhere. */
     public void credit(final int row, final long amount)
     {
-        require(amount >= 0 && amount <= TOTAL_MAX - cells()[(row << ROW_SHIFT) + BALANCE], row, amount, 0);
+        require(amount >= 0 && amount <= TOTAL_MAX - cells(row)[at(row) + BALANCE], row, amount, 0);
         change(row, amount, 0);
     }
 
@@ -145,8 +145,8 @@ public final class Ledger extends RowTable
 
     private void change(final int row, final long delta, final long heldDelta)
     {
-        final long[] cells = cells();
-        final int at = row << ROW_SHIFT;
+        final long[] cells = cells(row);
+        final int at = at(row);
         final int position = (int)(cells[at + LINKS] >>> Integer.SIZE);
         final long balanceAfter = cells[at + BALANCE] + delta;
         final long heldAfter = cells[at + HELD] + heldDelta;
@@ -191,8 +191,8 @@ public final class Ledger extends RowTable
     /** Reads a row, and the position that it counts for. The result has no meaning. */
     public long readPositionAhead(final int row)
     {
-        final long[] cells = cells();
-        final int at = row << ROW_SHIFT;
+        final long[] cells = cells(row);
+        final int at = at(row);
         return cells[at + BALANCE] ^ positions[(int)(cells[at + LINKS] >>> Integer.SIZE)];
     }
 
@@ -341,6 +341,11 @@ public final class Ledger extends RowTable
         {
             next(before, row);
         }
+    }
+
+    private static int at(final int row)
+    {
+        return (row & CHUNK_MASK) << ROW_SHIFT;
     }
 
     private void require(final boolean isWithinBounds, final int row, final long delta, final long heldDelta)

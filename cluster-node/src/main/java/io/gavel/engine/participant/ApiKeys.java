@@ -15,6 +15,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The keys by which gateways know the programs of traders, by ascending id. Gateways see to what each may do. */
@@ -90,9 +91,10 @@ public final class ApiKeys
     private static final byte[][] NO_ROWS = {};
 
     private final Ids owners;
-    // Invariant: these three share the same rows. The last has only those that expire.
+    // Invariant: these share the same rows. The last has only those that expire.
     private final SortedBytes byId = new SortedBytes(KeyRow.BY_ID);
-    private final PagedRows<byte[][]> byOwner = new PagedRows<>();
+    private final PagedRows<byte[]> soleOfOwner = new PagedRows<>();
+    private final PagedRows<byte[][]> severalOfOwner = new PagedRows<>();
     private final SortedBytes byExpiry = new SortedBytes(KeyRow.BY_EXPIRY);
     private long addressBytes;
 
@@ -161,7 +163,7 @@ public final class ApiKeys
             throw new InvariantViolation("API key: expected an owner with room and a free id, actual " + key.keyId());
         }
         byId.add(row);
-        byOwner.set(owners.index(key.participantId()), SortedBytes.with(own, row, KeyRow.BY_ID));
+        setRows(key.participantId(), SortedBytes.with(own, row, KeyRow.BY_ID));
         addressBytes += KeyRow.addressBytes(row);
         if (0 != KeyRow.expireTimeNs(row))
         {
@@ -175,7 +177,7 @@ public final class ApiKeys
         final byte[] row = KeyRow.of(key);
         final byte[][] left = SortedBytes.without(rowsOf(key.participantId()), row, KeyRow.BY_ID);
         byId.remove(row);
-        byOwner.set(owners.index(key.participantId()), 0 == left.length ? null : left);
+        setRows(key.participantId(), left);
         addressBytes -= KeyRow.addressBytes(row);
         if (0 != KeyRow.expireTimeNs(row))
         {
@@ -191,8 +193,15 @@ public final class ApiKeys
 
     private byte[][] rowsOf(final int participantId)
     {
-        final byte[][] rows = owners.has(participantId) ? byOwner.get(owners.index(participantId)) : null;
-        return null == rows ? NO_ROWS : rows;
+        final int index = owners.has(participantId) ? owners.index(participantId) : Ids.SKIPPED;
+        final byte[] sole = soleOfOwner.get(index);
+        return null != sole ? new byte[][]{sole} : Objects.requireNonNullElse(severalOfOwner.get(index), NO_ROWS);
+    }
+
+    private void setRows(final int participantId, final byte[][] rows)
+    {
+        soleOfOwner.set(owners.index(participantId), 1 == rows.length ? rows[0] : null);
+        severalOfOwner.set(owners.index(participantId), rows.length > 1 ? rows : null);
     }
 
     private static List<ApiKey> keys(final List<byte[]> rows)

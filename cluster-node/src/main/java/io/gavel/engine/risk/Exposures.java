@@ -40,7 +40,7 @@ public final class Exposures extends RowTable
     private int peakRows;
     // Where the next idle row is looked for.
     private int hand;
-    private long[] copied = {};
+    private long[][] copied = {};
     private int copiedRows;
 
     public Exposures()
@@ -56,27 +56,44 @@ public final class Exposures extends RowTable
     /** Copies what was traded today, for {@link #forEachTraded} to tell a snapshot. */
     public void copyTo(final Exposures copy, final ArrayCopier copier)
     {
-        final int length = (cells().length >> ROW_SHIFT) * COPIED_CELLS;
-        if (copy.copied.length < length && copier.spend((long)length * Long.BYTES))
+        final int chunkCount = rowCount() + CHUNK_MASK >> CHUNK_SHIFT;
+        final int length = (cells(0).length >> ROW_SHIFT) * COPIED_CELLS;
+        copy.copied = chunkCount == copy.copied.length ? copy.copied : Arrays.copyOf(copy.copied, chunkCount);
+        for (int i = 0; i < chunkCount; i++)
         {
-            copy.copied = new long[length];
+            if ((null == copy.copied[i] || copy.copied[i].length < length) && copier.spend((long)length * Long.BYTES))
+            {
+                copy.copied[i] = new long[length];
+            }
         }
         copy.copiedRows = copier.isCopying() ? collectTraded(copy.copied) : 0;
     }
 
-    private int collectTraded(final long[] into)
+    // It runs too seldom to be compiled beforehand, so it calls little.
+    private int collectTraded(final long[][] into)
     {
-        int at = 0;
-        for (int row = 0; row < rowCount(); row++)
+        int count = 0;
+        for (int first = 0; first < rowCount(); first += CHUNK_ROWS)
         {
-            if (hasTraded(row))
+            final long[] cells = cells(first);
+            for (int at = 0; at < cells.length; at += 1 << ROW_SHIFT)
             {
-                into[at++] = key(owner(row), item(row));
-                into[at++] = get(row, DAY_LOTS);
-                into[at++] = get(row, DAY_NOTIONAL);
+                if (day == cells[at + DAY] && 0 != (cells[at + DAY_LOTS] | cells[at + DAY_NOTIONAL]))
+                {
+                    final long[] chunk = into[count >> CHUNK_SHIFT];
+                    final int to = (count++ & CHUNK_MASK) * COPIED_CELLS;
+                    chunk[to] = cells[at];
+                    chunk[to + 1] = cells[at + DAY_LOTS];
+                    chunk[to + 2] = cells[at + DAY_NOTIONAL];
+                }
             }
         }
-        return at / COPIED_CELLS;
+        return count;
+    }
+
+    private long copied(final int place, final int cell)
+    {
+        return copied[place >> CHUNK_SHIFT][(place & CHUNK_MASK) * COPIED_CELLS + cell];
     }
 
     /** Whether another row can be made. Those without figures do not count, as no snapshot has them. */
@@ -154,18 +171,26 @@ public final class Exposures extends RowTable
     /** Tells what was traded today, by ascending owner and instrument. */
     public void forEachTraded(final Visitor visitor)
     {
-        final long[] traded = copiedRows > 0 ? copied : new long[rowCount() * COPIED_CELLS];
-        final long[] keys = new long[copiedRows > 0 ? copiedRows : collectTraded(traded)];
-        Arrays.setAll(keys, (i) -> traded[i * COPIED_CELLS]);
+        if (rowCount() > 0)
+        {
+            final Exposures copy = new Exposures();
+            final ArrayCopier copier = new ArrayCopier();
+            copier.beginCopy();
+            copyTo(copy, copier);
+            copy.forEachTraded(visitor);
+            return;
+        }
+        final long[] keys = new long[copiedRows];
+        Arrays.setAll(keys, (place) -> copied(place, 0));
         Arrays.sort(keys);
         final int[] places = new int[keys.length];
-        for (int at = 0; at < keys.length * COPIED_CELLS; at += COPIED_CELLS)
+        for (int place = 0; place < keys.length; place++)
         {
-            places[Arrays.binarySearch(keys, traded[at])] = at;
+            places[Arrays.binarySearch(keys, copied(place, 0))] = place;
         }
-        for (final int at : places)
+        for (int i = 0; i < keys.length; i++)
         {
-            visitor.onTraded((int)(traded[at] >>> Integer.SIZE), (int)traded[at], traded[at + 1], traded[at + 2]);
+            visitor.onTraded((int)(keys[i] >>> Integer.SIZE), (int)keys[i], copied(places[i], 1), copied(places[i], 2));
         }
     }
 
@@ -179,11 +204,18 @@ public final class Exposures extends RowTable
     /** Begins a day in some instruments only, which takes a look at each row. */
     public void forgetTraded(final IntPredicate isOfInstrument)
     {
-        for (int row = 0; row < rowCount(); row++)
+        for (int first = 0; first < rowCount(); first += CHUNK_ROWS)
         {
-            if (hasTraded(row) && isOfInstrument.test(item(row)))
+            final long[] cells = cells(first);
+            for (int at = 0; at < cells.length; at += 1 << ROW_SHIFT)
             {
-                restoreDay(row, 0, 0);
+                if (day == cells[at + DAY] && 0 != (cells[at + DAY_LOTS] | cells[at + DAY_NOTIONAL]) &&
+                    isOfInstrument.test((int)cells[at]))
+                {
+                    cells[at + DAY_LOTS] = 0;
+                    cells[at + DAY_NOTIONAL] = 0;
+                    liveRows -= 0 == (cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | cells[at + OPEN_NOTIONAL]) ? 1 : 0;
+                }
             }
         }
     }
@@ -229,8 +261,8 @@ public final class Exposures extends RowTable
     /** Adds open quantity, or takes it out where it is below 0: isSell is 1 for a sell, and 0 for a buy. */
     public void changeOpen(final int row, final int isSell, final long lots, final long notionalMinor)
     {
-        final long[] cells = cells();
-        final int at = row << ROW_SHIFT;
+        final long[] cells = cells(row);
+        final int at = at(row);
         final long minorBefore = cells[at + OPEN_NOTIONAL];
         final long lotsBefore = cells[at + OPEN_BUY + isSell];
         final long minorAfter = minorBefore + notionalMinor;
@@ -257,8 +289,8 @@ public final class Exposures extends RowTable
     public void onTrade(final int row, final long lots, final long notionalMinor)
     {
         requirePositive(row, lots, notionalMinor);
-        final int at = row << ROW_SHIFT;
-        final long[] cells = cells();
+        final int at = at(row);
+        final long[] cells = cells(row);
         if (day == cells[at + DAY] && 0 != cells[at + DAY_LOTS])
         {
             // It is not idle, before or after.
@@ -312,7 +344,7 @@ public final class Exposures extends RowTable
     /** Open orders of both sides. */
     public long openNotionalMinor(final int row)
     {
-        return NIL == row ? 0 : cells()[(row << ROW_SHIFT) + OPEN_NOTIONAL];
+        return NIL == row ? 0 : cells(row)[at(row) + OPEN_NOTIONAL];
     }
 
     public long dayTradedLots(final int row)
@@ -328,20 +360,26 @@ public final class Exposures extends RowTable
     /** What has traded today and what is open, with more lots, which may be below 0. */
     long dayLotsWith(final int row, final long lots)
     {
-        final long[] cells = cells();
-        final int at = row << ROW_SHIFT;
+        if (NIL == row)
+        {
+            return lots;
+        }
+        final long[] cells = cells(row);
+        final int at = at(row);
         // What is open stays far below what a long holds.
-        return NIL == row ? lots :
-            sum(cells[at + DAY_LOTS] & todayMask(cells, at), cells[at + OPEN_BUY] + cells[at + OPEN_SELL] + lots);
+        return sum(cells[at + DAY_LOTS] & todayMask(cells, at), cells[at + OPEN_BUY] + cells[at + OPEN_SELL] + lots);
     }
 
     /** The same in minor units of the quote asset. */
     long dayNotionalMinorWith(final int row, final long notionalMinor)
     {
-        final long[] cells = cells();
-        final int at = row << ROW_SHIFT;
-        return NIL == row ? notionalMinor :
-            sum(sum(cells[at + DAY_NOTIONAL] & todayMask(cells, at), cells[at + OPEN_NOTIONAL]), notionalMinor);
+        if (NIL == row)
+        {
+            return notionalMinor;
+        }
+        final long[] cells = cells(row);
+        final int at = at(row);
+        return sum(sum(cells[at + DAY_NOTIONAL] & todayMask(cells, at), cells[at + OPEN_NOTIONAL]), notionalMinor);
     }
 
     // All bits where the traded figures of a row are today's, else none.
@@ -355,6 +393,11 @@ public final class Exposures extends RowTable
     {
         final long sum = a + b;
         return sum < 0 && a > 0 && b > 0 ? Long.MAX_VALUE : sum;
+    }
+
+    private static int at(final int row)
+    {
+        return (row & CHUNK_MASK) << ROW_SHIFT;
     }
 
     private void requirePositive(final int row, final long lots, final long notionalMinor)
