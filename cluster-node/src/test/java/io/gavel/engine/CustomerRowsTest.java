@@ -184,6 +184,24 @@ class CustomerRowsTest
     }
 
     @Test
+    void shouldCopyNoLimitsKeysIdsOrVolumesOfACustomerInAPause()
+    {
+        activate();
+        small.venue().fees().tiers().set(1, List.of(), 0);
+        final long[] bytes = new long[2];
+        for (int round = 0; round < bytes.length; round++)
+        {
+            customers.addTradedCustomers(5_000);
+            small.venue().beginDay(1);
+            allocatedInPauses();
+            customers.makeAllBusy();
+            bytes[round] = allocatedInPauses();
+        }
+
+        assertTrue(bytes[1] - bytes[0] < 4 * 5_000, Arrays.toString(bytes));
+    }
+
+    @Test
     void shouldCopyNoRowOfTheOthersForOneCustomersRates()
     {
         activate();
@@ -278,6 +296,7 @@ class CustomerRowsTest
     {
         small.operate((seq) -> admin.setFees(seq, id, 0, value, value, value));
         small.operate((seq) -> admin.setLimit(seq, Scope.PARTICIPANT, id, 0, LimitType.ORDER_RATE, value, value));
+        small.venue().obtainRequestKeys(id).add(value, value, value);
         small.window(id, 1 + id % 23);
         for (int i = 0; i < id % 20; i++)
         {

@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
 import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.participant.FirstIds;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.*;
@@ -102,6 +103,21 @@ final class CustomerVenue
         for (int i = 0; i < count; i++)
         {
             enter(addCustomer(), 1, Side.BUY, 100, TimeInForce.IOC);
+        }
+    }
+
+    /** Gives each customer a limit, one more request key, and more client order ids than fit among the first. */
+    void makeAllBusy()
+    {
+        final Venue venue = small.venue();
+        for (int id = BANK + 1; id < venue.participants().count(); id++)
+        {
+            venue.participantLimits().set(id, 0, LimitType.ORDER_RATE, 100, 100);
+            venue.obtainRequestKeys(id).add(++clOrdId, 0, 0);
+            for (int i = 0; i <= FirstIds.IDS_MAX; i++)
+            {
+                venue.participants().get(id).useId(++clOrdId, 0);
+            }
         }
     }
 

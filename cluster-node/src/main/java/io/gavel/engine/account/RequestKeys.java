@@ -45,6 +45,16 @@ public final class RequestKeys
         this.salt = salt;
     }
 
+    public RequestKeys copy()
+    {
+        final RequestKeys copy = new RequestKeys(capacity, salt);
+        for (int i = 0; i < count(); i++)
+        {
+            copy.add(keyAt(i), digest(keyAt(i)), resultId(keyAt(i)));
+        }
+        return copy;
+    }
+
     /** Names one request of one sender on all shards. It is above 0. */
     public static long movedKey(final int ownerId, final long key, final long digest)
     {

@@ -94,12 +94,10 @@ public final class Capacity
     public void recount(final Venue venue)
     {
         connectionBytes = 0;
-        requestKeys = 0;
         olderIdBytes = 0;
         for (final Participant participant : venue.participants().active())
         {
             connectionBytes += ConnectionRoom.bytes(participant);
-            requestKeys += participant.requestKeys().count();
             olderIdBytes += participant.clOrdIds().bytes();
         }
     }

@@ -206,7 +206,7 @@ public final class FeeSchedule
 
     private int[] ownRates(final int participantId)
     {
-        return own.get(participantIds.index(participantId));
+        return 0 == ownerCount ? null : own.get(participantIds.index(participantId));
     }
 
     /** Whether a participant has rates of its own in a class; with -1, whether a common rate is not 0. */

@@ -1,7 +1,7 @@
 package io.gavel.engine.fee;
 
 import io.gavel.engine.id.Ids;
-import io.gavel.engine.row.PagedInts;
+import io.gavel.engine.row.PagedLongs;
 import java.util.Arrays;
 import java.util.List;
 
@@ -18,8 +18,9 @@ public final class FeeTiers
     // By tier less 1: its least volume, and its rates as FeeSchedule orders them.
     private long[] thresholds = {};
     private int[][] rates = {};
-    // By the participant's index: its tier plus 1, or 0 until that is needed. So a roll visits nobody.
-    private PagedInts ranks = new PagedInts();
+    // By the participant's index: its tier plus rankBase. A lower value is outdated, so a roll visits nobody.
+    private final PagedLongs ranks = new PagedLongs();
+    private long rankBase = 1;
     private TradedVolumes volumes = new TradedVolumes(0);
 
     /**
@@ -134,11 +135,11 @@ public final class FeeTiers
     private int[] rankedRatesOf(final int participantId)
     {
         final int index = participantIds.index(participantId);
-        if (0 == ranks.get(index))
+        if (ranks.get(index) < rankBase)
         {
-            ranks.set(index, tierOf(participantId) + 1);
+            ranks.set(index, tierOf(participantId) + rankBase);
         }
-        final int tier = ranks.get(index) - 1;
+        final int tier = (int)(ranks.get(index) - rankBase);
 
         return 0 == tier ? null : rates[tier - 1];
     }
@@ -204,6 +205,6 @@ public final class FeeTiers
     /** Gives each participant the rates of its volume. */
     public void rankAll()
     {
-        ranks = new PagedInts();
+        rankBase += TIERS_MAX + 1;
     }
 }

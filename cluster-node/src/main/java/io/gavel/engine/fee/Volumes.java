@@ -77,9 +77,6 @@ public final class Volumes
 
     void addAll(final Volumes more)
     {
-        for (int id = more.end() - 1; id >= 0; id--)
-        {
-            add(id, more.get(id));
-        }
+        columns[0].addAll(more.columns[0], VOLUME_MAX);
     }
 }

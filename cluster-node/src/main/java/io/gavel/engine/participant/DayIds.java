@@ -1,5 +1,7 @@
 package io.gavel.engine.participant;
 
+import io.gavel.engine.row.MutableRows;
+import io.gavel.engine.row.PagedRows;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
@@ -16,11 +18,19 @@ public final class DayIds
     private final IdBlocks blocks;
     private final UsedIds none = new UsedIds(IdBlocks.small(), 0);
     private final List<Participant> busy = new ArrayList<>();
+    // A snapshot copies the tables of busy members at once, so that their orders never allocate for it.
+    private final List<Participant> members = new ArrayList<>();
+    private MutableRows<UsedIds> ofCustomers = newRows();
     private FirstIds first = new FirstIds();
 
     DayIds(final IdBlocks blocks)
     {
         this.blocks = blocks;
+    }
+
+    private MutableRows<UsedIds> newRows()
+    {
+        return new MutableRows<>((ids) -> ids.in(blocks));
     }
 
     /** The busy ones without a password. What the others count for includes their tables. */
@@ -40,10 +50,11 @@ public final class DayIds
         return first;
     }
 
-    /** As {@link UsedIds#add}, for an owner who is not busy yet. */
+    /** As {@link UsedIds#add}. */
     void add(final Participant owner, final long key, final long window)
     {
-        if (first.count(owner.index()) < (window > 0 ? Math.min(window, FirstIds.IDS_MAX) : FirstIds.IDS_MAX))
+        if (null == owner.busyIds &&
+            first.count(owner.index()) < (window > 0 ? Math.min(window, FirstIds.IDS_MAX) : FirstIds.IDS_MAX))
         {
             addCell(owner, IdSet.cell(key, owner.hashSalt()));
         }
@@ -58,7 +69,7 @@ public final class DayIds
     {
         if (null != owner.busyIds)
         {
-            owner.busyIds.generation(0).addCell(cell);
+            obtain(owner).generation(0).addCell(cell);
             return;
         }
         final long before = first.bytes(owner.index());
@@ -66,7 +77,7 @@ public final class DayIds
         blocks.charge(first.bytes(owner.index()) - before);
     }
 
-    /** Makes an owner busy, and gives its tables. */
+    /** Makes an owner busy, and gives its tables for a change. */
     public UsedIds obtain(final Participant owner)
     {
         if (null == owner.busyIds)
@@ -75,6 +86,19 @@ public final class DayIds
             owner.busyIds = first.fill(owner.index(), new UsedIds(blocks, owner.hashSalt()));
             busyCustomers += owner.hasPassword() ? 0 : 1;
             busy.add(owner);
+            owner.hasOwnIds = owner.hasPassword();
+            if (owner.hasOwnIds)
+            {
+                members.add(owner);
+            }
+            else
+            {
+                ofCustomers.set(owner.index(), owner.busyIds);
+            }
+        }
+        else if (!owner.hasOwnIds)
+        {
+            owner.busyIds = ofCustomers.writable(owner.index());
         }
         return owner.busyIds;
     }
@@ -88,11 +112,13 @@ public final class DayIds
     /** The ids by their owner's index, for a snapshot to read. What it gives holds until it is asked again. */
     public IntFunction<UsedIds> freeze(final IdBlocks blocksOrCopy)
     {
-        final Int2ObjectHashMap<UsedIds> ofBusy = new Int2ObjectHashMap<>();
-        busy.forEach((owner) -> ofBusy.put(owner.index(), owner.busyIds.in(blocksOrCopy)));
+        final Int2ObjectHashMap<UsedIds> ofMembers = new Int2ObjectHashMap<>();
+        members.forEach((owner) -> ofMembers.put(owner.index(), owner.busyIds.in(blocksOrCopy)));
+        final PagedRows<UsedIds> shared = ofCustomers.freeze();
         final FirstIds frozen = first.freeze();
         final UsedIds scratch = new UsedIds(IdBlocks.small(), 0);
-        return (index) -> ofBusy.containsKey(index) ? ofBusy.get(index) : frozen.fill(index, scratch);
+        return (index) -> ofMembers.containsKey(index) ? ofMembers.get(index) :
+            null != shared.get(index) ? shared.get(index).in(blocksOrCopy) : frozen.fill(index, scratch);
     }
 
     void beginDay()
@@ -100,6 +126,9 @@ public final class DayIds
         busy.forEach((owner) -> owner.busyIds = null);
         busyCustomers = 0;
         busy.clear();
+        members.forEach((owner) -> owner.hasOwnIds = false);
+        members.clear();
+        ofCustomers = newRows();
         first = new FirstIds();
     }
 }

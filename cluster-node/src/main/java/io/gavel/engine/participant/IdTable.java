@@ -42,13 +42,9 @@ public final class IdTable
         blockCells = IdBlocks.LINK / width * width;
     }
 
-    /** This table in its blocks, or in a copy of those which was just made, for a snapshot to read. */
+    /** A copy of this table in the same blocks, or in a copy of those that was made since its last change. */
     public IdTable in(final IdBlocks blocksOrCopy)
     {
-        if (blocksOrCopy == blocks)
-        {
-            return this;
-        }
         final IdTable copy = new IdTable(blocksOrCopy, width);
         copy.heads = Arrays.copyOf(heads, bucketCount);
         copy.bucketCount = bucketCount;

@@ -6,6 +6,8 @@ import io.gavel.engine.account.RequestKeys;
 import io.gavel.schema.Role;
 import org.agrona.collections.IntArrayList;
 
+import java.util.Objects;
+
 /** Who may log on or trade. An idle customer is this object and one row of bytes: the rest is made at first use. */
 public final class Participant
 {
@@ -14,15 +16,21 @@ public final class Participant
 
     // Those who have none share these. Nothing changes them.
     private static final RequestKeys NO_KEYS = new RequestKeys(0, 0);
-    private static final Activity IDLE = new Activity();
+    private static final Connection[] NO_CONNECTIONS = new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX];
+    private static final ClOrdIdHistory NO_IDS = new ClOrdIdHistory();
+    private static final ConnectionTimer NO_TIMER = new ConnectionTimer();
 
     /** Null unless {@link DayIds} has it as busy. */
     UsedIds busyIds;
+    /** Whether it is busy, and no snapshot shares its tables. */
+    boolean hasOwnIds;
     private final Participants table;
     private final int participantId;
     private final int index;
     private final long hashSalt;
-    private Activity activity = IDLE;
+    private Connection[] connections = NO_CONNECTIONS;
+    private ClOrdIdHistory clOrdIds = NO_IDS;
+    private ConnectionTimer deadMansTimer = NO_TIMER;
     private int firstAccountId;
     private int openOrders;
     // Invariant: these four are as its row has them.
@@ -30,14 +38,6 @@ public final class Participant
     private boolean isDisabled;
     private boolean isOnboarded;
     private boolean hasPassword;
-
-    private static final class Activity
-    {
-        private final Connection[] connections = new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX];
-        private final ClOrdIdHistory clOrdIds = new ClOrdIdHistory();
-        private final ConnectionTimer deadMansTimer = new ConnectionTimer();
-        private RequestKeys requestKeys = NO_KEYS;
-    }
 
     Participant(final Participants table, final int participantId, final int index, final long hashSalt)
     {
@@ -157,7 +157,7 @@ public final class Participant
     /** As {@link UsedIds#add}. */
     public void useId(final long key, final long window)
     {
-        if (null != busyIds)
+        if (hasOwnIds)
         {
             busyIds.add(key, window);
         }
@@ -181,9 +181,11 @@ public final class Participant
     /** Must come before any change of its {@link #clOrdIds()} or its {@link #deadMansTimer()}. */
     public Participant activate()
     {
-        if (IDLE == activity)
+        if (NO_TIMER == deadMansTimer)
         {
-            activity = new Activity();
+            connections = NO_CONNECTIONS.clone();
+            clOrdIds = new ClOrdIdHistory();
+            deadMansTimer = new ConnectionTimer();
             table.onActive(index);
         }
         return this;
@@ -191,36 +193,37 @@ public final class Participant
 
     public ClOrdIdHistory clOrdIds()
     {
-        return activity.clOrdIds;
+        return clOrdIds;
     }
 
     /** The one that gateways set for a trader. When it is over, all his orders are cancelled. */
     public ConnectionTimer deadMansTimer()
     {
-        return activity.deadMansTimer;
+        return deadMansTimer;
     }
 
     /** Of a trader's own transfers, to read only. */
     public RequestKeys requestKeys()
     {
-        return activity.requestKeys;
+        return Objects.requireNonNullElse(table.requestKeys.get(index), NO_KEYS);
     }
 
     /** The same, for who adds a key now. */
     public RequestKeys obtainRequestKeys()
     {
-        if (NO_KEYS == activity.requestKeys)
+        if (NO_KEYS == requestKeys())
         {
-            activate().activity.requestKeys = new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt);
+            table.requestKeys.set(index, new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt));
             table.requestKeyOwners++;
         }
-        return activity.requestKeys;
+
+        return table.requestKeys.writable(index);
     }
 
     /** By their ids, to read only: null where one was never resumed. */
     public Connection[] connections()
     {
-        return activity.connections;
+        return connections;
     }
 
     public int connectionCount()
@@ -248,7 +251,6 @@ public final class Participant
     /** Bit n is set where a session has connection n. */
     public int connectedBits()
     {
-        final Connection[] connections = connections();
         int bits = 0;
         for (int id = 0; id < connections.length; id++)
         {
@@ -263,7 +265,7 @@ public final class Participant
     /** One of its connections, made where it is not there. */
     public Connection obtainConnection(final int connectionId)
     {
-        final Connection[] connections = activate().connections();
+        activate();
         if (null == connections[connectionId])
         {
             connections[connectionId] = new Connection(Connection.handle(index, connectionId), participantId);

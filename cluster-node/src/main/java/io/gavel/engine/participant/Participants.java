@@ -7,7 +7,9 @@ import io.gavel.engine.RowTable;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.SymbolTable;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.row.MutableRows;
 import io.gavel.engine.row.PagedRows;
 import io.gavel.engine.row.SortedRows;
 import io.gavel.schema.Role;
@@ -34,6 +36,7 @@ public final class Participants
     // By index: each one's packed Access, and the accounts of those who have more than one.
     final PagedRows<byte[]> rows = new PagedRows<>();
     final PagedRows<IntArrayList> severalAccounts = new PagedRows<>();
+    final MutableRows<RequestKeys> requestKeys = new MutableRows<>(RequestKeys::copy);
     int requestKeyOwners;
     private int passwordCount;
     private final SortedRows byName = new SortedRows();
@@ -149,7 +152,7 @@ public final class Participants
     }
 
     /**
-     * All who may have a connection, a timer, a request key or an id of behaviour 1 to 4, by ascending id. Those that
+     * All who may have a connection, a timer or an id of behaviour 1 to 4, by ascending id. Those that
      * have none any more differ from node to node.
      */
     public List<Participant> active()
@@ -188,6 +191,12 @@ public final class Participants
     public int requestKeyOwners()
     {
         return requestKeyOwners;
+    }
+
+    /** The traders' request keys by their index, for a snapshot. */
+    public PagedRows<RequestKeys> freezeRequestKeys()
+    {
+        return requestKeys.freeze();
     }
 
     public Frozen freeze()

@@ -5,6 +5,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.MarkedRows;
+import io.gavel.engine.row.PagedRows;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.LimitShare;
 import io.gavel.venue.ShardMap;
@@ -39,6 +40,7 @@ public final class LimitTable
     static final int MAX_OPEN_ORDERS = LimitType.MAX_OPEN_ORDERS.value();
     private static final int ORDER_RATE = LimitType.ORDER_RATE.value();
 
+    private static final int OWNERS_COPIED_AT_ONCE = 4_096;
     private static final long NS_PER_SECOND = 1_000_000_000L;
     private static final LimitType[] TYPES = LimitType.values();
     private static final long[] NO_LIMITS = new long[TYPES.length];
@@ -51,7 +53,10 @@ public final class LimitTable
     private final Ids ownerIds;
     private final BooleanSupplier mayTakeTurns;
     private Owner[] owners = new Owner[64];
-    private final SortedKeys ownerIndexes = new SortedKeys();
+    // The same owners, for snapshots to share. Orders read the array, which is faster.
+    private final PagedRows<Owner> pagedOwners = new PagedRows<>();
+    private final MarkedRows ownerIndexes = new MarkedRows();
+    private int freezes;
     private int rowCount;
     private int rowsMax = ROWS_MAX;
     private LimitShare share = LimitShare.WHOLE;
@@ -64,10 +69,10 @@ public final class LimitTable
     private static final class Owner
     {
         // Instruments that may have limits, ascending, 0 always among them; and these, by type.
-        private int[] instruments = { 0 };
+        private int[] instruments;
         // Those of instrument 0 as they bind on this shard.
-        private long[] each = NO_LIMITS.clone();
-        private final List<long[]> limits = new ArrayList<>(List.of(each));
+        private long[] each;
+        private List<long[]> limits;
         // Whether it ever had a limit of a single instrument, as few have.
         private boolean hasOwn;
         private int burst;
@@ -80,26 +85,30 @@ public final class LimitTable
         // The change that last lowered its MAX_OPEN_ORDERS. What a shard has found before that clears no bit.
         private long loweredAtCopy;
         private int count;
-        // A snapshot may be reading its limits and its burst, so only a copy may get others.
-        private boolean isFrozen;
+        // How often the table had been frozen when it was made. After another time, only a copy may change.
+        private int madeAt;
+        private boolean sharesLimits;
 
-        private Owner writable()
+        private Owner()
         {
-            if (!isFrozen)
-            {
-                return this;
-            }
-            final Owner copy = new Owner();
-            copy.instruments = instruments;
-            copy.limits.clear();
-            limits.forEach((values) -> copy.limits.add(values.clone()));
-            copy.hasOwn = hasOwn;
-            copy.burst = burst;
-            copy.arrivalNs = arrivalNs;
-            copy.excessShards = excessShards;
-            copy.loweredAtCopy = loweredAtCopy;
-            copy.count = count;
-            return copy;
+            instruments = new int[]{0};
+            limits = new ArrayList<>(List.of(NO_LIMITS.clone()));
+        }
+
+        private Owner(final Owner frozen)
+        {
+            instruments = frozen.instruments;
+            each = frozen.each;
+            limits = frozen.limits;
+            hasOwn = frozen.hasOwn;
+            burst = frozen.burst;
+            intervalNs = frozen.intervalNs;
+            toleranceNs = frozen.toleranceNs;
+            arrivalNs = frozen.arrivalNs;
+            excessShards = frozen.excessShards;
+            loweredAtCopy = frozen.loweredAtCopy;
+            count = frozen.count;
+            sharesLimits = true;
         }
 
         private long excessState()
@@ -115,6 +124,12 @@ public final class LimitTable
 
         private void set(final int instrumentId, final LimitType type, final long value)
         {
+            if (sharesLimits)
+            {
+                limits = new ArrayList<>(limits);
+                limits.replaceAll(long[]::clone);
+                sharesLimits = false;
+            }
             int at = Arrays.binarySearch(instruments, instrumentId);
             if (at < 0)
             {
@@ -186,7 +201,7 @@ public final class LimitTable
         {
             owners = Arrays.copyOf(owners, Math.max(index + 1, owners.length * 2));
         }
-        final Owner owner = null == owners[index] ? new Owner() : owners[index].writable();
+        final Owner owner = null == owners[index] ? put(index, new Owner()) : writable(index);
         final int delta = NONE == value ? -1 : NONE == before ? 1 : 0;
         rowCount += delta;
         owner.count += delta;
@@ -197,14 +212,32 @@ public final class LimitTable
             owner.arrivalNs = 0;
         }
         bind(index, owner);
-        owners[index] = 0 == owner.count ? null : owner;
+        if (0 == owner.count)
+        {
+            owners[index] = null;
+            pagedOwners.set(index, null);
+        }
         ownerIndexes.set(index, 0 != owner.count);
+    }
+
+    private Owner put(final int index, final Owner owner)
+    {
+        owner.madeAt = freezes;
+        owners[index] = owner;
+        pagedOwners.set(index, owner);
+        return owner;
+    }
+
+    private Owner writable(final int index)
+    {
+        return freezes == owners[index].madeAt ? owners[index] : put(index, new Owner(owners[index]));
     }
 
     /** The first index from one on whose owner has limits; else -1. */
     public int nextOwner(final int fromIndex)
     {
-        return (int)ownerIndexes.after(fromIndex - 1L);
+        final int index = ownerIndexes.next(Math.max(0, fromIndex));
+        return MarkedRows.END == index ? -1 : index;
     }
 
     /** Sets this shard's share of the limits that count over all instruments. */
@@ -215,7 +248,7 @@ public final class LimitTable
         {
             if (null != owners[index])
             {
-                bind(index, owners[index]);
+                bind(index, writable(index));
             }
         }
     }
@@ -258,7 +291,7 @@ public final class LimitTable
     /** Takes an owner to be above his share on some shards, until each has this change and says otherwise. */
     void presumeExcess(final int ownerId, final int shardBits, final long copy)
     {
-        final Owner owner = owner(ownerId);
+        final Owner owner = writable(ownerIds.index(ownerId));
         owner.excessShards |= shardBits;
         owner.loweredAtCopy = copy;
         bind(ownerIds.index(ownerId), owner);
@@ -277,13 +310,13 @@ public final class LimitTable
             final int index = (int)held.at(at);
             if (copyCursor >= owners[index].loweredAtCopy)
             {
-                owners[index].excessShards &= ~(1 << shardId);
-                bind(index, owners[index]);
+                writable(index).excessShards &= ~(1 << shardId);
+                bind(index, writable(index));
             }
         }
         if (found >= 0 && found < owners.length && null != owners[found])
         {
-            owners[found].excessShards |= 1 << shardId;
+            writable(found).excessShards |= 1 << shardId;
             bind(found, owners[found]);
         }
     }
@@ -358,7 +391,8 @@ public final class LimitTable
         {
             return false;
         }
-        owner.arrivalNs = arrivalNs + intervalNs;
+        final Owner counting = freezes == owner.madeAt ? owner : writable(ownerIds.index(ownerId));
+        counting.arrivalNs = arrivalNs + intervalNs;
         return true;
     }
 
@@ -376,7 +410,7 @@ public final class LimitTable
     /** Counts the burst of an owner's ORDER_RATE as used. */
     public void useBurst(final int ownerId, final long nowNs)
     {
-        final Owner owner = owner(ownerId);
+        final Owner owner = writable(ownerIds.index(ownerId));
         owner.arrivalNs = nowNs + owner.toleranceNs + owner.intervalNs;
     }
 
@@ -414,24 +448,22 @@ public final class LimitTable
     /** The same for another thread and a later time, with the limits as they are now. */
     public Consumer<Visitor> freeze()
     {
-        final Owner[] frozen = new Owner[ownerIndexes.count()];
-        final int[] ids = new int[frozen.length];
-        final long[] arrivalsNs = new long[frozen.length];
-        final long[] excessStates = new long[frozen.length];
-        for (int at = 0; at < frozen.length; at++)
+        final PagedRows<Owner> frozen = pagedOwners.freeze();
+        final Ids ids = new Ids(0);
+        ownerIds.copyTo(ids);
+        freezes++;
+        // The first owners are copied now, so that their orders never allocate for a snapshot.
+        for (int i = 0, index = nextOwner(0); i < OWNERS_COPIED_AT_ONCE && index >= 0; i++)
         {
-            final int index = (int)ownerIndexes.at(at);
-            frozen[at] = owners[index];
-            frozen[at].isFrozen = true;
-            ids[at] = ownerIds.id(index);
-            arrivalsNs[at] = frozen[at].arrivalNs;
-            excessStates[at] = frozen[at].excessState();
+            writable(index);
+            index = nextOwner(index + 1);
         }
+
         return (visitor) ->
         {
-            for (int at = 0; at < frozen.length; at++)
+            for (int index = 0; index < frozen.size(); index++)
             {
-                tell(ids[at], frozen[at], arrivalsNs[at], excessStates[at], visitor);
+                tell(ids.id(index), frozen.get(index), visitor);
             }
         };
     }
@@ -439,17 +471,12 @@ public final class LimitTable
     /** Tells of each limit of an owner, by ascending instrument and type. */
     public void forEach(final int ownerId, final Visitor visitor)
     {
-        final Owner owner = owner(ownerId);
-        if (null != owner)
-        {
-            tell(ownerId, owner, owner.arrivalNs, owner.excessState(), visitor);
-        }
+        tell(ownerId, owner(ownerId), visitor);
     }
 
-    private static void tell(
-        final int ownerId, final Owner owner, final long arrivalNs, final long excessState, final Visitor visitor)
+    private static void tell(final int ownerId, final Owner owner, final Visitor visitor)
     {
-        for (int i = 0; i < owner.instruments.length; i++)
+        for (int i = 0; null != owner && i < owner.instruments.length; i++)
         {
             final long[] values = owner.limits.get(i);
             for (final LimitType type : TYPES)
@@ -459,7 +486,7 @@ public final class LimitTable
                     final boolean isRate = LimitType.ORDER_RATE == type;
                     visitor.onLimit(ownerId, owner.instruments[i], type, values[type.value()],
                         isRate ? owner.burst : 0,
-                        isRate ? arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? excessState : 0);
+                        isRate ? owner.arrivalNs : LimitType.MAX_OPEN_ORDERS == type ? owner.excessState() : 0);
                 }
             }
         }

@@ -45,13 +45,26 @@ abstract class Pages<P>
         return pageOf(row);
     }
 
-    private void own(final int number)
+    /** Takes another column's page for one that this column lacks. */
+    final void sharePageOf(final int row, final P page)
+    {
+        reach(row >> PAGE_BITS);
+        pages[row >> PAGE_BITS] = page;
+        size = Math.max(size, row + 1);
+    }
+
+    private void reach(final int number)
     {
         if (number >= pages.length)
         {
             pages = Arrays.copyOf(pages, Math.max(number + 1, 2 * pages.length));
             isOwn = Arrays.copyOf(isOwn, pages.length);
         }
+    }
+
+    private void own(final int number)
+    {
+        reach(number);
         final P page = newPage();
         if (null != pages[number])
         {

@@ -3,6 +3,7 @@ package io.gavel.engine.snapshot;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.IdentityChecks;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.participant.Access;
 import io.gavel.engine.participant.IdBlocks;
@@ -12,6 +13,7 @@ import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.UsedIds;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.row.PagedRows;
 import io.gavel.schema.Scope;
 import io.gavel.schema.SnapshotFeesEncoder;
 import io.gavel.schema.SnapshotIdTableEncoder;
@@ -38,6 +40,7 @@ final class OwnerWriter
     private final Participants.Frozen participants;
     private final IntFunction<UsedIds> usedIds;
     private final IdTable movedIds;
+    private final PagedRows<RequestKeys> requestKeys;
     private final Consumer<LimitTable.Visitor> accountLimits;
     private final Consumer<LimitTable.Visitor> participantLimits;
     private final Consumer<KillSwitches.Visitor> killed;
@@ -50,6 +53,7 @@ final class OwnerWriter
         participants = venue.participants().freeze();
         usedIds = venue.participants().dayIds().freeze(blocks);
         movedIds = venue.participants().movedIds().table().in(blocks);
+        requestKeys = venue.participants().freezeRequestKeys();
         accountLimits = venue.accountLimits().freeze();
         participantLimits = venue.participantLimits().freeze();
         killed = venue.killSwitches().freeze();
@@ -99,6 +103,17 @@ final class OwnerWriter
         if (movedIds.bucketCount() > 0)
         {
             visitor.onTable(0, UsedIdsLoader.MOVED, 0, movedIds);
+        }
+    }
+
+    void writeRequestKeys()
+    {
+        for (int index = 0; index < requestKeys.size(); index++)
+        {
+            if (null != requestKeys.get(index))
+            {
+                writer.writeRequestKeys(participants.all().get(index).participantId(), requestKeys.get(index));
+            }
         }
     }
 

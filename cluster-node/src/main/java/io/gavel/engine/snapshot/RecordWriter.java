@@ -1,7 +1,9 @@
 package io.gavel.engine.snapshot;
 
 import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotRequestKeysEncoder;
 import io.gavel.venue.SchemaVersion;
 import java.nio.ByteOrder;
 import java.util.function.BiFunction;
@@ -123,6 +125,13 @@ abstract class RecordWriter
             begin(record).participantId(participantId).idsCount(CL_ORD_IDS_PER_RECORD));
         hashes.accept((hash) -> rows.group().next().hash(hash));
         rows.end();
+    }
+
+    final void writeRequestKeys(final int participantId, final RequestKeys keys)
+    {
+        writeRows(new SnapshotRequestKeysEncoder(),
+            (record, count) -> record.participantId(participantId).keysCount(count), keys.count(), (rows, i) ->
+            rows.next().key(keys.keyAt(i)).digest(keys.digest(keys.keyAt(i))).resultId(keys.resultId(keys.keyAt(i))));
     }
 
     static short flag(final boolean isSet)

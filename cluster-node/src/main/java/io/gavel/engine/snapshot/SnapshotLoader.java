@@ -609,7 +609,14 @@ public final class SnapshotLoader
     {
         final SnapshotRequestKeysDecoder from = read(new SnapshotRequestKeysDecoder());
         final RequestKeys keys = venue.obtainRequestKeys(from.participantId());
-        from.keys().forEach((row) -> keys.add(row.key(), row.digest(), row.resultId()));
+        for (final SnapshotRequestKeysDecoder.KeysDecoder row : from.keys())
+        {
+            keys.add(row.key(), row.digest(), row.resultId());
+            if (from.participantId() >= 0)
+            {
+                venue.capacity().onRequestKeyKept();
+            }
+        }
     }
 
     private void loadApiKey()

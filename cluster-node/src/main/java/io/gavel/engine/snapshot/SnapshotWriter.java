@@ -38,7 +38,6 @@ import io.gavel.schema.SnapshotMassCancelsEncoder;
 import io.gavel.schema.SnapshotNextIdEncoder;
 import io.gavel.schema.SnapshotOutcomesEncoder;
 import io.gavel.schema.SnapshotReportsEncoder;
-import io.gavel.schema.SnapshotRequestKeysEncoder;
 import io.gavel.schema.SnapshotSessionEncoder;
 import io.gavel.schema.SnapshotStatisticsEncoder;
 import io.gavel.schema.SnapshotStepsEncoder;
@@ -147,9 +146,9 @@ public final class SnapshotWriter extends RecordWriter
             .paymentId(id).balanceKey(venue.accounts().debtors().heldBalances.get(id))));
         for (int id = RequestKeys.OF_MOVES; id < 0; id++)
         {
-            writeRequestKeys(id);
+            writeRequestKeys(id, venue.requestKeys(id));
         }
-        venue.participants().active().forEach((each) -> writeRequestKeys(each.participantId()));
+        sections.accept(tables.owners::writeRequestKeys);
         sections.accept(() -> tables.writeTrades());
         sections.accept(() -> tables.writeApiKeys());
         writeTraderTimers();
@@ -397,14 +396,6 @@ public final class SnapshotWriter extends RecordWriter
                 .instrumentId(massCancel.instrumentId).cursor(queue == massCancels.recent ? -1 : massCancel.cursor)
                 .side(massCancel.side).execType(massCancel.execType).reason(massCancel.reason);
         });
-    }
-
-    private void writeRequestKeys(final int participantId)
-    {
-        final RequestKeys keys = venue.requestKeys(participantId);
-        writeRows(new SnapshotRequestKeysEncoder(),
-            (record, count) -> record.participantId(participantId).keysCount(count), keys.count(), (rows, i) ->
-            rows.next().key(keys.keyAt(i)).digest(keys.digest(keys.keyAt(i))).resultId(keys.resultId(keys.keyAt(i))));
     }
 
     private void writeEpochs()
