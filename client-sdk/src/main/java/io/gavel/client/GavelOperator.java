@@ -408,6 +408,12 @@ public final class GavelOperator
         return submit(message(new HashStateEncoder()).why(why));
     }
 
+    /** As {@link #hashState()}, but trading goes on, and the report's resultId is 0. It needs behaviour 19. */
+    public CompletableFuture<AdminReport> hashStateInBackground()
+    {
+        return submit(message(new HashStateEncoder()).why(why).background((short)1));
+    }
+
     /** Expires the orders that are good for the day; the report's resultId is how many there are. */
     public CompletableFuture<AdminReport> closeDay()
     {

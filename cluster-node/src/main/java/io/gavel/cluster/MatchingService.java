@@ -99,7 +99,7 @@ final class MatchingService implements NodeService
             }
             events = openEvents(eventPosition);
             powerCuts.onRecordedEvents(events.timeAtStartNs());
-            output.start(cluster, events);
+            output.start(cluster, events, (seq) -> snapshots.hash(exchange, cluster.logPosition(), seq, figures));
             noteBehaviour();
             figures.eventStream(events.eventSeq(), events.position());
             figures.eventRecordedPosition(events.recordedPosition());

@@ -24,6 +24,11 @@ final class NodeStats
     /** A state hash, that of its business part, and where they were taken. */
     record StateHash(long hash, long businessHash, long logPosition, long eventSeq)
     {
+        /** Whether the node is still computing it. */
+        boolean isPending()
+        {
+            return 0 == (hash | businessHash);
+        }
     }
 
     private final Hops hops = new Hops();
@@ -190,7 +195,13 @@ final class NodeStats
         sessions = count;
     }
 
-    void stateHash(final StateHash hash)
+    /** Ends a pending hash, unless a newer one is shown by now. The result is null where it has failed. */
+    synchronized void endHash(final StateHash pending, final StateHash result)
+    {
+        stateHash = pending == stateHash ? result : stateHash;
+    }
+
+    synchronized void stateHash(final StateHash hash)
     {
         stateHash = hidesOlderHashes && behaviourVersion.get() < Behaviour.EIGHTH ? null : hash;
     }

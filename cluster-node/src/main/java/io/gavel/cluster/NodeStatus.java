@@ -151,6 +151,7 @@ final class NodeStatus implements AutoCloseable
         readRecordingLog(snapshotCount);
         final long commitPosition = counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, 0);
         final NodeStats.StateHash stateHash = figures.stateHash();
+        final boolean lacksHash = null == stateHash || stateHash.isPending();
         final long logPosition = Math.max(logRecorded(), commitPosition);
         final JsonObject json = json(context.node().nodeId(), host.seat())
             .put("standbyLagMs", host.standbyLagMs())
@@ -171,8 +172,8 @@ final class NodeStatus implements AutoCloseable
             .put("eventPosition", figures.eventPosition())
             .put("eventRecordedPosition", figures.eventRecordedPosition())
             .put("sessions", figures.sessions())
-            .put("stateHash", null == stateHash ? "" : String.format("%016x", stateHash.hash()))
-            .put("businessHash", null == stateHash ? "" : String.format("%016x", stateHash.businessHash()))
+            .put("stateHash", lacksHash ? "" : String.format("%016x", stateHash.hash()))
+            .put("businessHash", lacksHash ? "" : String.format("%016x", stateHash.businessHash()))
             .put("stateHashLogPosition", null == stateHash ? -1 : stateHash.logPosition())
             .put("stateHashEventSeq", null == stateHash ? -1 : stateHash.eventSeq())
             .put("build", build.id())

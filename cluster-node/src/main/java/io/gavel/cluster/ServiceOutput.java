@@ -16,6 +16,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 
 /** Carries out what the exchange decided. Events must get through; messages to sessions may not. */
 final class ServiceOutput implements EngineOutput
@@ -29,6 +30,7 @@ final class ServiceOutput implements EngineOutput
     private Cluster cluster;
     private EventPublisher events;
     private Egress egress;
+    private LongConsumer hashing;
 
     ServiceOutput(final CredentialDirectory directory, final NodeStats figures, final IntFunction<Role> roles)
     {
@@ -38,8 +40,9 @@ final class ServiceOutput implements EngineOutput
     }
 
     /** The snapshot is loaded: from now on there are effects. */
-    void start(final Cluster service, final EventPublisher publisher)
+    void start(final Cluster service, final EventPublisher publisher, final LongConsumer onHashWanted)
     {
+        hashing = onHashWanted;
         cluster = service;
         events = publisher;
         egress = new Egress(service, figures);
@@ -62,6 +65,12 @@ final class ServiceOutput implements EngineOutput
     public void onStateHashed(final long stateHash, final long businessHash, final long eventSeq)
     {
         figures.stateHash(new NodeStats.StateHash(stateHash, businessHash, cluster.logPosition(), eventSeq));
+    }
+
+    @Override
+    public void onHashWanted(final long eventSeq)
+    {
+        hashing.accept(eventSeq);
     }
 
     @Override

@@ -2,16 +2,20 @@ package io.gavel.cluster;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.cluster.service.Cluster;
+import io.gavel.cluster.NodeStats.StateHash;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.Venue;
 import io.gavel.engine.snapshot.FrozenSnapshot;
+import io.gavel.engine.snapshot.PublicHashes;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Takes the service's part of each snapshot, one at a time. The service stops only to freeze its state, and another
  * thread writes that. Where the heap has no room for the copy, the service writes its state itself.
+ * A hash in the background takes the same way, and the same copy.
  */
 final class SnapshotTaker implements AutoCloseable
 {
@@ -45,11 +49,7 @@ final class SnapshotTaker implements AutoCloseable
     void take(final Cluster cluster, final ExclusivePublication publication, final Exchange exchange,
         final long eventPosition)
     {
-        if (!written.isDone())
-        {
-            errors.tell("stops trading until its snapshot is written: the next one is due");
-            written.join();
-        }
+        awaitWritten();
         final long logPosition = cluster.logPosition();
         final SnapshotStream stream = new SnapshotStream(cluster.idleStrategy());
         stream.begin(publication, exchange, eventPosition);
@@ -64,6 +64,45 @@ final class SnapshotTaker implements AutoCloseable
         exchange.writeSnapshot(stream.to(publication));
         onWritten(logPosition, publication.position(), ", and stopped trading for it: " +
             (isCounted(venue) ? "its heap has no room for a copy of the state" : "the venue's behaviour is below 5"));
+    }
+
+    private void awaitWritten()
+    {
+        if (!written.isDone())
+        {
+            errors.tell("stops trading until its snapshot is written: the next one is due");
+            written.join();
+        }
+    }
+
+    /** Begins to hash the state, on the service's thread. The figures show the hash as pending until it is known. */
+    void hash(final Exchange exchange, final long logPosition, final long eventSeq, final NodeStats figures)
+    {
+        awaitWritten();
+        final PublicHashes hashes = new PublicHashes();
+        final StateHash pending = new StateHash(0, 0, logPosition, eventSeq);
+        final Supplier<StateHash> result =
+            () -> new StateHash(hashes.state(), hashes.business(), logPosition, eventSeq);
+        figures.stateHash(pending);
+        if (!keepCopyIfItFits(exchange.venue()))
+        {
+            errors.tell("stops trading to hash its state: its heap has no room for a copy of the state");
+            exchange.writeSnapshot(hashes);
+            figures.endHash(pending, result.get());
+            return;
+        }
+        final FrozenSnapshot snapshot = frozen;
+        exchange.freezeSnapshot(snapshot);
+        written = CompletableFuture.runAsync(() -> snapshot.write(hashes), (work) -> new Thread(work, "hash").start())
+            .handle((none, e) ->
+            {
+                figures.endHash(pending, null == e ? result.get() : null);
+                if (null != e)
+                {
+                    errors.onError(new NodeException("no hash was computed at log position " + logPosition, e));
+                }
+                return null == e;
+            });
     }
 
     private void begin(final SnapshotRecording recording, final FrozenSnapshot snapshot, final long logPosition)

@@ -44,6 +44,11 @@ public interface EngineOutput
     {
     }
 
+    /** The state is to be hashed as it is during this call, for the command whose report will have this number. */
+    default void onHashWanted(final long eventSeq)
+    {
+    }
+
     /** A timer that was asked for is not wanted any more. It may come all the same. */
     default void onTimerUnwanted(long timerId)
     {

@@ -195,7 +195,8 @@ final class VenueClient implements AutoCloseable, EgressListener
     /** The event that carries the hash. */
     long hashState()
     {
-        new HashStateEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).clientSeq(nextClientSeq).why("test");
+        new HashStateEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).clientSeq(nextClientSeq).why("test")
+            .background((short)0);
         command(HashStateEncoder.BLOCK_LENGTH);
         return answerEventSeq;
     }

@@ -85,7 +85,7 @@ class VenueStateTest
     {
         load();
         assertNull(directory.find("broker"));
-        state.output().start(null, null);
+        state.output().start(null, null, null);
         assertNotNull(directory.find("broker"));
     }
 

@@ -124,6 +124,8 @@ public enum Feature
     DISTINCT_EPOCHS(13),
     /** A command may say by which symbols its ids were found, and is rejected if others have taken those since. */
     SYMBOL_CLAIMS(15),
+    /** The nodes can hash their state while trading goes on. */
+    BACKGROUND_HASH(19),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

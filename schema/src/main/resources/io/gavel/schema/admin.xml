@@ -61,6 +61,7 @@
     <sbe:message name="HashState" id="6" description="Emits StateHashed; resultId the hash">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="why" id="2" type="Why"/>
+        <field name="background" id="3" type="uint8" sinceVersion="20" description="1 where the nodes hash while trading goes on, and only their status has the result: no StateHashed, resultId 0"/>
     </sbe:message>
 
     <sbe:message name="CloseDay" id="7" description="Cancels the orders that are good for the day, in slices; resultId how many there are">

@@ -203,7 +203,7 @@ public final class AdminAdapter
             case ACTIVATE_BEHAVIOUR -> call(cluster::onActivateBehaviour, new ActivateBehaviourDecoder());
             case SET_STRICT -> call(cluster::onSetStrict, new SetStrictDecoder());
             case SET_CAPACITY -> call(capacity::onSetCapacity, new SetCapacityDecoder());
-            case HASH_STATE -> call(cluster::onHashState);
+            case HASH_STATE -> call(cluster::onHashState, new HashStateDecoder());
             case TAKE_SNAPSHOT -> call(cluster::onTakeSnapshot);
             case ADD_SHARD -> call(shards::onAddShard, new AddShardDecoder());
             case REMOVE_SHARD -> call(shards::onRemoveShard);

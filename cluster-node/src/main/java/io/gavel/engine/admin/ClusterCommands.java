@@ -78,9 +78,15 @@ final class ClusterCommands
         }
     }
 
-    /** Emits AdminReport and StateHashed. */
-    void onHashState()
+    /** Emits AdminReport, and StateHashed unless the node is to hash in the background. */
+    void onHashState(final HashStateDecoder command)
     {
+        if (1 == command.background() && venue.behaviour().has(Feature.BACKGROUND_HASH))
+        {
+            output.onHashWanted(venue.eventSeq() + 1);
+            context.answer(0, NONE);
+            return;
+        }
         final PublicHashes hashes = new PublicHashes();
         snapshotWriter.write(hashes, venue.previousTimeNs());
         context.answer(hashes.state(), NONE);

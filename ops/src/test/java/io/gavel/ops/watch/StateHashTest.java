@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -111,6 +112,26 @@ class StateHashTest
         firstAnswers.add(answer.replace("\"eventSeq\":78", "\"eventSeq\":76"));
         final StateHash hash = hash(Duration.ofMinutes(1), 255, up);
         assertEquals(REPORT_SEQ + 1, hash.status().nodes().get(0).orElseThrow().eventSeq());
+    }
+
+    @Test
+    void shouldWaitBeyondItsTimeForANodeThatHashesInTheBackground() throws InterruptedException
+    {
+        show("", REPORT_SEQ);
+        firstAnswers.addAll(Collections.nCopies(8, answer));
+        show("00000000000000ff", REPORT_SEQ);
+        assertEquals("state hash 00000000000000ff: node 0 equal", hash(Duration.ofMillis(250), 0, up).line());
+    }
+
+    @Test
+    void shouldNotAgreeOnBackgroundHashesThatDifferOrAreOlder() throws InterruptedException
+    {
+        show("00000000000000ff", REPORT_SEQ - 1);
+        assertFalse(hash(0, up, up).areEqual());
+
+        show("00000000000000ff", REPORT_SEQ);
+        firstAnswers.add(answer.replace("ff", "fe"));
+        assertTrue(hash(Duration.ZERO, 0, up, up).text().endsWith("\nthe nodes do NOT agree"));
     }
 
     private void show(final String stateHash, final long eventSeq)

@@ -2,20 +2,24 @@ package io.gavel.ops.watch;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Has every node hash its state at one position of the log, and compares.
  *
- * @param hash     that the leader reported, 16 hexadecimal digits.
- * @param eventSeq of the report: a node that has done the command shows a hash of a later event.
+ * @param hash     that the leader reported, or the first node that has hashed in the background: 16 hexadecimal digits.
+ * @param eventSeq a node that has done the command shows a hash of a later event than this.
  */
 public record StateHash(VenueStatus status, String hash, long eventSeq)
 {
@@ -24,14 +28,21 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
     /**
      * Asks for a hash, and waits until the nodes have it.
      *
-     * @param timeout for the nodes, after the answer.
+     * @param timeout for the nodes, after the answer. It does not run while one of them is hashing.
      * @return what they say when all say the same, or when the time is over.
      * @throws CommandFailure where the venue refuses.
      */
     public static StateHash ask(final GavelClient client, final Members members, final Duration timeout)
         throws InterruptedException
     {
-        return await(members, AdminReports.accepted(client.operator().because("compare nodes").hashState()), timeout);
+        return await(members, AdminReports.accepted(send(client, client.operator().because("compare nodes"))), timeout);
+    }
+
+    /** Asks for a hash by a client's desk: in the background where the venue has activated that. */
+    public static CompletableFuture<AdminReport> send(final GavelClient client, final GavelOperator desk)
+    {
+        return client.behaviourVersion() >= Feature.BACKGROUND_HASH.behaviour() ?
+            desk.hashStateInBackground() : desk.hashState();
     }
 
     /**
@@ -42,16 +53,45 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
     public static StateHash await(final Members members, final AdminReport report, final Duration timeout)
         throws InterruptedException
     {
-        final String hash = String.format("%016x", report.resultId());
-        return new Patience(timeout, POLL_MS)
-            .poll(() -> new StateHash(VenueStatus.ask(members, null), hash, report.eventSeq()), StateHash::isSettled);
+        final Patience patience = new Patience(timeout, POLL_MS);
+        return patience.poll(() ->
+        {
+            final VenueStatus status = VenueStatus.ask(members, null);
+            if (status.answers().stream().anyMatch(StateHash::isHashing))
+            {
+                patience.renew();
+            }
+            return of(status, report);
+        }, StateHash::isSettled);
+    }
+
+    // A hash in the background has no event of its own, so the nodes show it with the report's number.
+    private static StateHash of(final VenueStatus status, final AdminReport report)
+    {
+        if (0 != report.resultId())
+        {
+            return new StateHash(status, String.format("%016x", report.resultId()), report.eventSeq());
+        }
+        final String first = status.answers().stream().filter(node -> hashedSeq(node) >= report.eventSeq())
+            .min(Comparator.comparingLong(StateHash::hashedSeq)).map(NodeStatus::stateHash).orElse("");
+        return new StateHash(status, first, report.eventSeq() - 1);
+    }
+
+    private static boolean isHashing(final NodeStatus node)
+    {
+        return node.stateHash().isEmpty() && node.stateHashEventSeq() > 0;
+    }
+
+    private static long hashedSeq(final NodeStatus node)
+    {
+        return isHashing(node) ? -1 : node.stateHashEventSeq();
     }
 
     // A node shows the hash while it executes the command, and counts the command's events only afterwards.
     private boolean isSettled()
     {
         return areEqual() && status.nodes().stream().flatMap(Optional::stream)
-            .allMatch(node -> node.eventSeq() >= node.stateHashEventSeq());
+            .allMatch(node -> node.eventSeq() >= hashedSeq(node));
     }
 
     /**
@@ -77,11 +117,11 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
             node.stateHashLogPosition() == answers.get(0).stateHashLogPosition());
     }
 
-    // The hash is the event right behind the report. One that comes later is of a newer command of somebody else.
+    // The hash is that of the next event. One that comes later is of a newer command of somebody else.
     private boolean isDone(final NodeStatus node)
     {
-        return node.stateHashEventSeq() == eventSeq + 1 ? node.stateHash().equals(hash) :
-            node.stateHashEventSeq() > eventSeq;
+        return hashedSeq(node) == eventSeq + 1 ? node.stateHash().equals(hash) :
+            hashedSeq(node) > eventSeq;
     }
 
     /** A line for each node. */
@@ -102,7 +142,7 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
     private boolean isAnyDifferent()
     {
         final List<NodeStatus> nodes =
-            status.answers().stream().filter(node -> node.stateHashEventSeq() > eventSeq).toList();
+            status.answers().stream().filter(node -> hashedSeq(node) > eventSeq).toList();
         return !nodes.stream().allMatch(this::isDone) || nodes.stream().anyMatch(node -> nodes.stream().anyMatch(
             other -> other.stateHashLogPosition() == node.stateHashLogPosition() &&
             !other.stateHash().equals(node.stateHash())));
@@ -115,7 +155,7 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
         for (int i = 0; i < status.nodes().size(); i++)
         {
             text.append(i == 0 ? "" : ", ").append("node ").append(i).append(' ').append(
-                status.nodes().get(i).map(node -> !isDone(node) && node.stateHashEventSeq() <= eventSeq ?
+                status.nodes().get(i).map(node -> !isDone(node) && hashedSeq(node) <= eventSeq ?
                 "has none yet" : node.stateHash().equals(hash) ? "equal" :
                 "has '" + node.stateHash() + "'").orElse("does not answer"));
         }

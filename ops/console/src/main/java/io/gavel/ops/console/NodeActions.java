@@ -153,9 +153,9 @@ final class NodeActions
     {
         final Members members = cluster.status().members();
         return new Plan("Every node hashes its state at one position of the log, and the hashes are compared.",
-            List.of("Answers pause until the whole state is hashed."), null, () ->
+            List.of("Answers pause as for a snapshot; before behaviour 19, until all is hashed."), null, () ->
             {
-                call.done(call.operator().hashState());
+                call.done(StateHash.send(call.client(), call.operator()));
                 final StateHash hash = StateHash.await(members, call.report(), NODES_TIMEOUT);
                 if (!hash.areEqual())
                 {
