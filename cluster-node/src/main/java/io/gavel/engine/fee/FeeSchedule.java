@@ -158,6 +158,7 @@ public final class FeeSchedule
         participantIds.copyTo(frozen.participantIds);
         System.arraycopy(common, 0, frozen.common, 0, common.length);
         frozen.own = own.freeze();
+        frozen.ownerCount = ownerCount;
         return frozen;
     }
 
