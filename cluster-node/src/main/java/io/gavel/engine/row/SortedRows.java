@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Keeps the row numbers of a table in the order of their keys, in 8 bytes a row at most. The table has the keys, so a
- * place is given as a predicate, {@code isBefore}, which says whether a row's key is lower than the one that is meant.
- * It allocates, so it is not for the path of orders.
+ * Keeps the row numbers of a table in the order of their keys, in 8 bytes a row at most, or 16 after removals. The
+ * table has the keys, so a place is given as a predicate, {@code isBefore}, which says whether a row's key is lower
+ * than the one that is meant. It allocates, so it is not for the path of orders.
  */
 public final class SortedRows
 {
@@ -73,6 +73,18 @@ public final class SortedRows
         {
             leaves.remove(number);
         }
+        joinIfSparse(number);
+        joinIfSparse(number - 1);
+    }
+
+    // Else each row that outlives its neighbours would keep a whole leaf.
+    private void joinIfSparse(final int number)
+    {
+        if (number >= 0 && number + 1 < leaves.size() &&
+            leaves.get(number).size() + leaves.get(number + 1).size() <= LEAF_ROWS / 2)
+        {
+            leaves.remove(number + 1).forEachInt(leaves.get(number)::addInt);
+        }
     }
 
     // The first leaf whose last row is not before the key, or else the last leaf.
@@ -86,9 +98,11 @@ public final class SortedRows
         return countBefore(leaf.size(), (i) -> isBefore.test(leaf.getInt(i)));
     }
 
+    // Many tables are queues, which change only at their ends.
     private static int countBefore(final int count, final IntPredicate isBefore)
     {
-        return BinarySearch.countUpTo(count, (i) -> isBefore.test(i) ? 0 : 1, 0);
+        return 0 == count || !isBefore.test(0) ? 0 :
+            isBefore.test(count - 1) ? count : BinarySearch.countUpTo(count, (i) -> isBefore.test(i) ? 0 : 1, 0);
     }
 
     private static IntArrayList newLeaf()

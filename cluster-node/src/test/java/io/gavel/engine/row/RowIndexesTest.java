@@ -2,15 +2,33 @@ package io.gavel.engine.row;
 
 import org.junit.jupiter.api.Test;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class RowIndexesTest
 {
+    @Test
+    void shouldKeepNoLeafForEachRowThatOutlivesItsNeighbours() throws Exception
+    {
+        final SortedRows sorted = new SortedRows();
+        IntStream.range(0, 20_000).forEach((row) -> sorted.add(row, (each) -> each < row));
+        IntStream.range(0, 20_000).filter((row) -> 0 != row % 500)
+            .forEach((row) -> sorted.remove((each) -> each < row));
+
+        final List<Integer> left = new ArrayList<>();
+        sorted.walk((each) -> false, left::add);
+        assertEquals(IntStream.range(0, 40).mapToObj((i) -> 500 * i).toList(), left);
+        final Field leaves = SortedRows.class.getDeclaredField("leaves");
+        leaves.setAccessible(true);
+        assertEquals(1, ((List<?>)leaves.get(sorted)).size());
+    }
+
     @Test
     void shouldAgreeWithASortedSetWhileRowsComeAndGo()
     {
