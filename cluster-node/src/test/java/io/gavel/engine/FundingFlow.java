@@ -428,11 +428,13 @@ final class FundingFlow
     {
         final Payment.Instruction taken = row.instruction();
         final int senderId = custodian(taken.assetId());
+        final Payment there = custody().payments().get(row.paymentId());
+        final String tag = null != there && there.isForgotten() && 0 == row.paymentId() % 2 ? "" : taken.tag();
         send(senderId, begin(new RestateWithdrawalEncoder()).why(encoder.why)
             .custodianId(named(senderId)).assetVersion(assetVersion())
             .paymentId(0 == dice(20) ? row.paymentId() + dice(3) - 1 : row.paymentId()).accountId(taken.accountId())
             .amountMinor(0 == dice(10) ? 1_000 * taken.amountMinor() : taken.amountMinor()).feeMinor(taken.feeMinor())
-            .assetId(taken.assetId()).address(taken.address()).tag(taken.tag()).clientId(taken.clientId())
+            .assetId(taken.assetId()).address(taken.address()).tag(tag).clientId(taken.clientId())
             .status(0 == dice(5) ? PaymentStatus.get((short)(5 + dice(6))) : status).reference(reference));
     }
 

@@ -49,7 +49,7 @@ final class FundingModel
     private static final Set<PaymentStatus> OF_CUSTODIANS = Set.of(TAKEN, COMPLETED, FAILED);
     private static final Set<PaymentStatus> RELEASED = Set.of(FAILED, CANCELED, DECLINED);
     private static final Set<RejectReason> OBSTACLES =
-        Set.of(CUSTODIAN_DAY_LIMIT, ACTION_UNDER_WAY, BALANCE_OVERFLOW, NOT_RECONCILED);
+        Set.of(CUSTODIAN_DAY_LIMIT, ACTION_UNDER_WAY, BALANCE_OVERFLOW, NOT_RECONCILED, UNKNOWN_DESTINATION);
 
     private final Venue venue;
     private final Map<Integer, Terms> terms = new HashMap<>();
@@ -314,6 +314,7 @@ final class FundingModel
             return;
         }
         assertEquals(row.reference, there.reference());
+        assertEquals(null == row.place ? "" : row.place.tag, there.instruction().tag());
         assertTrue(there.instruction().moves(row.holding.accountId, row.holding.assetId, row.amount));
     }
 
@@ -606,6 +607,11 @@ final class FundingModel
         if (null != known)
         {
             reportOn(known, status, timing(holding.assetId, command.assetVersion(), false), command.assetVersion());
+            if (claimed.containsKey(id) && venue.custody().payments().get(id).isForgotten())
+            {
+                rule(known.place.tag.equals(command.tag()) || destinations.containsKey(known.place),
+                    UNKNOWN_DESTINATION);
+            }
 
             return TAKEN == known.status ? restateTaken(known, status, namedId, reference) :
                 restate(known, status, payer(holding.assetId, namedId), reference);

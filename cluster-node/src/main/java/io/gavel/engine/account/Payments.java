@@ -122,6 +122,12 @@ public final class Payments
             fingerprints.hasTerms(termsHash(trace), claimed, comparesTag) ? claimed : trace;
     }
 
+    /** Whether a forgotten payment was given all its terms, the tag included. */
+    public boolean hasAllTerms(final Payment recalled)
+    {
+        return recalled.hasTerms() && fingerprints.hasTerms(termsHash(recalled), recalled, true);
+    }
+
     public boolean hasReference(final Payment withdrawal, final String reference)
     {
         return withdrawal.isForgotten() ? fingerprints.hasReference(termsHash(withdrawal), withdrawal, reference) :

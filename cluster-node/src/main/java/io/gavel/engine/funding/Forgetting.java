@@ -1,5 +1,6 @@
 package io.gavel.engine.funding;
 
+import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Payment;
@@ -13,6 +14,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 
 import java.math.BigDecimal;
+import java.util.function.Function;
 
 /** Forgets the oldest finished payments, and recalls one from the terms that a command repeats. */
 public final class Forgetting
@@ -132,10 +134,31 @@ public final class Forgetting
     Payment recall(final Payment known, final RestateWithdrawalDecoder command)
     {
         final long minor = amountMinor(known, command.accountId(), command.assetId(), command.amountMinor());
+        if (minor <= 0 || known.isDeposit())
+        {
+            return known;
+        }
+        final Function<String, Payment> withTag = (tag) -> payments.recall(known,
+            terms(known, command.accountId(), minor, command.clientId(), command.address(), tag),
+            command.reference(), !tag.isEmpty());
+        final Payment told = withTag.apply(command.tag());
+        if (!lacksTag(told))
+        {
+            return told;
+        }
+        // A list need not have the tag. The trader's destination has it, unless he has removed that since.
+        final var fitting = Lists.all(venue.custody().destinations().of(told.instruction().participantId()),
+            (each) -> each.assetId() == told.instruction().assetId() && each.address().equals(command.address()) &&
+            payments.hasAllTerms(withTag.apply(each.tag())));
 
-        return minor <= 0 || known.isDeposit() ? known : payments.recall(known,
-            terms(known, command.accountId(), minor, command.clientId(), command.address(), command.tag()),
-            command.reference(), !command.tag().isEmpty());
+        return 1 == fitting.size() ? withTag.apply(fitting.get(0).tag()) : told;
+    }
+
+    /** Whether a forgotten withdrawal was recalled without the tag that it had. */
+    boolean lacksTag(final Payment recalled)
+    {
+        return venue.behaviour().has(Feature.RECALLED_TAGS) && recalled.isForgotten() && recalled.hasTerms() &&
+            !payments.hasAllTerms(recalled);
     }
 
     // In the payment's own asset, which may have had the named one's symbol. 0 where nothing can be recalled.

@@ -23,7 +23,7 @@ final class Holds
         RejectReason.NEEDS_FUNDS, RejectReason.SHARD_NOT_READY, RejectReason.WRONG_SHARD,
         RejectReason.CUSTODIAN_DAY_LIMIT, RejectReason.ACTION_UNDER_WAY, RejectReason.TOO_MANY,
         RejectReason.BALANCE_OVERFLOW, RejectReason.NO_FEE_ACCOUNT, RejectReason.NOT_RECONCILED,
-        RejectReason.CORPORATE_ACTION_MISSED);
+        RejectReason.CORPORATE_ACTION_MISSED, RejectReason.UNKNOWN_DESTINATION);
 
     private final CommandContext context;
     private final Debtors debtors;

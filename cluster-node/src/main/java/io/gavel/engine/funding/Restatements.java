@@ -251,6 +251,7 @@ public final class Restatements
 
         return NONE != claim ? claim :
             refusesOldShares() && isBeforeSplit ? RejectReason.CORPORATE_ACTION_MISSED :
+            bookings.forgetting.lacksTag(ended) ? RejectReason.UNKNOWN_DESTINATION :
             checkCharge(ended.instruction(), outcome.status, place);
     }
 

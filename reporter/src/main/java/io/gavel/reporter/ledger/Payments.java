@@ -77,7 +77,7 @@ final class Payments
         final long beganSeq = first.madeAfterSeq() > 0 ? first.madeAfterSeq() : first.eventSeq();
         return new Change(row.getLong(1), new PaymentHistory(PaymentState.of(event), row.getInt(2),
             PaymentStatus.NULL_VAL == before ? null : before, beganSeq, event.custodianId(),
-            new PaymentHistory.Instruction(event.feeMinor(), event.clientId(), event.address(), event.tag()),
+            new PaymentHistory.Instruction(event.feeMinor(), event.clientId(), event.address(), first.tag()),
             first.assetId()));
     }
 

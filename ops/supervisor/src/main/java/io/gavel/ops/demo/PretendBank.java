@@ -71,7 +71,9 @@ public final class PretendBank
         {
             reconcile(each);
         }
-        final PaymentPage page = client.funding().changes(PaymentKind.WITHDRAWAL, null, cursor).join();
+        // It needs no archive, as the venue forgets no withdrawal that is still to be paid.
+        final PaymentPage page =
+            client.funding().lists(null).changes(PaymentKind.WITHDRAWAL, null, cursor).join().page();
         cursor = page.nextCursor();
         page.payments().forEach((each) -> open.put(each.paymentId(), each));
         open.values().removeIf((it) -> it.status() != PaymentStatus.REQUESTED && !isTakenHere(it));
