@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -44,6 +45,28 @@ class FullShardTest extends TwoShards
         load.done(load.admin().risk().setLimit(new RiskLimit(Scope.ACCOUNT, 1, LimitType.RESTRICTED, null, 1, 0)));
 
         assertEquals(1, second.venue().accountLimits().get(1, 0, LimitType.RESTRICTED));
+    }
+
+    @Test
+    void shouldAnswerABurstOnAConnectionThatStaysNarrow()
+    {
+        fill(first);
+        first.append((exchange, nowNs) ->
+        {
+            exchange.venue().participants().get(1).connection(0).narrow(true);
+            exchange.venue().capacity().recount(exchange.venue());
+        });
+        restartTrader();
+
+        final var answers = IntStream.range(0, 50)
+            .mapToObj((i) -> trader().placeOrder(NewOrder.limit("AAA", Side.BUY, 1, "1.00").account(1))).toList();
+        await(answers.get(10));
+        first.restart();
+
+        answers.forEach((each) -> assertEquals(RejectReason.PRICE_LEVELS_FULL, await(each).rejectReason()));
+        final var outcomes = first.venue().participants().get(1).connection(0).outcomes();
+        assertEquals(47, outcomes.first());
+        assertEquals(50, outcomes.last());
     }
 
     @Test
