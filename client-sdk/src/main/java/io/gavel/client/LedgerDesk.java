@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.client.query.DirectoryQueries;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.schema.*;
@@ -286,6 +287,18 @@ public final class LedgerDesk
     public CompletableFuture<FeeTable> fees()
     {
         return operator.core().ask(Queries.feeTable());
+    }
+
+    /** The same rates in pages. The cursor is {@link DirectoryPage#NO_CURSOR}, or a page's {@code next}. */
+    public CompletableFuture<DirectoryPage<FeeRates>> feeRates(final long cursor)
+    {
+        return operator.core().ask(DirectoryQueries.feeRates(cursor));
+    }
+
+    /** The account of {@link #fees()} by itself; 0 for none. */
+    public CompletableFuture<Long> feeAccountId()
+    {
+        return operator.core().ask(DirectoryQueries.feeAccountId());
     }
 
     /** @deprecated use {@link #deposit}. Here the resultId is in 1/10,000, and a missing currency is added. */

@@ -2,17 +2,22 @@ package io.gavel.client.query;
 
 import io.gavel.client.AccountSummary;
 import io.gavel.client.DirectoryPage;
+import io.gavel.client.FeeRates;
 import io.gavel.client.Participant;
 import io.gavel.schema.AccountListQueryEncoder;
 import io.gavel.schema.AccountListReplyDecoder;
 import io.gavel.schema.DirectoryQueryEncoder;
+import io.gavel.schema.FeeTableQueryEncoder;
+import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.schema.ParticipantQueryEncoder;
 import io.gavel.schema.ParticipantReplyDecoder;
 import io.gavel.schema.Selection;
 
+import java.util.function.Function;
+
 import static io.gavel.client.transport.Message.message;
 
-/** Queries for single pages of participants and accounts. */
+/** Queries for single pages of participants, accounts and fee rates. */
 public final class DirectoryQueries
 {
     private DirectoryQueries()
@@ -41,6 +46,25 @@ public final class DirectoryQueries
         final Selection selection, final int ownerId, final long after)
     {
         return accounts((id, none) -> question(id, selection, after).ownerId(ownerId));
+    }
+
+    public static Query<?, ?, DirectoryPage<FeeRates>> feeRates(final long from)
+    {
+        return fees(Math.max(0, cursor(from)), (reply) -> new DirectoryPage<>(
+            Queries.rowsOf(reply), reply.nextRow() == 0 ? DirectoryPage.NO_CURSOR : reply.nextRow()));
+    }
+
+    /** Asks for the empty page behind all rates. */
+    public static Query<?, ?, Long> feeAccountId()
+    {
+        return fees(Integer.MAX_VALUE, FeeTableReplyDecoder::feeAccountId);
+    }
+
+    private static <T> Query<?, ?, T> fees(final int fromRow, final Function<FeeTableReplyDecoder, T> reading)
+    {
+        return Queries.single("the query for all fees",
+            (id, none) -> message(new FeeTableQueryEncoder()).correlationId(id).fromRow(fromRow),
+            new FeeTableReplyDecoder(), reading);
     }
 
     private static DirectoryQueryEncoder question(final long id, final Selection selection, final long after)

@@ -240,14 +240,19 @@ public final class Queries
             new FeeTableReplyDecoder(),
             (reply, instruments, pages) ->
             {
-                final List<FeeRates> rates = new ArrayList<>();
-                reply.rates().forEach((row) -> rates.add(new FeeRates(row.participantId(), row.feeClass(),
-                    row.makerRate(), row.takerRate(), row.auctionRate(), Math.max(0, row.makerRebateRate()))));
-                pages.add(new FeeTable(reply.feeAccountId(), rates));
+                pages.add(new FeeTable(reply.feeAccountId(), rowsOf(reply)));
                 return reply.nextRow();
             },
             (pages) -> new FeeTable(pages.get(pages.size() - 1).feeAccountId(),
                 pages.stream().flatMap((page) -> page.rates().stream()).toList()));
+    }
+
+    static List<FeeRates> rowsOf(final FeeTableReplyDecoder reply)
+    {
+        final List<FeeRates> rates = new ArrayList<>();
+        reply.rates().forEach((row) -> rates.add(new FeeRates(row.participantId(), row.feeClass(),
+            row.makerRate(), row.takerRate(), row.auctionRate(), Math.max(0, row.makerRebateRate()))));
+        return rates;
     }
 
     /** Every asset. */

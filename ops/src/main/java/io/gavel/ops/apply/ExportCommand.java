@@ -36,7 +36,16 @@ public final class ExportCommand extends VenueCommand
                     client, SchemaVersion.numberOf(Feature.MANY_CUSTOMERS.behaviour()), "--no-customers");
             }
             final Export export = new Export(client, sessions, !omitsCustomers);
-            output.print(export.document(), export.yaml());
+            if (output.json())
+            {
+                export.printJson(output.out());
+            }
+            else
+            {
+                export.printYaml(output.out()::print);
+            }
+            output.out().println();
+            output.out().flush();
         }
         if (sessions == null)
         {

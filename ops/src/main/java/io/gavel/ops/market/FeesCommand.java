@@ -3,17 +3,19 @@ package io.gavel.ops.market;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.FeeRates;
-import io.gavel.client.FeeTable;
 import io.gavel.client.FeeTier;
 import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.LedgerDesk;
 import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.ListPrinter;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.VenueOptions;
@@ -159,23 +161,24 @@ public final class FeesCommand extends CommandGroup
         @Override
         protected void run(final GavelClient client) throws InterruptedException
         {
-            final FeeTable fees = VenueOptions.await(client.operator().ledger().fees());
+            final LedgerDesk ledger = client.operator().ledger();
+            final long accountId = VenueOptions.await(ledger.feeAccountId());
             final Map<Integer, String> names = Participants.names(client);
-            final long accountId = fees.feeAccountId();
             final String owner =
                 accountId == 0 ? null : names.get(VenueOptions.await(client.account(accountId)).participantId());
             final ObjectNode document =
                 Output.object().put("accountId", accountId == 0 ? null : accountId).put("accountOwner", owner);
-            final ArrayNode rows = document.putArray("fees");
+            final String tiers = tiers(client, document);
             final RatesTable table = new RatesTable("FOR");
-            for (final FeeRates rates : fees.rates())
+            final ListPrinter printer = table.printer(output);
+            Pages.all(ledger::feeRates).forEach(rates ->
             {
                 final String name = names.get(rates.participantId());
-                table.add(name == null ? "(everybody)" : name, rates,
-                    rows.addObject().put("participantId", rates.participantId()).put("participant", name));
-            }
-            final String tiers = tiers(client, document);
-            output.print(document, (rows.isEmpty() ? "no fees" : table) + "\n" + tiers + (accountId == 0 ?
+                final ObjectNode row = Output.object().put("participantId", rates.participantId());
+                table.add(name == null ? "(everybody)" : name, rates, row.put("participant", name));
+                printer.add(row);
+            });
+            printer.end(document, tiers + (accountId == 0 ?
                 "no account takes fees" : "fees go to account " + accountId + " of " + owner));
         }
 

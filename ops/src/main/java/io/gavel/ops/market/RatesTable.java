@@ -2,6 +2,8 @@ package io.gavel.ops.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.FeeRates;
+import io.gavel.ops.cli.ListPrinter;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 
 import static io.gavel.ops.action.FeeTexts.bps;
@@ -26,6 +28,11 @@ final class RatesTable
             .put("takerBps", bps(rates.takerRate()).toPlainString())
             .put("auctionBps", bps(rates.auctionRate()).toPlainString())
             .put("makerRebateBps", bps(rates.makerRebateRate()).toPlainString());
+    }
+
+    ListPrinter printer(final Output output)
+    {
+        return new ListPrinter(output, "fees", table);
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.gavel.ops.trading;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.Account;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ListPrinter;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
@@ -16,7 +15,6 @@ import io.gavel.venue.EnumNames;
 import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 
-import java.util.List;
 import java.util.Map;
 
 /** Finds the accounts that have debts. */
@@ -31,28 +29,27 @@ final class DebtsCommand extends QueryCommand
             throw new CommandFailure(Behaviours.needed(SchemaVersion.FUNDING, "this list") +
                 (client.isSharded() ? ", or list the debts by ./gavel shard reconcile" : ""));
         }
-        final ObjectNode document = Output.object();
-        final ArrayNode rows = document.putArray("debts");
         final Table table = new Table(">ACCOUNT", "PARTICIPANT", "STATUS", "ASSET", ">DEBT", ">AVAILABLE");
-        final List<Account> debtors = Pages.all(client.directory()::accountsWithDebts)
-            .map(each -> VenueOptions.join(client.account(each.accountId()))).toList();
+        final ListPrinter printer = new ListPrinter(output, "debts", table);
         final Map<Integer, String> names = Participants.names(client);
-        for (final Account account : debtors)
+        Pages.all(client.directory()::accountsWithDebts).forEach(debtor ->
         {
+            final Account account = VenueOptions.join(client.account(debtor.accountId()));
             account.balances().stream().filter(DebtsCommand::isOwed).forEach(each ->
             {
                 final String debt = each.debt().toPlainString();
                 final String available = each.available().toPlainString();
-                rows.addObject().put("accountId", account.accountId()).put("participantId", account.participantId())
-                    .put("participant", names.get(account.participantId()))
-                    .put("status", EnumNames.of(account.status())).put("asset", each.asset().symbol())
-                    .put("debt", debt).put("available", available);
                 table.row(account.accountId(), Participants.shown(names, account.participantId()), account.status(),
                     each.asset().symbol(), debt, available);
+                printer.add(Output.object().put("accountId", account.accountId())
+                    .put("participantId", account.participantId())
+                    .put("participant", names.get(account.participantId()))
+                    .put("status", EnumNames.of(account.status())).put("asset", each.asset().symbol())
+                    .put("debt", debt).put("available", available));
             });
-        }
-        output.print(document, rows.isEmpty() ? "no debts" :
-            table + "\ncollect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT" +
+        });
+        printer.end(Output.object(), printer.isEmpty() ? "" :
+            "collect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT" +
             (Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS) ? ", or add --from ACCOUNT or --write-off" : ""));
     }
 

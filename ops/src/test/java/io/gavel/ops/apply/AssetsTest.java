@@ -110,12 +110,12 @@ class AssetsTest
         assertTrue(listings().containsAll(symbols.stream().map(each -> each + ": " + each + " for USD").toList()));
         assertEquals(Map.of(6, "US0378331005", 7, "BBG000BLNNH6"), sandbox.operatorClient().outsideIds().join());
         assertEquals(0, apply(market).size());
-        final String exported = new Export(sandbox.operatorClient(), null).yaml();
+        final String exported = FundingAndFeesTest.export(sandbox);
         try (Sandbox blank = Sandbox.start())
         {
             apply(blank, exported);
             assertEquals(sandbox.operatorClient().outsideIds().join(), blank.operatorClient().outsideIds().join());
-            assertEquals(exported, new Export(blank.operatorClient(), null).yaml());
+            assertEquals(exported, FundingAndFeesTest.export(blank));
         }
     }
 

@@ -215,9 +215,11 @@ class FundingAndFeesTest
         assertEquals(eventSeq, venue.eventSeq());
     }
 
-    private static String export(final Sandbox venue) throws InterruptedException
+    static String export(final Sandbox venue) throws InterruptedException
     {
-        return new Export(venue.operatorClient(), null).yaml();
+        final StringBuilder yaml = new StringBuilder();
+        new Export(venue.operatorClient(), null, true).printYaml(yaml::append);
+        return yaml.toString();
     }
 
     private static Plan apply(final Sandbox to, final String yaml) throws Exception

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -113,6 +115,22 @@ class CustomerListsTest
         assertEquals(sandbox.operator().participants().join().stream().map(Participant::name).toList(),
             done("participant list --json").json().findValuesAsText("name"));
         assertEquals(1 + sandbox.operatorClient().accounts().join().size(), done("account list").out().lines().count());
+        assertEquals(1 + 4_096, done("account list --limit 4096").out().lines().count());
+        final JsonNode exported = done("export --json").json();
+        assertEquals(sandbox.operator().participants().join().size(), exported.path("participants").size());
+        assertEquals(4_202, exported.path("accounts").findValuesAsText("name").stream().distinct().count());
+    }
+
+    @Test
+    void shouldListOwnRatesOfManyPages() throws IOException
+    {
+        done(applying(IntStream.range(1_000, 1_150).mapToObj("{class: 1, participant: c%d, taker: 1}"::formatted)
+            .collect(Collectors.joining(", ", "fees: [", "]"))));
+        done("fees remove --class 1 --for c1149 --why x");
+
+        final JsonNode listed = done("fees list --json").json();
+        assertEquals(150, listed.path("fees").size());
+        assertEquals("the-house", listed.path("accountOwner").asText());
     }
 
     @Test

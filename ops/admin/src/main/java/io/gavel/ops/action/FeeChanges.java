@@ -2,7 +2,7 @@ package io.gavel.ops.action;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.cli.Pages;
 
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class FeeChanges
         return new Change("The " + rates + " will be removed.",
             List.of("The rates of its tier then apply, or else the common ones."), actor ->
         {
-            if (VenueOptions.await(actor.operator().ledger().fees()).rates().stream()
+            if (Pages.all(actor.operator().ledger()::feeRates)
                 .noneMatch(each -> each.participantId() == participantId && each.feeClass() == feeClass))
             {
                 throw new CommandFailure("there are no " + rates);

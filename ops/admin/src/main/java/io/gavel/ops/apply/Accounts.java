@@ -2,19 +2,23 @@ package io.gavel.ops.apply;
 
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
+import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Pages;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.AccountStatus;
 import io.gavel.venue.Asset;
+import org.agrona.collections.Int2IntCounterMap;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Accounts, and what is paid into new ones. An account is named after its owner, as ids differ between venues:
@@ -232,11 +237,36 @@ final class Accounts implements Part
     @Override
     public void export(final Export export) throws InterruptedException
     {
+        if (export.hasCustomers())
+        {
+            export.addLater(Section.ACCOUNTS, this::allRows);
+            return;
+        }
         ask(people.knownIds());
         for (final Map.Entry<Long, AccountStatus> account : Part.askEach(List.copyOf(names.keySet()),
             id -> client.account(id).thenApply(each -> Map.entry(id, each.status()))))
         {
             export.add(Section.ACCOUNTS, names.get(account.getKey()), account.getValue());
         }
+    }
+
+    // It keeps a bit for each owner, and a number only for those with several accounts.
+    private Stream<Object[]> allRows()
+    {
+        final Map<Integer, String> owners = Participants.allNames(client);
+        final BitSet seen = new BitSet();
+        final Int2IntCounterMap numbers = new Int2IntCounterMap(1);
+        return DirectoryPage.stream(DirectoryPage.NO_CURSOR, after ->
+        {
+            final DirectoryPage<AccountSummary> page = VenueOptions.join(client.directory().accounts(after));
+            final List<Account> rows = Part.askEach(page.rows(), each -> client.account(each.accountId()));
+            return new DirectoryPage<>(rows, page.next());
+        }).filter(account -> people.isExported(account.participantId())).map(account ->
+        {
+            final int ownerId = account.participantId();
+            final int number = seen.get(ownerId) ? numbers.incrementAndGet(ownerId) : 1;
+            seen.set(ownerId);
+            return new Object[]{name(owners.get(ownerId), number), account.status()};
+        });
     }
 }

@@ -1,40 +1,51 @@
 package io.gavel.ops.apply;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.yaml.YamlFile;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A venue's reference data, as a {@link MarketFile} has it. */
 final class Export
 {
     private final Map<String, Object> values = new LinkedHashMap<>();
-    private final Map<Section, List<Map<String, Object>>> lists = new EnumMap<>(Section.class);
+    private final Map<Section, List<Object[]>> held = new EnumMap<>(Section.class);
+    private final Map<Section, Supplier<Stream<Object[]>>> lists = new EnumMap<>(Section.class);
+    private final boolean hasCustomers;
 
-    /** Asks the venue. Without a directory of FIX sessions, there are none. */
-    Export(final GavelClient client, final Path fixDirectory) throws InterruptedException
-    {
-        this(client, fixDirectory, true);
-    }
-
-    /** Without customers, it still has those whom another entry names. */
+    /**
+     * Asks the venue. Without a directory of FIX sessions, there are none. Without customers, it still has those whom
+     * another entry names. With them, the client must stay open until the export is printed.
+     */
     Export(final GavelClient client, final Path fixDirectory, final boolean withCustomers) throws InterruptedException
     {
-        final List<Part> parts = new ArrayList<>(Part.allOf(client, fixDirectory, withCustomers));
+        hasCustomers = withCustomers;
+        final List<Part> parts = new ArrayList<>(Part.allOf(client, fixDirectory));
         // These come last, when the other parts have named whom they need.
         parts.sort(Comparator.comparing(part -> part instanceof People || part instanceof Accounts));
         for (final Part part : parts)
         {
             part.export(this);
         }
+    }
+
+    boolean hasCustomers()
+    {
+        return hasCustomers;
     }
 
     void put(final String key, final String value)
@@ -44,6 +55,18 @@ final class Export
 
     /** Adds an entry, with a value for each of the section's keys in their order. Null leaves a key out. */
     void add(final Section section, final Object... row)
+    {
+        held.computeIfAbsent(section, first -> new ArrayList<>()).add(row);
+        addLater(section, held.get(section)::stream);
+    }
+
+    /** Gives all of a section's entries, which are read only while they are printed. */
+    void addLater(final Section section, final Supplier<Stream<Object[]>> rows)
+    {
+        lists.put(section, rows);
+    }
+
+    private static Map<String, Object> entry(final Section section, final Object[] row)
     {
         if (row.length != section.keys.size())
         {
@@ -57,27 +80,44 @@ final class Export
                 entry.put(section.keys.get(i), row[i]);
             }
         }
-        lists.computeIfAbsent(section, first -> new ArrayList<>()).add(entry);
+        return entry;
     }
 
-    String yaml()
+    private Iterator<Map<String, Object>> entries(final Section section)
     {
-        final StringBuilder text =
-            new StringBuilder("# A venue's reference data, for ./gavel apply. It has no balances and no passwords.");
-        values.forEach((key, value) -> text.append('\n').append(key).append(": ").append(YamlFile.format(value)));
-        lists.forEach((section, entries) ->
+        return lists.get(section).get().map(row -> entry(section, row)).iterator();
+    }
+
+    void printYaml(final Consumer<String> out)
+    {
+        out.accept("# A venue's reference data, for ./gavel apply. It has no balances and no passwords.");
+        values.forEach((key, value) -> out.accept("\n" + key + ": " + YamlFile.format(value)));
+        for (final Section section : lists.keySet())
         {
-            text.append("\n\n").append(section.key).append(':');
-            entries.forEach(entry -> text.append("\n  - ").append(YamlFile.format(entry)));
-        });
-        return text.toString();
+            final Iterator<Map<String, Object>> entries = entries(section);
+            out.accept(entries.hasNext() ? "\n\n" + section.key + ":" : "");
+            entries.forEachRemaining(entry -> out.accept("\n  - " + YamlFile.format(entry)));
+        }
     }
 
-    ObjectNode document()
+    // The generator is not closed, as that would complete a document that a failure has cut short.
+    void printJson(final Writer out) throws IOException
     {
-        final ObjectNode document = Output.object();
-        values.forEach(document::putPOJO);
-        lists.forEach((section, entries) -> document.putPOJO(section.key, entries));
-        return document;
+        final JsonGenerator json = Output.JSON.createGenerator(out);
+        json.writeStartObject();
+        for (final Map.Entry<String, Object> value : values.entrySet())
+        {
+            json.writeObjectField(value.getKey(), value.getValue());
+        }
+        for (final Section section : lists.keySet())
+        {
+            final Iterator<Map<String, Object>> entries = entries(section);
+            if (entries.hasNext())
+            {
+                json.writeObjectField(section.key, entries);
+            }
+        }
+        json.writeEndObject();
+        json.flush();
     }
 }

@@ -19,8 +19,7 @@ interface Part
     void export(Export export) throws InterruptedException;
 
     /** Each part may name things of those before it. */
-    static List<Part> allOf(final GavelClient client, final Path fixDirectory, final boolean withCustomers)
-        throws InterruptedException
+    static List<Part> allOf(final GavelClient client, final Path fixDirectory) throws InterruptedException
     {
         if (client.isSharded())
         {
@@ -29,7 +28,7 @@ interface Part
         }
         final Assets assets = new Assets(client);
         final Instruments instruments = new Instruments(client, assets);
-        final People people = new People(client, withCustomers);
+        final People people = new People(client);
         final Accounts accounts = new Accounts(client, people, assets);
         final Fees fees = new Fees(client, people, accounts);
         return List.of(assets, new Days(client), instruments, people, accounts, fees, new Tiers(client, assets, fees),

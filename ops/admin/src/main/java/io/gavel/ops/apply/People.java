@@ -36,7 +36,7 @@ final class People implements Part
 
     private final int ownId;
     private final DirectoryDesk directory;
-    private final boolean hasIndexes;
+    // A venue without indexes has few enough.
     private final boolean knowsAll;
     private final Set<String> askedNames = new HashSet<>();
     // As the venue has them.
@@ -44,18 +44,18 @@ final class People implements Part
     // As the plan will leave them.
     private final Map<String, Person> people = new HashMap<>();
     private final Map<String, String> namesByLowerCase = new HashMap<>();
+    private int lastExportedId;
 
     /** {@code of} is whose orders a drop copy reader reads, and null for any other role. */
     private record Person(Id id, Role role, String of, boolean isDisabled)
     {
     }
 
-    People(final GavelClient client, final boolean needsAll)
+    People(final GavelClient client)
     {
         ownId = client.participantId();
         directory = client.directory();
-        hasIndexes = client.behaviourVersion() >= Feature.MANY_CUSTOMERS.behaviour();
-        knowsAll = needsAll || !hasIndexes;
+        knowsAll = client.behaviourVersion() < Feature.MANY_CUSTOMERS.behaviour();
         if (knowsAll)
         {
             Pages.<Participant>all(directory::participants).forEach(this::learn);
@@ -79,10 +79,21 @@ final class People implements Part
     {
         if (namesById.putIfAbsent(each.participantId(), each.name()) == null)
         {
-            people.putIfAbsent(each.name(), new Person(Id.of(each.participantId()), each.role(),
-                each.ofParticipantId() < 0 ? null : name(each.ofParticipantId()), each.isDisabled()));
+            people.putIfAbsent(each.name(),
+                new Person(Id.of(each.participantId()), each.role(), nameOfRead(each), each.isDisabled()));
             namesByLowerCase.put(each.name().toLowerCase(Locale.ROOT), each.name());
         }
+    }
+
+    private String nameOfRead(final Participant reader)
+    {
+        return reader.ofParticipantId() < 0 ? null : name(reader.ofParticipantId());
+    }
+
+    /** False for one who has signed up after an export with customers has listed them. */
+    boolean isExported(final int participantId)
+    {
+        return participantId <= lastExportedId;
     }
 
     /** Learns of those who have these names, in whatever case. They come first among all with that prefix. */
@@ -171,7 +182,7 @@ final class People implements Part
         {
             throw entry.mistake("name", name + " differs from the participant " + alike + " only by case");
         }
-        if (!hasIndexes && people.size() >= Limits.PARTICIPANTS_MAX)
+        if (knowsAll && people.size() >= Limits.PARTICIPANTS_MAX)
         {
             throw entry.mistake(null, "a venue holds at most " + Limits.PARTICIPANTS_MAX + " participants");
         }
@@ -232,6 +243,15 @@ final class People implements Part
     @Override
     public void export(final Export export)
     {
+        if (export.hasCustomers())
+        {
+            export.addLater(Section.PARTICIPANTS, () -> Pages.<Participant>all(directory::participants).map(each ->
+            {
+                lastExportedId = each.participantId();
+                return new Object[]{each.name(), each.role(), nameOfRead(each), each.isDisabled()};
+            }));
+            return;
+        }
         if (!knowsAll)
         {
             Pages.all(directory::members).forEach(this::learn);

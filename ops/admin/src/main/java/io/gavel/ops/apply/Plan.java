@@ -82,7 +82,7 @@ public final class Plan
     private Plan compareWith(final GavelClient client) throws InterruptedException
     {
         behaviour = client.behaviourVersion();
-        for (final Part part : Part.allOf(client, fixDirectory, false))
+        for (final Part part : Part.allOf(client, fixDirectory))
         {
             part.plan(this);
         }

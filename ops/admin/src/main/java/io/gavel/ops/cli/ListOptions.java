@@ -11,9 +11,6 @@ import java.util.function.ToLongFunction;
 /** Prints a list of any length in bounded memory, or the part of it that the options choose. A mixin. */
 public final class ListOptions
 {
-    // The rows of a table that are aligned with each other.
-    private static final int BLOCK_ROWS = 4_096;
-
     @Option(names = "--limit", paramLabel = "N", description = "List at most so many (default: all).")
     private long limit = Long.MAX_VALUE;
 
@@ -37,22 +34,14 @@ public final class ListOptions
         output.checkValue("--after", after, after == null || after >= 0, "an id");
         final Iterator<T> rows = DirectoryPage.stream(after == null ? DirectoryPage.NO_CURSOR : after,
             cursor -> VenueOptions.join(pages.after(cursor))).iterator();
-        final StringBuilder json = new StringBuilder("{\"" + layout.name + "\":[");
+        final ListPrinter printer = new ListPrinter(output, layout.name, layout.table);
         T last = null;
         for (long count = 0; count < limit && rows.hasNext(); count++)
         {
-            if (count > 0 && count % BLOCK_ROWS == 0)
-            {
-                final String lines = layout.table.drain();
-                output.out().print(output.json() ? json : lines + "\n");
-                json.setLength(0);
-            }
             last = rows.next();
-            json.append(count == 0 ? "" : ",").append(layout.row.apply(last));
+            printer.add(layout.row.apply(last));
         }
-        json.append(rows.hasNext() ? "],\"next\":" + layout.id.applyAsLong(last) + "}" : "]}");
-        output.out().println(output.json() ? json : last == null ? "no " + layout.name : layout.table.drain());
-        output.out().flush();
+        printer.end(rows.hasNext() ? Output.object().put("next", layout.id.applyAsLong(last)) : Output.object(), "");
         if (rows.hasNext() && !output.json())
         {
             output.progress("there are more: go on with --after " + layout.id.applyAsLong(last));

@@ -1,7 +1,6 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.FeeRates;
-import io.gavel.client.FeeTable;
 import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
@@ -10,6 +9,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.Role;
@@ -50,13 +50,14 @@ final class FeesView implements View
             return page.banner(Tone.PLAIN, "The venue can't list its fees yet.",
                 List.of(Behaviours.needed(SchemaVersion.UNATTENDED, "That")));
         }
-        final FeeTable fees = Call.await(client.operator().ledger().fees());
+        final long accountId = Call.await(client.operator().ledger().feeAccountId());
+        final List<FeeRates> first = Pages.all(client.operator().ledger()::feeRates).limit(ROWS + 1).toList();
         final Map<Integer, String> names = Participants.names(client);
         final Page.Panel rates = table(page, "Rates", "For").empty("Trades are free.")
             .note("In basis points. A rebate is at most the taker's fee of the trade." +
-                (fees.rates().size() > ROWS ? " These are the first " + ROWS + ": ./gavel fees list has all." : ""))
-            .fact("Fee account", fees.feeAccountId() == 0 ? null : fees.feeAccountId());
-        fees.rates().stream().limit(ROWS)
+                (first.size() > ROWS ? " These are the first " + ROWS + ": ./gavel fees list has all." : ""))
+            .fact("Fee account", accountId == 0 ? null : accountId);
+        first.stream().limit(ROWS)
             .forEach(each -> row(rates, names.getOrDefault(each.participantId(), "Everybody"), each));
         final FeeTiers tiers =
             Behaviours.has(client, SchemaVersion.FUNDING) ? Call.await(client.feeTiers()) : FeeTiers.NONE;
@@ -65,12 +66,12 @@ final class FeesView implements View
         tiers.rows().forEach(tier -> row(panel, tier.volume(), tier.rates()));
         if (client.behaviourVersion() >= Feature.PARTICIPANT_FEES.behaviour())
         {
-            trader(page, call, fees);
+            trader(page, call);
         }
         return page;
     }
 
-    private static void trader(final Page page, final Call call, final FeeTable fees)
+    private static void trader(final Page page, final Call call)
     {
         final Page.Panel panel =
             table(page, "What a trader pays", "Rates").search(Field.text("participant", "Trader", "a name"));
@@ -89,9 +90,11 @@ final class FeesView implements View
         Call.await(ledger.feeStandingOf(trader.participantId())).ifPresent(standing -> panel
             .fact("Tier", standing.tier()).fact(standing.asset().symbol() + " traded in 30 days", standing.volume())
             .fact("Next tier from", standing.nextTierVolume()));
+        final List<FeeRates> own =
+            Pages.all(ledger::feeRates).filter(each -> each.participantId() == trader.participantId()).toList();
         for (final FeeRates rates : Call.await(ledger.feesOf(trader.participantId())))
         {
-            if (fees.rates().contains(rates))
+            if (own.contains(rates))
             {
                 row(panel, List.of(Cell.button("Remove own rates", "remove-fees",
                     "participant", trader.name(), "class", rates.feeClass())), rates);
