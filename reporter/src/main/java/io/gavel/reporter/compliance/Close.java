@@ -24,7 +24,7 @@ import static io.gavel.reporter.compliance.Thresholds.PERCENT;
  */
 final class Close
 {
-    private static final int SLICES = 10;
+    static final int SLICES = 10;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Thresholds thresholds;

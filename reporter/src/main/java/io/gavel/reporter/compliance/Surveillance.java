@@ -71,7 +71,17 @@ public final class Surveillance implements Report
         for (int dayId = selection.range().firstDayId(); dayId < selection.range().endDayId(); dayId++)
         {
             day = selection.day(dayId);
-            selection.events(dayId, events);
+            final boolean needsMarket = selection.query().text("participant").isEmpty() ||
+                new Screening(selection, thresholds).needsMarket(dayId);
+            watch.seesMarket(needsMarket);
+            if (needsMarket)
+            {
+                selection.events(dayId, events);
+            }
+            else
+            {
+                selection.events(dayId, events, () -> false);
+            }
             if (day.isOver())
             {
                 watch.onDayOver(dayId);

@@ -32,6 +32,7 @@ final class Watch
     private long timeNs;
     // Of close-day; 0 before it.
     private long closedNs;
+    private boolean seesMarket;
 
     private static final class Market
     {
@@ -77,6 +78,12 @@ final class Watch
                 event -> market(event.instrumentId()).close.onAdjusted(event.lastPriceTicks()))
             .on(new DayClosedDecoder(), closed -> closedNs = closed.timeNs())
             .on(new AdminReportDecoder(), this::onAdminReport);
+    }
+
+    /** Says whether the next day's events are all of them. If not, it judges no close. */
+    void seesMarket(final boolean seesAll)
+    {
+        seesMarket = seesAll;
     }
 
     /** By instrument and participant. No more events may come before {@link #clear()}. */
@@ -204,7 +211,10 @@ final class Watch
         }
         else if (ExecType.TRADE == type)
         {
-            market.close.onTrade(conduct, report);
+            if (seesMarket)
+            {
+                market.close.onTrade(conduct, report);
+            }
             findSelfTrade(conduct, report);
         }
         if (null != conduct)

@@ -348,8 +348,19 @@ public final class Selection
     /** The events of the days. Other participants' may be skipped while the listener does not want the next. */
     public void events(final TypedEvents listener, final BooleanSupplier wantsNext)
     {
+        events(range(), listener, wantsNext);
+    }
+
+    /** The same for one of the days. */
+    public void events(final int dayId, final TypedEvents listener, final BooleanSupplier wantsNext)
+    {
+        events(new LedgerReader.Range(dayId, dayId + 1), listener, wantsNext);
+    }
+
+    private void events(final LedgerReader.Range some, final TypedEvents listener, final BooleanSupplier wantsNext)
+    {
         checkKept(ALL == participantId ?
-            ledger().events(range(), listener) : ledger().events(range(), participantId, listener, wantsNext));
+            ledger().events(some, listener) : ledger().events(some, participantId, listener, wantsNext));
     }
 
     /** Every event of the days, whoever it is of: see {@link LedgerReader#events}. */

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -345,6 +346,18 @@ class SurveillanceTest
     {
         assertEquals(bounded(1_000, 1_000), bounded(3, 1_000));
         assertEquals(bounded(1_000, 1_000), bounded(0, 1_000));
+    }
+
+    @Test
+    void shouldGiveEachParticipantItsFindingsOfTheWholeMarket() throws IOException
+    {
+        final List<Map<String, String>> all = rows();
+        for (final String name : accounts.keySet().stream().filter(each -> !"lost".equals(each)).toList())
+        {
+            final Predicate<Map<String, String>> isOwn = row -> name.equals(row.get("participant"));
+            assertEquals(all.stream().filter(isOwn).toList(),
+                rows("participant", name).stream().filter(isOwn).toList(), name);
+        }
     }
 
     @Test
