@@ -91,6 +91,11 @@ public final class ReportedBank
     /** The account's owner asks, and the custodian takes it. Gives the payment's id. */
     public long take(final int accountId, final int assetId, final long minor)
     {
+        return take(accountId, assetId, minor, "");
+    }
+
+    public long take(final int accountId, final int assetId, final long minor, final String tag)
+    {
         final int ownerId = venue.venue().accounts().participantId(accountId);
         final String keyId = "key" + ownerId;
         if (keyOwners.add(ownerId))
@@ -99,9 +104,10 @@ public final class ReportedBank
                 .rights(KeyRights.TRADE).mayWithdraw((short)1).why(WHY));
         }
         final String clientId = "w" + ++requests;
-        must(ownerId, message(new AddDestinationEncoder()).assetId(assetId).address("home").keyId(keyId).why(WHY));
+        must(ownerId, message(new AddDestinationEncoder()).assetId(assetId).address("home").tag(tag).keyId(keyId)
+            .why(WHY));
         must(ownerId, message(new RequestWithdrawalEncoder()).accountId(accountId).assetId(assetId).amountMinor(minor)
-            .address("home").clientId(clientId).keyId(keyId).why(WHY));
+            .address("home").tag(tag).clientId(clientId).keyId(keyId).why(WHY));
         final long paymentId = venue.venue().custody().payments().withdrawal(ownerId, clientId).paymentId();
         report(paymentId, PaymentStatus.TAKEN, "");
         return paymentId;

@@ -75,9 +75,11 @@ final class Payments
         // A ledger that began with a snapshot has only the status from before its first change.
         final PaymentStatus before = null == earlier ? first.previousStatus() : decode(earlier).status();
         final long beganSeq = first.madeAfterSeq() > 0 ? first.madeAfterSeq() : first.eventSeq();
+        // The late change of a forgotten payment may lack the tag.
+        final String tag = event.tag().isEmpty() ? first.tag() : event.tag();
         return new Change(row.getLong(1), new PaymentHistory(PaymentState.of(event), row.getInt(2),
             PaymentStatus.NULL_VAL == before ? null : before, beganSeq, event.custodianId(),
-            new PaymentHistory.Instruction(event.feeMinor(), event.clientId(), event.address(), first.tag()),
+            new PaymentHistory.Instruction(event.feeMinor(), event.clientId(), event.address(), tag),
             first.assetId()));
     }
 

@@ -37,7 +37,8 @@ public final class Custody implements Report
     /** As people write it. */
     public static final String LABEL = "custody";
 
-    static final int ROWS_MAX = 500_000;
+    // A payment with its line and their indexes takes less than 2 KiB of the heap.
+    static final int ROWS_MAX = (int)Math.max(500_000, Runtime.getRuntime().maxMemory() / 2_048);
 
     private static final List<String> NAMES =
         List.of("day", "from", "to", "year", "asset", "custodian", "ignoreColumns");

@@ -61,7 +61,8 @@ final class CustodyMatches
     {
         if (byId.size() >= Custody.ROWS_MAX)
         {
-            throw ReportException.wrong("these days have more than " + Custody.ROWS_MAX + " payments: name fewer");
+            throw ReportException.wrong(
+                "these days have more than " + Custody.ROWS_MAX + " payments: name fewer, or use a larger heap");
         }
         final PaymentState state = payment.state();
         final Match match = new Match(payment, asset, asset.toDecimal(state.amountMinor()), new ArrayList<>(1));
