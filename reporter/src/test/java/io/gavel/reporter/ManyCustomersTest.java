@@ -15,10 +15,10 @@ import java.io.Writer;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,6 +46,8 @@ class ManyCustomersTest
         venue.adjust(seller, share, MANY);
         addCustomers(0, FEW);
         final Map<Kind, Long> amongFew = costsOfOne();
+        final ReportedVenue.Backup backup = venue.backUp();
+        venue.advance(Duration.ofMinutes(6));
         addCustomers(FEW, MANY);
         assertEquals(RejectReason.NONE, venue.split(share, 2, 1, "1", seller));
         costsOfOne().forEach((kind, cost) ->
@@ -59,6 +61,11 @@ class ManyCustomersTest
                 List.of(sums.get(MANY), sums.get(2 * MANY + 1)));
             assertEquals("DEPOSIT\nBUY\nBUY\nTRANSFER\nSPLIT\nCLOSING\nCLOSING\n",
                 ReportedLedger.lines(ledger.rows(Kind.STATEMENT, "participant", "c7"), "kind"));
+
+            venue.restore(backup);
+            addCustomers(FEW, FEW + 1);
+            assertEquals("DEPOSIT\nBUY\nBUY\nTRANSFER\nSPLIT\n" + "RESTORE\n".repeat(5) + "CLOSING\nCLOSING\n",
+                ReportedLedger.lines(ledger.rows(Kind.STATEMENT, "account", "-1"), "kind"));
         }
     }
 
@@ -79,7 +86,7 @@ class ManyCustomersTest
         {
             final Reports reports = new Reports(counting(ledger.reports().database()), null);
             final Map<Kind, Long> costs = new EnumMap<>(Kind.class);
-            for (final Kind kind : Stream.of(Kind.values()).filter(Kind::isForTraders).toList())
+            for (final Kind kind : Kind.values())
             {
                 steps = 0;
                 reports.write(kind, Query.of("participant", "c7"), Format.CSV, Writer.nullWriter());

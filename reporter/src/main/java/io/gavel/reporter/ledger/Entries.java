@@ -44,8 +44,12 @@ final class Entries
         "CREATE INDEX report_entries_splits ON report_entries (match_id, id) WHERE " + IS_SPLIT);
 
     private static final String SELECT = "SELECT * FROM report_entries WHERE ";
+    private static final String OF_SIDE = SELECT + "segment = ? AND %s_account_id = ? AND id >= ? AND id < ?";
+    private static final String OF_ACCOUNT = OF_SIDE.formatted("to") + " UNION ALL " + OF_SIDE.formatted("from");
     private static final String INSERT = "INSERT INTO report_entries VALUES (?" + ", ?".repeat(28) + ")";
     private static final int SEGMENT_ENTRIES = 32_768;
+    // In report_segments, it marks a lost account whose rows have its new id. An older build leaves them the old one.
+    private static final int RENUMBERED = -1;
     private static final int PAGE_ENTRIES = 1_000;
 
     private final Statements sql;
@@ -89,8 +93,9 @@ final class Entries
         final Set<Long> segments = new TreeSet<>();
         accountIds.forEach(accountId ->
         {
-            // An account that a restore has lost is listed under the id that it had.
-            LongStream.rangeClosed(accountId < 0 ? first : Math.max(first, endSegment()), last).forEach(segments::add);
+            final boolean isListed = accountId >= 0 || 1 == sql.number(
+                "SELECT 1 FROM report_segments WHERE account_id = ? AND segment = ?", accountId, RENUMBERED);
+            LongStream.rangeClosed(isListed ? Math.max(first, endSegment()) : first, last).forEach(segments::add);
             segments.addAll(sql.list(row -> row.getLong(1), "SELECT segment FROM report_segments " +
                 "WHERE account_id = ? AND segment >= ? AND segment <= ?", accountId, first, last));
         });
@@ -117,11 +122,8 @@ final class Entries
             final Map<Long, Entry> found = new TreeMap<>();
             for (final long accountId : accountIds)
             {
-                for (final String side : List.of("to", "from"))
-                {
-                    sql.list(Entries::read, SELECT + "segment = ? AND " + side + "_account_id = ? AND id >= ? AND " +
-                        "id < ?", segment, accountId, firstId, endId).forEach(entry -> found.put(entry.id(), entry));
-                }
+                sql.list(Entries::read, OF_ACCOUNT, segment, accountId, firstId, endId, segment, accountId, firstId,
+                    endId).forEach(entry -> found.put(entry.id(), entry));
             }
             return List.copyOf(found.values());
         });
@@ -177,6 +179,11 @@ final class Entries
     /** Gives accounts other ids in the entries from one on. */
     void renumber(final long firstId, final Map<Long, Long> newIds)
     {
+        newIds.forEach((oldId, newId) ->
+        {
+            sql.update("UPDATE report_segments SET account_id = ? WHERE account_id = ?", newId, oldId);
+            sql.update("INSERT INTO report_segments VALUES (?, ?)", newId, RENUMBERED);
+        });
         all(firstId, nextId()).forEach(page -> sql.updateEach(
             "UPDATE report_entries SET to_account_id = ?, from_account_id = ?, fee_account_id = ? WHERE id = ?", page,
             entry -> new Object[]{

@@ -38,12 +38,15 @@ public final class LedgerReader implements LedgerView
     private static final int LOOKED_UP_MAX = 200;
     private static final int PAGE_ACCOUNTS = 1_000;
     private static final int CACHED_OWNERS_MAX = 100_000;
+    // A customer's page has a row or two, and a new transaction costs more than those.
+    private static final int TRANSACTION_PAGES = 64;
 
     private final Connection connection;
     private final Statements sql;
     private final Entries entries;
     private final Map<Long, Integer> owners = new HashMap<>();
     private boolean readsOnlyThePast;
+    private long pages;
     // Both are null until they are asked for.
     private List<Day> knownDays;
     private Catalog newest;
@@ -95,13 +98,10 @@ public final class LedgerReader implements LedgerView
         {
             throw new CancellationException("nobody waits for the report any more");
         }
-        Sql.run("cannot read the ledger", () ->
+        if (readsOnlyThePast && 0 == ++pages % TRANSACTION_PAGES)
         {
-            if (readsOnlyThePast)
-            {
-                connection.rollback();
-            }
-        });
+            Sql.run("cannot read the ledger", connection::rollback);
+        }
     }
 
     /** The last event that the ledger has. */

@@ -61,6 +61,7 @@ public final class Statement implements Report
         final Map<Integer, Long> own = debts.computeIfAbsent(posting.accountId(), id -> new HashMap<>());
         own.merge(posting.assetId(), posting.minor(), Long::sum);
         own.remove(posting.assetId(), 0L);
+        debts.remove(posting.accountId(), Map.of());
     }
 
     /** Null where the account owes nothing. */
