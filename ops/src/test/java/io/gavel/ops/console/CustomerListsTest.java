@@ -124,7 +124,8 @@ class CustomerListsTest
     @Test
     void shouldListOwnRatesOfManyPages() throws IOException
     {
-        done(applying(IntStream.range(1_000, 1_150).mapToObj("{class: 1, participant: c%d, taker: 1}"::formatted)
+        done(applying(IntStream.range(1_000, 1_150)
+            .mapToObj("{class: 1, participant: c%d, maker: 1, taker: 1, auction: 0}"::formatted)
             .collect(Collectors.joining(", ", "fees: [", "]"))));
         done("fees remove --class 1 --for c1149 --why x");
 
