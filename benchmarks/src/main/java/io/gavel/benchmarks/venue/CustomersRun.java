@@ -164,8 +164,7 @@ final class CustomersRun
     private void measureCosts(final CustomerRequests sent) throws IOException, InterruptedException
     {
         final Map<String, Long> pids = venue.pids();
-        final double idleMs = idleMsPerSecond(pids.values());
-        figures.accept(Figure.IDLE, idleMs);
+        figures.accept(Figure.IDLE, idleMsPerSecond(pids.values()));
         final Map<Figure, Work> kinds = new EnumMap<>(Map.<Figure, Work>of(Figure.SIGN_UP, sent::signUp,
             Figure.ORDER, sent::order, Figure.STATEMENT, sent::statement, Figure.PAGE, sent::page,
             Figure.KILL, sent::killAndRelease));
@@ -175,14 +174,13 @@ final class CustomersRun
             for (int round = 0; round < ms.length; round++)
             {
                 progress.onProgress(kind.getKey().label, round, ms.length);
-                ms[round] = processorMs(pids.values(), idleMs, () -> repeat(kind.getValue())) / requests;
+                ms[round] = processorMs(pids.values(), () -> repeat(kind.getValue())) / requests;
             }
             figures.accept(kind.getKey(), Rounds.median(Arrays.copyOfRange(ms, WARM_UP_ROUNDS, ms.length)));
         }
         catchUp();
         final ProcessHandle gateway = ProcessHandle.of(pids.remove(GATEWAY)).orElseThrow();
-        final double othersMs =
-            processorMs(pids.values(), idleMsPerSecond(pids.values()), () -> restart(gateway, sent));
+        final double othersMs = processorMs(pids.values(), () -> restart(gateway, sent));
         figures.accept(Figure.RESTART, othersMs + ProcessorUse.totalNs(venue.pids().get(GATEWAY)) / 1e6);
     }
 
@@ -208,20 +206,19 @@ final class CustomersRun
         final double[] ms = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++)
         {
-            ms[round] = processorMs(pids, 0, () -> TimeUnit.SECONDS.sleep(1));
+            ms[round] = processorMs(pids, () -> TimeUnit.SECONDS.sleep(1));
         }
         return Rounds.median(ms);
     }
 
-    /** What some processes use during some work, without their compilers and what they would have used anyway. */
-    private static double processorMs(final Collection<Long> pids, final double idleMsPerSecond, final Work work)
+    /** What some processes use during some work, without their compilers. Their idle use is included. */
+    private static double processorMs(final Collection<Long> pids, final Work work)
         throws IOException, InterruptedException
     {
         final ProcessorUse before = ProcessorUse.of(pids);
-        final double idleMs = seconds(work) * idleMsPerSecond;
+        work.run();
         return ProcessorUse.of(pids).since(before).busyNs().entrySet().stream()
-            .filter(part -> ProcessorUse.Part.COMPILERS != part.getKey()).mapToLong(Map.Entry::getValue).sum() / 1e6 -
-            idleMs;
+            .filter(part -> ProcessorUse.Part.COMPILERS != part.getKey()).mapToLong(Map.Entry::getValue).sum() / 1e6;
     }
 
     private static double seconds(final Work work) throws IOException, InterruptedException
