@@ -2,7 +2,6 @@ package io.gavel.client;
 
 import io.gavel.client.query.FundingQueries;
 import io.gavel.client.query.Queries;
-import io.gavel.client.query.Query;
 import io.gavel.schema.AddDestinationEncoder;
 import io.gavel.schema.CancelWithdrawalEncoder;
 import io.gavel.schema.DecideWithdrawalEncoder;
@@ -11,7 +10,6 @@ import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.PaymentView;
 import io.gavel.schema.PlacePaymentEncoder;
-import io.gavel.schema.RejectReason;
 import io.gavel.schema.RemoveDestinationEncoder;
 import io.gavel.schema.ReportDepositEncoder;
 import io.gavel.schema.ReportWithdrawalEncoder;
@@ -19,7 +17,6 @@ import io.gavel.schema.RequestWithdrawalEncoder;
 import io.gavel.schema.RestateWithdrawalEncoder;
 import io.gavel.schema.SetFundingTermsEncoder;
 import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.Why;
 
 import java.math.BigDecimal;
@@ -39,7 +36,6 @@ public final class FundingDesk
 {
     private static final Duration WAIT_MAX = Duration.ofDays(365);
     private static final int STAFF = -1;
-    private static final String USE_LISTS = " Use funding().lists(archive).";
 
     private final GavelClient client;
     private final ClientCore core;
@@ -381,19 +377,16 @@ public final class FundingDesk
         return page(PaymentView.UNPLACED, 0, null, AdminChecks.symbol(asset), cursor);
     }
 
-    /**
-     * One payment, which may be {@linkplain Payment#isForgotten() forgotten}. It fails with {@code UNKNOWN_PAYMENT}
-     * where the asker has none of this id.
-     */
+    /** One payment. It fails with {@code UNKNOWN_PAYMENT} where the asker has none of this id. */
     public CompletableFuture<Payment> payment(final long paymentId)
     {
-        return askAcceptingGaps(FundingQueries.payment(PaymentView.BY_ID, paymentId, 0, ""));
+        return client.ask(FundingQueries.payment(PaymentView.BY_ID, paymentId, 0, ""));
     }
 
     /** The same for the deposit of an asset that has a reference. */
     public CompletableFuture<Payment> deposit(final String asset, final String reference)
     {
-        return askAcceptingGaps(
+        return client.ask(
             FundingQueries.payment(PaymentView.BY_REFERENCE, 0, core.asset(asset).assetId(), reference(reference, 1)));
     }
 
@@ -408,8 +401,7 @@ public final class FundingDesk
     }
 
     /**
-     * A page of a trader's payments, newest first. If the venue has forgotten some, the list does not end: the
-     * page after those that are kept fails with {@code UNSUPPORTED_VERSION}. Prefer {@link #lists}.
+     * A page of a trader's payments, newest first. It leaves forgotten ones out, and logs that: see {@link #lists}.
      *
      * @param kind   null for both.
      * @param asset  null for all.
@@ -423,9 +415,7 @@ public final class FundingDesk
 
     /**
      * For the custodian and staff: a page of the payments that have changed since a cursor, each as it stands now.
-     * The arguments are those of {@link #history}. If payments after the cursor are forgotten, it fails with
-     * {@code UNSUPPORTED_VERSION}. But a custodian, and a list of withdrawals, get all that are kept, and a warning in
-     * the log. An open payment is never missing. Prefer {@link #lists}.
+     * The arguments are those of {@link #history}, and it leaves forgotten ones out too.
      */
     public CompletableFuture<PaymentPage> changes(final PaymentKind kind, final String asset, final long cursor)
     {
@@ -442,37 +432,18 @@ public final class FundingDesk
         final PaymentView view, final int participantId, final PaymentKind kind, final String asset, final long cursor)
     {
         return client.ask(FundingQueries.listing(view, participantId, kind == null ? PaymentKind.NULL_VAL : kind,
-            asset == null ? 0 : core.asset(asset).assetId(), cursor))
-            .thenApply(FundingDesk::warnOfGap).exceptionallyCompose(FundingDesk::explainGap);
+            asset == null ? 0 : core.asset(asset).assetId(), cursor)).thenApply(FundingDesk::warnOfGap);
     }
 
     private static PaymentPage warnOfGap(final PaymentListing listing)
     {
         if (!listing.isComplete())
         {
-            System.getLogger(GavelClient.class.getName()).log(System.Logger.Level.WARNING, listing.gap() + USE_LISTS);
+            System.getLogger(GavelClient.class.getName())
+                .log(System.Logger.Level.WARNING, listing.gap() + " Use funding().lists(archive).");
         }
 
         return listing.page();
-    }
-
-    private static CompletableFuture<PaymentPage> explainGap(final Throwable failure)
-    {
-        return CompletableFuture.failedFuture(
-            failure.getCause() instanceof QueryRejectedException e && e.reason() == RejectReason.UNSUPPORTED_VERSION ?
-            new QueryRejectedException("The venue has forgotten payments of this list." + USE_LISTS, e.reason()) :
-            failure);
-    }
-
-    /** For a query whose result shows what is forgotten. */
-    <T> CompletableFuture<T> askAcceptingGaps(final Query<?, ?, T> query)
-    {
-        if (SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.FORGOTTEN_PAYMENTS)
-        {
-            query.versionMin(SchemaVersion.FORGOTTEN_PAYMENTS);
-        }
-
-        return client.ask(query);
     }
 
     private static String address(final String address)

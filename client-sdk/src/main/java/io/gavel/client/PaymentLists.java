@@ -101,7 +101,7 @@ public final class PaymentLists
         final PaymentView view, final int ownerId, final PaymentKind kind, final String asset, final long cursor)
     {
         final int assetId = asset == null ? 0 : core.asset(asset).assetId();
-        final CompletableFuture<PaymentListing> listed = client.funding().askAcceptingGaps(
+        final CompletableFuture<PaymentListing> listed = client.ask(
             FundingQueries.listing(view, ownerId, kind == null ? PaymentKind.NULL_VAL : kind, assetId, cursor));
         if (archive == null || view == PaymentView.OF_TRADER && HistoryCursor.isOfRow(cursor))
         {

@@ -106,8 +106,6 @@ public enum Feature
     LONG_BACKLOGS(18),
     /** Only fingerprints stay of older finished payments, and only the capacity bounds destinations. */
     FORGOTTEN_PAYMENTS(18),
-    /** An asker that would not notice that payments are forgotten is refused. */
-    TOLD_GAPS(19),
     /** A forgotten withdrawal is booked again only with its tag. */
     RECALLED_TAGS(19),
     /** The capacity bounds the API keys, expired ones make room for new ones, and a key can be asked for by its id. */

@@ -58,9 +58,6 @@ public final class SchemaVersion
     /** The version that brings the leases of shards. */
     public static final int LEASES = 19;
 
-    /** A PaymentQuery of this version or a later one says that its sender knows of forgotten payments. */
-    public static final int FORGOTTEN_PAYMENTS = 19;
-
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

@@ -40,7 +40,6 @@ public final class Query<D extends MessageDecoderFlyweight, R, T>
     private final List<R> rows = new ArrayList<>();
     private CompletableFuture<T> future = new CompletableFuture<>();
     private int onBehalfOf = Message.ONESELF;
-    private int versionMin;
     private long cursor;
     // Of the page that is being asked for; a new one for each page.
     private long correlationId;
@@ -88,12 +87,6 @@ public final class Query<D extends MessageDecoderFlyweight, R, T>
         onBehalfOf = participantId;
     }
 
-    /** Asks in at least this version of the schemas; to be set before it is asked. */
-    public void versionMin(final int number)
-    {
-        versionMin = number;
-    }
-
     void beginPage(final long newCorrelationId)
     {
         correlationId = newCorrelationId;
@@ -108,7 +101,7 @@ public final class Query<D extends MessageDecoderFlyweight, R, T>
     /** The question for the next page. */
     public DirectBuffer message()
     {
-        return Message.bytes(question.write(correlationId, cursor), onBehalfOf, 0, versionMin);
+        return Message.bytes(question.write(correlationId, cursor), onBehalfOf);
     }
 
     boolean send(final long nowNs, final Transport transport)

@@ -21,7 +21,6 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.HistoryCursor;
-import io.gavel.venue.SchemaVersion;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -72,35 +71,13 @@ final class FundingQueries
             0 != venue.shards().ownId ? RejectReason.WRONG_SHARD :
             !isKind || view < PaymentView.BY_ID.value() || view > viewMax ?
                 RejectReason.MALFORMED_COMMAND : RejectReason.NONE;
-        if (RejectReason.NONE != reason)
+        if (RejectReason.NONE == reason)
         {
-            return reason;
-        }
-        gather(query);
-        if (query.actingVersion() < SchemaVersion.FORGOTTEN_PAYMENTS && venue.behaviour().has(Feature.TOLD_GAPS))
-        {
-            if (wouldMislead(query))
-            {
-                return RejectReason.UNSUPPORTED_VERSION;
-            }
-            // The asker gets the history that is kept, and then the refusal in place of its end.
-            hasMore |= hasGap && PaymentView.OF_TRADER == query.view();
+            gather(query);
         }
         final boolean asksForOne = PaymentView.BY_ID.value() == view || PaymentView.BY_REFERENCE.value() == view;
 
-        return asksForOne && found.isEmpty() ? RejectReason.UNKNOWN_PAYMENT : RejectReason.NONE;
-    }
-
-    // Released programs find the withdrawals to pay among the changes since cursor 0. A refusal would stop payouts.
-    private boolean wouldMislead(final PaymentQueryDecoder query)
-    {
-        return switch (query.view())
-        {
-            case BY_ID, BY_REFERENCE -> !found.isEmpty() && !found.get(0).hasTerms();
-            case OF_TRADER -> hasGap && !hasMore && found.isEmpty();
-            case CHANGED -> hasGap && Role.CUSTODIAN != asker.role() && PaymentKind.WITHDRAWAL != query.kind();
-            default -> false;
-        };
+        return RejectReason.NONE == reason && asksForOne && found.isEmpty() ? RejectReason.UNKNOWN_PAYMENT : reason;
     }
 
     private void gather(final PaymentQueryDecoder query)

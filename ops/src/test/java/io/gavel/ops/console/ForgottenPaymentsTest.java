@@ -5,8 +5,6 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.client.Payment;
-import io.gavel.client.PaymentPage;
 import io.gavel.client.Withdrawal;
 import io.gavel.engine.funding.Forgetting;
 import io.gavel.ops.Run;
@@ -23,7 +21,6 @@ import io.gavel.trading.keys.NewKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -34,7 +31,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
@@ -43,7 +39,6 @@ import static io.gavel.trading.TradedVenue.done;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Every list has the payments that the venue has forgotten, or says that it lacks them. */
@@ -76,7 +71,6 @@ class ForgottenPaymentsTest
         {
             rig = opened;
             pay();
-            assertPlainListsTell();
             assertWithoutLedger();
             assertEquals(503, new DialectClient(gateway.url(), trader).v1("GET", "/v1/deposits", "").status());
             ledger.set(new LedgerPayments(reporter.reports()));
@@ -122,30 +116,6 @@ class ForgottenPaymentsTest
     {
         ids.add(0, "" + done(rig.venue.funding().reportDeposit("d" + number, trader.accountId(), "USD", BigDecimal.TEN,
             0 == number % 7 ? PaymentStatus.PENDING : PaymentStatus.CREDITED)));
-    }
-
-    private void assertPlainListsTell()
-    {
-        final FundingDesk own = trader.sdk().funding();
-        final List<Payment> kept = new ArrayList<>();
-        assertToldOfGap(() ->
-        {
-            PaymentPage page = new PaymentPage(List.of(), 0, true);
-            while (page.hasMore())
-            {
-                page = own.history(trader.participantId(), null, null, page.nextCursor()).join();
-                kept.addAll(page.payments());
-            }
-        });
-        // The newest, the older pending ones, and the reversed one.
-        assertEquals(40 + 36 + 1, kept.size());
-        assertToldOfGap(() -> rig.venue.funding().changes(null, null, 0).join());
-        assertTrue(rig.venue.funding().payment(withdrawalId).join().isForgotten());
-    }
-
-    private static void assertToldOfGap(final Executable reading)
-    {
-        assertTrue(assertThrows(CompletionException.class, reading).getMessage().contains("has forgotten payments"));
     }
 
     private void assertWithoutLedger() throws IOException
