@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -127,8 +128,8 @@ public final class ShardDesk
     }
 
     /**
-     * Makes an empty cluster the next shard, or gives a shard other members. A courier then fills a new one. Reference
-     * data can't change until it has.
+     * Makes an empty cluster the next shard, or gives a shard other members. A courier then fills a new one. No asset
+     * can move until it has, and before behaviour 19 no reference data can change.
      *
      * @param venueId    of that cluster, as its {@link GavelClient#epochs()} say.
      * @param slotRanges each has room for 1,048,576 open orders; the venue has 16, and shard 0 keeps those that are
@@ -181,12 +182,13 @@ public final class ShardDesk
             .visit((short)(isVisit ? 1 : 0)).why(why));
     }
 
-    /** Completes once no shard is being filled, none lacks a change of reference data, and no asset moves. */
+    /** Completes once no shard is being filled, no asset moves, and all have the changes that were made until then. */
     public CompletableFuture<Void> settled()
     {
         final CompletableFuture<Void> settled = new CompletableFuture<>();
+        final AtomicLong dueCopies = new AtomicLong(Long.MAX_VALUE);
         Futures.repeat(() -> settled.isDone() ? completedFuture(false) : cores.connected()
-            .thenCompose((known) -> isSettled()).thenCompose((isSettled) -> isSettled ?
+            .thenCompose((known) -> isSettled(dueCopies)).thenCompose((isSettled) -> isSettled ?
             completedFuture(false) : cores.after(MOVE_POLL).thenApply((over) -> true)))
             .whenComplete((done, failure) ->
             {
@@ -204,15 +206,21 @@ public final class ShardDesk
     }
 
     // The map comes first, as the end of a filling is a change too.
-    private CompletableFuture<Boolean> isSettled()
+    private CompletableFuture<Boolean> isSettled(final AtomicLong dueCopies)
     {
         final boolean isFilled = cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining);
 
         // Only operators may ask for unconfirmed stops and releases, and only from behaviour 15 on.
         return cores.askAll(() -> ShardQueries.copies(0, CopiedCommands.CONTROLS, 1, false))
             .handle((pages, refusal) -> pages == null || pages.stream().allMatch((each) -> each.commands().length == 0))
-            .thenCompose((isAgreed) -> cores.askAll(ShardQueries::status).thenApply((all) -> isFilled && isAgreed &&
-            all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor())));
+            .thenCompose((isAgreed) -> cores.askAll(ShardQueries::status).thenApply((all) ->
+            {
+                // While customers sign up, the shards may never be level.
+                final boolean isQuiet = isFilled && isAgreed && all.stream().allMatch((each) -> each.move() == null);
+                dueCopies.set(isQuiet ? Math.min(dueCopies.get(), all.get(0).copyCursor()) : Long.MAX_VALUE);
+
+                return all.stream().allMatch((each) -> each.copyCursor() >= dueCopies.get());
+            }));
     }
 
     /**

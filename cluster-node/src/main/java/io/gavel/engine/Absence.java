@@ -58,6 +58,7 @@ final class Absence
     void onTimer(final long timerId)
     {
         shards.hasPulse |= applies() && Timers.PULSE == timerId % Timers.COUNT;
+        shards.backlog.shrinkHistory();
         poll();
     }
 

@@ -6,7 +6,8 @@ import io.gavel.venue.Feature;
 
 /**
  * Bounds the changes that shard 0 keeps for a shard that lacks them. Customers may fill only half of that room, so
- * staff can still restrict them. Before behaviour 18, all share {@link CopyLog#COMMANDS_MAX} changes.
+ * staff can still act, and its last quarter is for restrictions. Before behaviour 18, all share
+ * {@link CopyLog#COMMANDS_MAX} changes.
  */
 public record Backlog(Venue venue)
 {
@@ -25,13 +26,42 @@ public record Backlog(Venue venue)
 
     boolean hasRoomFor(final int more)
     {
-        return mayBeLong() ? fits(more, 2) : count() + more <= CopyLog.COMMANDS_MAX;
+        return mayBeLong() ? fits(more, 4) : count() + more <= CopyLog.COMMANDS_MAX;
     }
 
     /** Whether a sign-up, or a customer's own change, leaves staff their room. */
     public boolean hasRoomForCustomers()
     {
-        return !mayBeLong() || count() < IN_FLIGHT_MAX || fits(1, 1) && !isVenueFull();
+        return !mayBeLong() || count() < IN_FLIGHT_MAX || fits(1, 2) && !isVenueFull();
+    }
+
+    /** Whether a change by staff leaves restrictions their room. */
+    public boolean hasRoomForStaff()
+    {
+        return fits(1, 3);
+    }
+
+    /** What counts against the capacity. */
+    public long bytes()
+    {
+        return venue.shards().copies.backlogBytes() + venue.shards().kept.bytes();
+    }
+
+    /** The most that the older changes may take, which only a restored shard needs. */
+    long historyBytesMax()
+    {
+        return venue.behaviour().has(Feature.LONG_HISTORIES) ? halfBytes() : 0;
+    }
+
+    /** Those don't count against the capacity, so they give way as the venue fills. */
+    void shrinkHistory()
+    {
+        final Capacity capacity = venue.capacity();
+        if (0 != historyBytesMax() && 0 != capacity.bytes() && venue.shards().copies.isLong())
+        {
+            capacity.measure(venue);
+            venue.shards().copies.trim(Math.min(historyBytesMax(), (capacity.bytes() - capacity.usedBytes()) / 2));
+        }
     }
 
     /** About how many changes of the present sizes fit, before those of customers are refused. */
@@ -52,12 +82,14 @@ public record Backlog(Venue venue)
             capacity.liveBytes(Table.REFERENCE_DATA) >= capacity.shareBytes(Table.REFERENCE_DATA));
     }
 
-    private boolean fits(final int more, final long halves)
+    private boolean fits(final int more, final long quarters)
     {
-        final long capacityBytes = 0 == venue.capacity().bytes() ? DEFAULT_CAPACITY_BYTES : venue.capacity().bytes();
+        return count() + more <= quarters * CopyLog.COMMANDS_MAX / 2 || bytes() < quarters * halfBytes() / 2;
+    }
 
-        return count() + more <= halves * CopyLog.COMMANDS_MAX ||
-            venue.shards().copies.backlogBytes() < capacityBytes / CAPACITY_DIVISOR * halves;
+    private long halfBytes()
+    {
+        return (0 == venue.capacity().bytes() ? DEFAULT_CAPACITY_BYTES : venue.capacity().bytes()) / CAPACITY_DIVISOR;
     }
 
     private boolean mayBeLong()

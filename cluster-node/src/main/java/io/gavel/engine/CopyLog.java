@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  */
 public final class CopyLog
 {
-    /** So many are kept before the backlog, which is what some shard still lacks. */
+    /** At least so many are kept before the backlog, which is what some shard still lacks. */
     public static final int COMMANDS_MAX = 32_768;
 
     private static final int PAGE_ENTRIES = 512;
@@ -22,6 +22,8 @@ public final class CopyLog
 
     /** The cursor at which the backlog begins. Who raises it has to call {@link #trim()}. */
     LongSupplier backlogCursor = () -> Long.MAX_VALUE;
+    /** For the commands before the {@link #COMMANDS_MAX} that are always kept. */
+    LongSupplier historyBytesMax = () -> 0;
 
     // An entry is never overwritten, so a frozen log shares the pages.
     private final List<Entry[]> pages = new ArrayList<>();
@@ -65,6 +67,13 @@ public final class CopyLog
 
     public void add(final byte[] command)
     {
+        load(command);
+        trim();
+    }
+
+    /** Adds a command, and drops none. */
+    public void load(final byte[] command)
+    {
         final int place = (int)((cursor - firstPageCursor) % PAGE_ENTRIES);
         if (0 == place)
         {
@@ -74,25 +83,45 @@ public final class CopyLog
         digest = StateHash.hash(new UnsafeBuffer(command), 0, command.length, digest);
         bytes += ENTRY_BYTES + command.length;
         cursor++;
-        trim();
     }
 
     /** Drops the commands that no shard needs any more. */
     public void trim()
     {
-        if (cursor - firstCursor > COMMANDS_MAX)
+        trim(historyBytesMax.getAsLong());
+    }
+
+    void trim(final long historyBytes)
+    {
+        if (isLong())
         {
-            firstCursor = Math.max(firstCursor, Math.min(cursor, backlogCursor.getAsLong()) - COMMANDS_MAX);
+            final long needed = backlogStart() - COMMANDS_MAX;
+            while (firstCursor < needed && entry(needed).bytesBefore - entry(firstCursor).bytesBefore > historyBytes)
+            {
+                firstCursor++;
+            }
             final int dropped = (int)((firstCursor - firstPageCursor) / PAGE_ENTRIES);
             pages.subList(0, dropped).clear();
             firstPageCursor += (long)dropped * PAGE_ENTRIES;
         }
     }
 
-    /** What counts against the capacity: the commands behind the first {@link #COMMANDS_MAX} that are kept. */
+    /** What counts against the capacity: the backlog, but for the first {@link #COMMANDS_MAX} commands of the log. */
     public long backlogBytes()
     {
-        return cursor - firstCursor > COMMANDS_MAX ? bytes - entry(firstCursor + COMMANDS_MAX).bytesBefore : 0;
+        final long start = isLong() ? backlogStart() : cursor;
+
+        return start < cursor ? bytes - entry(start).bytesBefore : 0;
+    }
+
+    boolean isLong()
+    {
+        return cursor - firstCursor > COMMANDS_MAX;
+    }
+
+    private long backlogStart()
+    {
+        return Math.max(firstCursor + COMMANDS_MAX, Math.min(cursor, backlogCursor.getAsLong()));
     }
 
     /** The command behind a cursor. */

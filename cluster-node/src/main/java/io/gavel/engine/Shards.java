@@ -42,6 +42,7 @@ public final class Shards
     public final ControlTable controls = new ControlTable();
     /** The requests that were done on the shards from which assets have moved here. */
     public final RequestKeys movedKeys = new RequestKeys(MOVED_KEYS_MAX, 0);
+    public KeptItems kept = new KeptItems();
     public int ownId;
     /** The count of changes with which the move began that is under way; 0 where there is none. */
     public long moveId;
@@ -137,6 +138,7 @@ public final class Shards
     public void removeNewest()
     {
         peers.subList(2 == count() ? 0 : count() - 1, count()).clear();
+        kept = new KeptItems();
         copies.trim();
         if (!isSharded())
         {

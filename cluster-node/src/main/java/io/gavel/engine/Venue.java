@@ -81,6 +81,7 @@ public record Venue(
         counts.shards.afterCountChange = venue::shareLimits;
         counts.shards.backlog = new Backlog(venue);
         counts.shards.copies.backlogCursor = counts.shards.backlog::cursor;
+        counts.shards.copies.historyBytesMax = counts.shards.backlog::historyBytesMax;
 
         return venue;
     }

@@ -102,6 +102,10 @@ public enum Feature
     MANY_CUSTOMERS(18),
     /** A full venue, and one that is filling a new shard, takes every restriction. */
     RESTRICTIONS_WHEN_FULL(19),
+    /** Reference data may change while a new shard is filled. */
+    LIVE_FILLS(19),
+    /** Shards keep older changes in their free capacity, so that a restore may lose more of them. */
+    LONG_HISTORIES(19),
     /** The capacity bounds the changes that a shard may lack, and sign-ups don't set a move back. */
     LONG_BACKLOGS(18),
     /** Only fingerprints stay of older finished payments, and only the capacity bounds destinations. */

@@ -547,6 +547,17 @@
         <data name="command" id="1" type="varBytes"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotFilling" id="96" sinceVersion="20" description="How many items each part of the reference data had when the shard that is being filled was added">
+        <group name="parts" id="1" dimensionType="groupSizeEncoding">
+            <field name="items" id="2" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotKeptItem" id="97" sinceVersion="20" description="One command of an item as it was then">
+        <field name="itemKey" id="1" type="int64"/>
+        <data name="command" id="2" type="varBytes" description="empty for an item without commands"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotFunds" id="48" sinceVersion="10" description="The totals with other shards, in the order in which they began">
         <group name="rows" id="1" dimensionType="groupSizeEncoding">
             <field name="sentHigh" id="2" type="int64"/>

@@ -14,6 +14,7 @@ import io.gavel.client.query.Futures;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Reach;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -58,6 +59,9 @@ final class Comparison
         AdminCommand.SET_CALENDAR, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.DELIST_INSTRUMENT,
         AdminCommand.SET_TICK_AND_LOT, AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS,
         AdminCommand.REPORT_IDENTITY_CHECK, AdminCommand.REVOKE_API_KEY);
+    private static final List<AdminCommand> WHILE_FILLING = List.of(AdminCommand.SET_LIMIT,
+        AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REVOKE_API_KEY, AdminCommand.SET_TICK_AND_LOT,
+        AdminCommand.CLOSE_DAY, AdminCommand.ONBOARD_TRADER);
     // Their refusal holds the trader back until they are repeated.
     private static final Set<AdminCommand> HOLD_BACK =
         EnumSet.of(AdminCommand.REPORT_DEPOSIT, AdminCommand.REPORT_WITHDRAWAL, AdminCommand.RESTATE_WITHDRAWAL);
@@ -145,7 +149,7 @@ final class Comparison
         }
         else if (AdminCommand.ADD_SHARD == step.kind() || AdminCommand.REMOVE_SHARD == step.kind())
         {
-            addShard(AdminCommand.REMOVE_SHARD == step.kind());
+            addShard(AdminCommand.REMOVE_SHARD == step.kind(), dice);
         }
         else
         {
@@ -392,7 +396,7 @@ final class Comparison
         }
     }
 
-    private void addShard(final boolean isTakenBack)
+    private void addShard(final boolean isTakenBack, final ComparedDice dice)
     {
         if (shards.scene.shards.size() < ShardSimulation.SHARDS)
         {
@@ -400,7 +404,11 @@ final class Comparison
             outages.killCouriers();
             shards.addShard();
             note(describe(AdminCommand.ADD_SHARD, shards, true));
-            if (isTakenBack)
+            if (shards.first().behaviour().has(Feature.LIVE_FILLS))
+            {
+                IntStream.range(0, 3).forEach((i) -> call(new ComparedStep(dice.any(WHILE_FILLING), dice.below(999))));
+            }
+            if (isTakenBack && shards.first().shards().isAnyJoining())
             {
                 shards.load.done(shards.admin().shards().cancelAdd());
                 shards.scene.shards.remove(ShardSimulation.SHARDS - 1);

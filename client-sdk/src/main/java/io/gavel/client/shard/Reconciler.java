@@ -7,6 +7,7 @@ import io.gavel.client.query.Futures;
 import io.gavel.client.query.Progress;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.ShardMap;
 
@@ -163,7 +164,12 @@ public final class Reconciler
                 requireSameShards(cursor[0] != before || before >= count);
 
                 return cursor[0] < count;
-            }));
+            })).exceptionallyCompose((failure) -> ShardReads.unlessRefused(
+            links.ask(source.shardId(), ShardQueries.copies(0, 0, cursor[0], false)))
+            .thenCompose((page) -> failedFuture(page.isPresent() || cursor[0] >= count ? failure :
+            new QueryRejectedException("shard " + target.shardId() + " lacks " + (count - cursor[0]) + " changes of " +
+            "reference data, more than shard " + source.shardId() + " keeps: restore it from a later backup, or " +
+            "all shards to about the same time", RejectReason.SHARD_NOT_READY))));
     }
 
     private CompletableFuture<Progress> deliverFunds(final int sourceId, final int targetId)

@@ -11,6 +11,7 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.engine.shard.ClosedAccounts;
+import io.gavel.engine.shard.Filling;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 
@@ -111,6 +112,7 @@ final class AccountCommands
     void changeStatus(final int accountId, final AccountStatus status)
     {
         final Accounts accounts = venue.accounts();
+        new Filling(venue).beforeStatus(accountId);
         accounts.status(accountId, status);
         events.accountStatusChanged(accountId, accounts.participantId(accountId), status);
         if (AccountStatus.VERIFIED != status)

@@ -7,6 +7,7 @@ import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
+import io.gavel.engine.shard.Filling;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.FeeAccountSetEncoder;
 import io.gavel.schema.FeeTierRatesSetEncoder;
@@ -68,6 +69,7 @@ final class FeeCommands
             FeeSchedule.NO_ACCOUNT == fees.accountId() ? NO_FEE_ACCOUNT : NONE;
         if (context.answer(0, reason))
         {
+            new Filling(venue).beforeFees(participantId);
             if (isRemoval)
             {
                 fees.remove(participantId, feeClass);

@@ -10,6 +10,7 @@ import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.shard.Commands;
+import io.gavel.engine.shard.Filling;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
@@ -96,6 +97,7 @@ final class KeyCommands
             forget(hasRoomFor(key) ? null : replacedBy(key));
             forgetExpired(FORGOTTEN_PER_KEY);
         }
+        new Filling(venue).beforeKeys(key.participantId());
         keys.add(key);
         context.events.begin(new ApiKeyAddedEncoder()).participantId(key.participantId()).keyId(key.keyId());
     }
@@ -184,6 +186,7 @@ final class KeyCommands
 
     private void revoke(final ApiKey key)
     {
+        new Filling(venue).beforeKeys(key.participantId());
         keys.remove(key);
         context.events.begin(new ApiKeyRevokedEncoder()).participantId(key.participantId()).keyId(key.keyId());
     }
@@ -199,6 +202,7 @@ final class KeyCommands
         final boolean isAsRead = null != key && Arrays.equals(key.terms(), at, at + length, replaced, 0, length);
         if (context.answer(0, isAsRead ? NONE : ALREADY_SO))
         {
+            new Filling(venue).beforeKeys(key.participantId());
             keys.remove(key);
             command.getCredential(key.terms(), at, length);
             keys.add(key);

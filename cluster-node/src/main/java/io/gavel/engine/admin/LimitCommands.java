@@ -6,6 +6,7 @@ import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Excess;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.shard.Filling;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 
@@ -58,6 +59,7 @@ final class LimitCommands
             }
             final boolean isLower = Long.compareUnsigned(value, limits.get(ownerId, instrumentId, type)) < 0;
             final int rowsBefore = limits.rowCount();
+            new Filling(venue).beforeLimits(Scope.ACCOUNT == scope, ownerId);
             limits.set(ownerId, instrumentId, type, value, burst);
             context.reserve.countLimits(limits.rowCount() - rowsBefore);
             if (isLower && venue.behaviour().has(Feature.STRICT_SHARES))

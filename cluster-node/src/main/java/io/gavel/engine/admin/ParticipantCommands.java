@@ -10,6 +10,7 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.session.Connections;
+import io.gavel.engine.shard.Filling;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
@@ -104,6 +105,7 @@ final class ParticipantCommands
         {
             final ParticipantCredential credential = credential(id, participant.name(), command.iterations(),
                 command.buffer(), command.offset() + SetPasswordDecoder.saltEncodingOffset());
+            new Filling(venue).beforeAccess(participant.participantId());
             participant.access(participant.access().withCredential(credential));
             context.events.begin(new PasswordSetEncoder()).participantId(id);
             endOtherSessions(participant);
@@ -152,6 +154,7 @@ final class ParticipantCommands
             isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
         if (context.answer(0, reason))
         {
+            new Filling(venue).beforeAccess(participant.participantId());
             participant.access(participant.access().withRole(role, ofParticipantId));
             context.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
                 .role(Roles.forOldDecoders(role)).ofParticipantId(ofParticipantId).exactRole(role);
@@ -217,6 +220,7 @@ final class ParticipantCommands
     // Its drop copy readers are locked out with it.
     private void setDisabled(final Participant participant, final boolean isDisabled)
     {
+        new Filling(venue).beforeAccess(participant.participantId());
         participant.access(participant.access().withDisabled(isDisabled));
         output.onCredential(participant.credential());
         for (final int id : participants.staffIds())

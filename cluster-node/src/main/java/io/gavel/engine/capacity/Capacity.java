@@ -206,7 +206,7 @@ public final class Capacity
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
             (long)venue.shards().movedKeys.count() * Table.REQUEST_KEY_BYTES +
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
-            (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES + venue.shards().copies.backlogBytes() +
+            (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES + venue.shards().backlog.bytes() +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
             keyBytes(venue) + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : volumesBytes(venue)) +

@@ -63,6 +63,7 @@ public record ClosedAccounts(Venue venue)
             return RejectReason.SHARD_NOT_READY;
         }
         accounts.identityChecks().onDecision(accountId);
+        new Filling(venue).beforeStatus(accountId);
         accounts.status(accountId, AccountStatus.SUSPENDED);
         events.accountStatusChanged(accountId, accounts.participantId(accountId), AccountStatus.SUSPENDED);
         shards.copies.add(Commands.bytes(

@@ -22,6 +22,7 @@ import io.gavel.engine.participant.MovedIds;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.shard.Filling.Part;
 import io.gavel.schema.AddAccountEncoder;
 import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.AddAssetEncoder;
@@ -72,7 +73,7 @@ import java.util.function.Predicate;
 
 /**
  * Writes pages of commands for another shard: the changes that it lacks, the first filling of a new shard, or the terms
- * of instruments that move to it. The last two are made from the state, which does not change meanwhile.
+ * of instruments that move to it. The last two are made from the state, and from what {@link Filling} keeps of it.
  */
 final class CopyPages
 {
@@ -162,49 +163,114 @@ final class CopyPages
      */
     byte[] filling(final long cursor, final Peer target)
     {
+        if (target.isJoining && shards.kept.isInUse())
+        {
+            final Series[] all = new Series[Part.values().length];
+            Arrays.setAll(all, (i) -> asAdded(Part.values()[i]));
+
+            return write(cursor, target.filledAtCopy, all);
+        }
         final boolean isWhole = target.isJoining && venue.behaviour().has(Feature.WHOLE_FILLS);
-        final int participants = venue.participants().count();
+        final List<Section> sections = new ArrayList<>();
+        for (final Part part : Part.values())
+        {
+            final boolean isWanted = switch (part)
+            {
+                // A venue without either numbers its sections as older builds do. Neither changes during this filling.
+                case FUNDING_TERMS, FEE_TIERS ->
+                    venue.custody().assetCount() > 0 || 0 != venue.fees().tiers().assetId();
+                // The hash by which shards are compared is made of these pages too, and has no versions.
+                case CONTROLS -> venue.hasVersionedControls() && target.isJoining;
+                case ACTIONS, DATE -> isWhole;
+                default -> true;
+            };
+            if (isWanted)
+            {
+                sections.add(section(part, venue.participants().count(), isWhole ? venue.timeNs() : 0));
+            }
+        }
+
+        return write(cursor, target.filledAtCopy, Series.of(sections));
+    }
+
+    private Section section(final Part part, final int participants, final long timeNs)
+    {
+        final int assets = venue.assets().count();
         final int accounts = venue.accounts().count();
         final Ids assetIds = venue.assets().ids();
         final Ids participantIds = venue.participants().ids();
         final Ids accountIds = venue.accounts().ids();
-        final List<Section> sections = new ArrayList<>(List.of(
-            new Section(shards.count() - 1, (i) -> shard(i + 1)),
-            new Section(venue.assets().count(), (i) -> addAsset(skipTo(assetIds, i + 1))),
-            new Section(venue.assets().count(), (i) -> assetTerms(assetIds.id(i + 1))),
-            new Section(participants - 1, (i) -> addParticipant(skipTo(participantIds, i + 1))),
-            new Section(accounts, (i) -> addAccount(skipTo(accountIds, i + 1))),
-            new Section(venue.instruments().count(),
-                (i) -> instrument(venue.instruments().get(skipTo(venue.instruments().ids(), i + 1)))),
-            new Section(Markets.GROUPS, (i) -> group(i, isWhole ? venue.timeNs() : 0)),
-            new Section(1, (i) -> dayRoll()),
-            new Section(1, (i) -> market()),
-            new Section(2 * (participants + 1),
-                (i) -> fees(participantIds.id(i / 2 - 1), i % 2 * FeeSchedule.CLASSES / 2)),
-            new Section(accounts, (i) -> owner(Scope.ACCOUNT, accountIds.id(i + 1))),
-            new Section(participants, (i) -> owner(Scope.PARTICIPANT, participantIds.id(i))),
-            new Section(venue.participants().apiKeys().count(), (i) -> key(venue.participants().apiKeys().at(i))),
-            new Section(participants, (i) -> access(venue.participants().at(participants - 1 - i)))));
-        // A venue without either numbers its sections as older builds do. Neither changes during a filling.
-        if (venue.custody().assetCount() > 0 || 0 != venue.fees().tiers().assetId())
+        final ApiKeys keys = venue.participants().apiKeys();
+
+        return switch (part)
         {
-            sections.addAll(sections.size() - 1, List.of(
-                new Section(venue.assets().count(), (i) -> fundingTerms(venue.custody().asset(assetIds.id(i + 1)))),
-                new Section(1, (i) -> feeTiers(venue.fees().tiers()))));
-        }
-        // The hash by which shards are compared is made of these pages too, and has no versions.
-        if (venue.hasVersionedControls() && target.isJoining)
+            case SHARDS -> new Section(shards.count() - 1, (i) -> shard(i + 1));
+            case ASSETS -> new Section(assets, (i) -> addAsset(skipTo(assetIds, i + 1)));
+            case ASSET_TERMS -> new Section(assets, (i) -> assetTerms(assetIds.id(i + 1)));
+            case PARTICIPANTS -> new Section(participants - 1, (i) -> addParticipant(skipTo(participantIds, i + 1)));
+            case ACCOUNTS -> new Section(accounts, (i) -> addAccount(skipTo(accountIds, i + 1)));
+            case INSTRUMENTS -> new Section(venue.instruments().count(),
+                (i) -> instrument(venue.instruments().get(skipTo(venue.instruments().ids(), i + 1))));
+            case GROUPS -> new Section(Markets.GROUPS, (i) -> group(i, timeNs));
+            case DAY_ROLL -> new Section(1, (i) -> dayRoll());
+            case MARKET -> new Section(1, (i) -> market());
+            case FEES -> new Section(2 * (participants + 1),
+                (i) -> fees(participantIds.id(i / 2 - 1), i % 2 * FeeSchedule.CLASSES / 2));
+            case ACCOUNT_LIMITS -> new Section(accounts, (i) -> owner(Scope.ACCOUNT, accountIds.id(i + 1)));
+            case PARTICIPANT_LIMITS -> new Section(participants, (i) -> owner(Scope.PARTICIPANT, participantIds.id(i)));
+            case KEYS -> new Section(keys.count(), (i) -> key(keys.at(i)));
+            case FUNDING_TERMS -> new Section(assets, (i) -> fundingTerms(venue.custody().asset(assetIds.id(i + 1))));
+            case FEE_TIERS -> new Section(1, (i) -> feeTiers(venue.fees().tiers()));
+            case ACCESS -> new Section(participants, (i) -> access(venue.participants().at(participants - 1 - i)));
+            case CONTROLS -> new Section(shards.controls.all.count(), (i) -> control(shards.controls.all.at(i)));
+            case ACTIONS -> new Section(assets, (i) -> newestAction(assetIds.id(i + 1)));
+            case DATE -> new Section(1, (i) -> begin(new TakeOverHistoryEncoder()).tradingDate(venue.tradingDate()));
+        };
+    }
+
+    int count(final Part part)
+    {
+        return section(part, venue.participants().count(), 0).count;
+    }
+
+    private Series asAdded(final Part part)
+    {
+        // A new control shifts the others, which are safe to repeat.
+        final int count = Part.CONTROLS == part ? count(part) : new Filling(venue).count(part);
+        if (Part.KEYS != part)
         {
-            sections.add(new Section(shards.controls.all.count(),
-                (i) -> commands.add(Controls.current(venue, shards.controls.all.at(i)))));
-        }
-        if (isWhole)
-        {
-            sections.add(new Section(venue.assets().count(), (i) -> newestAction(assetIds.id(i + 1))));
-            sections.add(new Section(1, (i) -> begin(new TakeOverHistoryEncoder()).tradingDate(venue.tradingDate())));
+            return Series.of(List.of(new Section(count, (i) -> written.addAll(asAdded(part, i)))));
         }
 
-        return write(cursor, target.filledAtCopy, Series.of(sections));
+        // An owner's keys may not fit one page.
+        return new Series(count, count, (owner) ->
+        {
+            final List<byte[]> keys = asAdded(part, owner);
+
+            return new Section(keys.size(), (i) -> written.add(keys.get(i)));
+        });
+    }
+
+    /** An item as it was when the new shard was added. Here an item of keys has all of one participant. */
+    List<byte[]> asAdded(final Part part, final int item)
+    {
+        final List<byte[]> kept = shards.kept.get(part.key(item));
+
+        return null != kept ? kept : make(Part.KEYS == part ? this::keysOf :
+            section(part, new Filling(venue).count(Part.ACCESS), venue.timeNs()).item, item);
+    }
+
+    private void keysOf(final int index)
+    {
+        venue.participants().apiKeys().of(venue.participants().ids().id(index)).forEach(this::key);
+    }
+
+    private void control(final long control)
+    {
+        if (!shards.kept.isInUse() || !Controls.isOfLaterOwner(venue, control))
+        {
+            commands.add(Controls.current(venue, control));
+        }
     }
 
     /** What the successors of the moving asset's instruments take over from those that this shard had. */
@@ -347,20 +413,28 @@ final class CopyPages
 
     private boolean put(final Section section, final int item, final long cursor)
     {
-        commands.clear();
-        written.clear();
-        section.item.accept(item);
-        commands.forEach((each) -> written.add(Commands.bytes(each)));
-        if (!fits(written))
+        final List<byte[]> made = make(section.item, item);
+        if (!fits(made))
         {
             return false;
         }
-        for (int i = 0; i < written.size(); i++)
+        for (int i = 0; i < made.size(); i++)
         {
-            length = CopiedCommands.put(page, length, i + 1 == written.size() ? cursor + 1 : cursor, written.get(i));
+            length = CopiedCommands.put(page, length, i + 1 == made.size() ? cursor + 1 : cursor, made.get(i));
         }
 
         return true;
+    }
+
+    private List<byte[]> make(final IntConsumer writer, final int item)
+    {
+        writer.accept(item);
+        commands.forEach((each) -> written.add(Commands.bytes(each)));
+        final List<byte[]> made = List.copyOf(written);
+        commands.clear();
+        written.clear();
+
+        return made;
     }
 
     private <E extends MessageEncoderFlyweight> E begin(final E command)

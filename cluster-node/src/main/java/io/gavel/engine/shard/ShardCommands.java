@@ -1,6 +1,6 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Backlog;
+import io.gavel.engine.KeptItems;
 import io.gavel.engine.Lease;
 import io.gavel.engine.Peer;
 import io.gavel.engine.Shards;
@@ -8,19 +8,13 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
-import io.gavel.schema.AccountStatus;
-import io.gavel.schema.AddApiKeyDecoder;
-import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.EndMoveEncoder;
 import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.ReportIdentityCheckDecoder;
-import io.gavel.schema.Role;
 import io.gavel.schema.SetHomeDecoder;
 import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.SetLeaseDecoder;
@@ -50,6 +44,8 @@ import static io.gavel.schema.RejectReason.TOO_MANY;
 public final class ShardCommands
 {
     private static final int SKIPS_MAX = 3;
+    // Clients wait for a shard that counts as filled, so it may lack only a few pages of changes by then.
+    private static final int FILLED_LAG_MAX = 256;
 
     // The map has to fit one reply.
     private static final int MEMBERS_CHARACTERS_MAX = 3_000;
@@ -135,39 +131,12 @@ public final class ShardCommands
 
     private RejectReason checkCopied(final AdminCommand command)
     {
-        // A first filling is read from the state, which has to stand still.
-        final boolean waitsForFilling =
+        // The state has to stand still for a filling that began before behaviour 19.
+        final boolean waitsForFilling = shards.kept.isInUse() ? AdminCommand.MOVE_ASSET == command :
             shards.isAnyJoining() && AdminCommand.REMOVE_SHARD != command && AdminCommand.ADD_SHARD != command;
-        final boolean hasRoom = shards.mayLogCopies(copiesMax(command)) &&
-            (mayUseStaffsRoom(command) || new Backlog(venue).hasRoomForCustomers());
 
-        return 0 != shards.ownId ? RejectReason.WRONG_SHARD : waitsForFilling || !hasRoom ? SHARD_NOT_READY : NONE;
-    }
-
-    // An operator's program may add customers too.
-    private boolean mayUseStaffsRoom(final AdminCommand command)
-    {
-        final InboundMessage message = context.message();
-        final Role sender = venue.participants().get(context.participantId()).role();
-
-        return switch (command)
-        {
-            case REVOKE_API_KEY -> true;
-            case ONBOARD_TRADER, ADD_ACCOUNT, RESEAL_API_KEY -> false;
-            case ADD_PARTICIPANT -> Role.TRADER.value() != message.decode(new AddParticipantDecoder()).roleRaw();
-            case ADD_API_KEY ->
-                Role.OPERATOR == sender && !isTrader(message.decode(new AddApiKeyDecoder()).participantId());
-            case REPORT_IDENTITY_CHECK ->
-                AccountStatus.SUSPENDED.value() == message.decode(new ReportIdentityCheckDecoder()).statusRaw();
-            default -> Role.TRADER != sender;
-        };
-    }
-
-    private boolean isTrader(final int participantId)
-    {
-        final Participant participant = venue.participants().get(participantId);
-
-        return null != participant && Role.TRADER == participant.role();
+        return 0 != shards.ownId ? RejectReason.WRONG_SHARD :
+            waitsForFilling || !new BacklogShares(context).hasRoomFor(copiesMax(command)) ? SHARD_NOT_READY : NONE;
     }
 
     // After a restore, SkipIds may come before the command.
@@ -419,6 +388,10 @@ public final class ShardCommands
         {
             added.filledAtCopy = changeCount();
             added.confirmedCopies = added.filledAtCopy;
+            if (venue.behaviour().has(Feature.LIVE_FILLS))
+            {
+                new Filling(venue).begin();
+            }
         }
     }
 
@@ -581,6 +554,7 @@ public final class ShardCommands
             listings.endMove(shards.movingAssetId);
         }
         shards.get(shards.count() - 1).isJoining = false;
+        shards.kept = new KeptItems();
         shards.moveId = 0;
         shards.movingAssetId = 0;
         shards.moveSourceId = 0;
@@ -595,7 +569,8 @@ public final class ShardCommands
         {
             peer.confirmedCopies = Math.max(peer.confirmedCopies, cursor);
             shards.copies.trim();
-            if (peer.isJoining && shards.mayLogCopy())
+            final boolean isNear = !shards.kept.isInUse() || shards.copies.cursor() - cursor <= FILLED_LAG_MAX;
+            if (peer.isJoining && isNear && shards.mayLogCopy())
             {
                 endOnAllShards();
             }

@@ -10,6 +10,7 @@ import io.gavel.schema.SnapshotClOrdIdsDecoder;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
+import io.gavel.schema.SnapshotKeptItemDecoder;
 import io.gavel.schema.SnapshotOutcomesDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
 import io.gavel.schema.SnapshotPaymentTracesDecoder;
@@ -51,7 +52,7 @@ public final class PublicHashes implements SnapshotOutput
         }
         else if (SnapshotIdTableDecoder.TEMPLATE_ID != templateId &&
             SnapshotClOrdIdsDecoder.TEMPLATE_ID != templateId &&
-            SnapshotCopyDecoder.TEMPLATE_ID != templateId)
+            SnapshotCopyDecoder.TEMPLATE_ID != templateId && SnapshotKeptItemDecoder.TEMPLATE_ID != templateId)
         {
             copy.putBytes(0, buffer, offset, length);
             blankSecrets(templateId, length);

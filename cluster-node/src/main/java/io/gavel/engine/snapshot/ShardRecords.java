@@ -1,6 +1,7 @@
 package io.gavel.engine.snapshot;
 
 import io.gavel.engine.CopyLog;
+import io.gavel.engine.KeptItems;
 import io.gavel.engine.Peer;
 import io.gavel.engine.PeerDebts;
 import io.gavel.engine.Runs;
@@ -13,10 +14,14 @@ import io.gavel.schema.SnapshotControlDecoder;
 import io.gavel.schema.SnapshotControlEncoder;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotCopyEncoder;
+import io.gavel.schema.SnapshotFillingDecoder;
+import io.gavel.schema.SnapshotFillingEncoder;
 import io.gavel.schema.SnapshotFundsDecoder;
 import io.gavel.schema.SnapshotHoldDecoder;
 import io.gavel.schema.SnapshotHomesDecoder;
 import io.gavel.schema.SnapshotHomesEncoder;
+import io.gavel.schema.SnapshotKeptItemDecoder;
+import io.gavel.schema.SnapshotKeptItemEncoder;
 import io.gavel.schema.SnapshotPeerDebtsDecoder;
 import io.gavel.schema.SnapshotPeerDebtsEncoder;
 import io.gavel.schema.SnapshotRunsDecoder;
@@ -81,6 +86,8 @@ final class ShardRecords
         final List<Epochs.Restore> skips = venue.lineage().skippedTrades();
         writer.writeRows(new SnapshotTradeEpochsEncoder(), SnapshotTradeEpochsEncoder::epochsCount, skips.size(),
             (rows, i) -> rows.next().tradesBefore(skips.get(i).afterSeq()).epoch(skips.get(i).epoch()));
+        writer.writeRows(new SnapshotFillingEncoder(), SnapshotFillingEncoder::partsCount, shards.kept.counts.size(),
+            (rows, i) -> rows.next().items(shards.kept.counts.getInt(i)));
         final int[] placed = venue.assets().ids().all(shards::isPlaced);
         writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
             (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
@@ -88,13 +95,16 @@ final class ShardRecords
             .formerShards(shards.formerHomesOf(placed[i])).netSentAtHome(shards.netSentAtHome.get(placed[i])));
     }
 
-    /** Freezes the changes that are kept, and gives what writes them. */
+    /** Freezes the changes and items that are kept, and gives what writes them. */
     Runnable copies(final RecordWriter writer)
     {
         final CopyLog copies = shards.isSharded() ? shards.copies.freeze() : new CopyLog();
+        final List<KeptItems.Row> kept = shards.kept.freeze();
 
         return () ->
         {
+            kept.forEach((row) -> writer.send(writer.begin(new SnapshotKeptItemEncoder()).itemKey(row.key())
+                .putCommand(row.command(), 0, row.command().length)));
             for (long at = copies.firstCursor(); at < copies.cursor(); at++)
             {
                 final byte[] command = copies.after(at);
@@ -248,7 +258,19 @@ final class ShardRecords
     {
         final byte[] command = new byte[Math.min(from.commandLength(), from.buffer().capacity())];
         from.getCommand(command, 0, command.length);
-        shards.copies.add(command);
+        shards.copies.load(command);
+    }
+
+    void load(final SnapshotFillingDecoder from)
+    {
+        from.parts().forEach((row) -> shards.kept.counts.addInt(row.items()));
+    }
+
+    void load(final SnapshotKeptItemDecoder from)
+    {
+        final byte[] command = new byte[Math.min(from.commandLength(), from.buffer().capacity())];
+        from.getCommand(command, 0, command.length);
+        shards.kept.add(from.itemKey(), command);
     }
 
     void load(final SnapshotFundsDecoder from)

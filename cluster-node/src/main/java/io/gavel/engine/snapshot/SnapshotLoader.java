@@ -225,6 +225,8 @@ public final class SnapshotLoader
             case SnapshotTradeEpochsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotTradeEpochsDecoder()));
             case SnapshotHomesDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHomesDecoder()));
             case SnapshotCopyDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotCopyDecoder()));
+            case SnapshotFillingDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFillingDecoder()));
+            case SnapshotKeptItemDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotKeptItemDecoder()));
             case SnapshotFundsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFundsDecoder()));
             case SnapshotNextIdDecoder.TEMPLATE_ID -> loadNextId();
             case SnapshotIdentityChecksDecoder.TEMPLATE_ID -> loadIdentityChecks();

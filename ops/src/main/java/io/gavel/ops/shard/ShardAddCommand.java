@@ -32,7 +32,7 @@ import java.util.Optional;
 /** Makes an empty cluster a shard, and fills it with the venue's reference data. */
 @Command(name = "add", description = "Make an empty cluster the next shard, or tell the venue a shard's new members.",
     footer = {"", "The cluster must know the password of the participant 'operator', who gives this command.",
-        "Reference data can't change until the shard is filled. From then on the venue needs ./gavel courier."})
+        "No asset can move until the shard is filled. From then on the venue needs ./gavel courier."})
 final class ShardAddCommand extends SetupCommand
     {
     @Parameters(arity = "0..1", paramLabel = "MEMBERS", description = "The cluster's nodes, as HOST:PORT,...")

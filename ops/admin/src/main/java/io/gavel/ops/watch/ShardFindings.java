@@ -230,7 +230,7 @@ final class ShardFindings
     private static Stream<Verdict> joining(final ShardMap map)
     {
         return map.shards().stream().filter(ShardMap.Shard::isJoining).map((each) -> warning(
-            "Shard " + each.shardId() + " is being filled, and reference data can't change.",
+            "Shard " + each.shardId() + " is being filled, and no asset can move.",
             "Shard " + each.shardId() + " at " + each.members() + " has not got all reference data yet.",
             "Let a courier finish, or take the shard back by ./gavel shard add --cancel."));
     }
