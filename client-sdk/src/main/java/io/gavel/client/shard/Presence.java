@@ -4,9 +4,11 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.client.query.Futures;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,7 +23,7 @@ final class Presence
     private static final int KEPT_MAX = 128;
 
     /** Each is run at every check while the shard is away. The shard counts as back only once all have left. */
-    final Set<Runnable> waiters = ConcurrentHashMap.newKeySet();
+    final Set<Runnable> waiters = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private final AtomicInteger keptTimers = new AtomicInteger();
     private final AtomicInteger keptOthers = new AtomicInteger();
@@ -41,7 +43,7 @@ final class Presence
         misses = isInReach() ? 0 : Math.min(misses + 1, MISSES_MAX);
         if (isAway())
         {
-            waiters.forEach(Runnable::run);
+            new ArrayList<>(waiters).forEach(Runnable::run);
         }
         else
         {
