@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +64,7 @@ class LiveFillingTest extends TwoShards
 
         assertEquals(NONE, sell(1, 1));
         assertEquals(RejectReason.ORDER_LOTS_LIMIT, sell(1, 2));
-        assertEquals(RejectReason.ACCOUNT_SUSPENDED, sell(2, 1));
+        assertEquals(RejectReason.ACCOUNT_NOT_VERIFIED, sell(2, 1));
         assertTrue(third.venue().participants().get(CUSTOMER).isDisabled());
         assertNull(third.venue().participants().apiKeys().get("c1"));
     }
@@ -157,7 +157,7 @@ class LiveFillingTest extends TwoShards
         scene.pass(VirtualTime.SECOND);
 
         final String text = assertThrows(CompletionException.class, () -> await(shards().reconcile())).getMessage();
-        assertTrue(text.contains("more than shard 0 keeps"), text);
+        assertTrue(text.contains("than shard 0 keeps"), text);
     }
 
     private void loseManyChanges(final int shardId)
@@ -205,7 +205,7 @@ class LiveFillingTest extends TwoShards
             case 0, 1 -> onboard();
             case 2 -> staff().revokeApiKey(keyId);
             case 3 -> load.operator.api().addApiKey(key(keyId, id));
-            case 4 -> staff().resealApiKey(key(keyId, id), new byte[]{1});
+            case 4 -> staff().resealApiKey(key(keyId, id), Arrays.copyOf(new byte[]{1}, 64));
             case 5 -> staff().disableParticipant(id);
             case 6 -> staff().enableParticipant(id);
             case 7 -> staff().setRole(id, Role.DROP_COPY_READER, first.venue().participants().count() - 1);
@@ -270,7 +270,7 @@ class LiveFillingTest extends TwoShards
 
     private static ApiKey key(final String keyId, final int ownerId)
     {
-        return new ApiKey(keyId, ownerId, KeyKind.ED25519, KeyRights.TRADE, 0, "", new byte[1]);
+        return new ApiKey(keyId, ownerId, KeyKind.ED25519, KeyRights.TRADE, 0, "", new byte[64]);
     }
 
     private GavelOperator staff()

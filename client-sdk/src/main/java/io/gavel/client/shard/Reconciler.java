@@ -164,12 +164,21 @@ public final class Reconciler
                 requireSameShards(cursor[0] != before || before >= count);
 
                 return cursor[0] < count;
-            })).exceptionallyCompose((failure) -> ShardReads.unlessRefused(
-            links.ask(source.shardId(), ShardQueries.copies(0, 0, cursor[0], false)))
-            .thenCompose((page) -> failedFuture(page.isPresent() || cursor[0] >= count ? failure :
-            new QueryRejectedException("shard " + target.shardId() + " lacks " + (count - cursor[0]) + " changes of " +
-            "reference data, more than shard " + source.shardId() + " keeps: restore it from a later backup, or " +
-            "all shards to about the same time", RejectReason.SHARD_NOT_READY))));
+            })).exceptionallyCompose((failure) ->
+            Futures.cause(failure) instanceof QueryRejectedException && cursor[0] < count ?
+            explain(failure, source.shardId(), target.shardId(), cursor[0]) : failedFuture(failure));
+    }
+
+    // Either shard may have refused.
+    private CompletableFuture<Void> explain(
+        final Throwable refusal, final int sourceId, final int targetId, final long cursor)
+    {
+        final String text = "shard " + targetId + " has lost more changes of reference data than shard " + sourceId +
+            " keeps: restore it from a later backup, or all shards to about the same time";
+
+        return ShardReads.unlessRefused(links.ask(sourceId, ShardQueries.copies(0, 0, cursor, false)))
+            .thenCompose((page) ->
+            failedFuture(page.isPresent() ? refusal : new QueryRejectedException(text, RejectReason.SHARD_NOT_READY)));
     }
 
     private CompletableFuture<Progress> deliverFunds(final int sourceId, final int targetId)
