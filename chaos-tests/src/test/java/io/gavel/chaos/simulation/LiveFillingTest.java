@@ -189,6 +189,9 @@ class LiveFillingTest extends TwoShards
             {
                 assertNotEquals(SHARD_NOT_READY, report.rejectReason(), report::toString);
             }
+            // A call would block on a symbol that its client does not know.
+            await(load.operator.api().assets());
+            await(load.operator.api().listings());
         }
     }
 

@@ -59,7 +59,7 @@ final class LimitCommands
             }
             final boolean isLower = Long.compareUnsigned(value, limits.get(ownerId, instrumentId, type)) < 0;
             final int rowsBefore = limits.rowCount();
-            new Filling(venue).beforeLimits(Scope.ACCOUNT == scope, ownerId);
+            new Filling(venue).beforeLimits(scope, ownerId);
             limits.set(ownerId, instrumentId, type, value, burst);
             context.reserve.countLimits(limits.rowCount() - rowsBefore);
             if (isLower && venue.behaviour().has(Feature.STRICT_SHARES))

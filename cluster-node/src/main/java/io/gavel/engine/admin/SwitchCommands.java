@@ -8,6 +8,7 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.Controls;
+import io.gavel.engine.shard.Filling;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
@@ -135,6 +136,7 @@ final class SwitchCommands
     private void set(final Scope scope, final int id, final int after)
     {
         final int before = switches.engagedBy(scope, id);
+        new Filling(venue).beforeLimits(scope, id);
         switches.set(scope, id, after);
         if ((0 == before) != (0 == after))
         {

@@ -166,14 +166,6 @@ public final class Controls
             .holder((short)holder).engagedBy((short)(engagedBy & (0 == holder ? KillSwitches.COPIED : holder)));
     }
 
-    static boolean isOfLaterOwner(final Venue venue, final long control)
-    {
-        final long switchId = Math.floorDiv(control, HOLDERS);
-
-        return DirectStops.MARKET_HALT != switchId &&
-            new Filling(venue).isLater(Scope.ACCOUNT.value() == switchId >> Integer.SIZE, (int)switchId);
-    }
-
     private long version(final Change change)
     {
         return shards.controls.version(change.control);

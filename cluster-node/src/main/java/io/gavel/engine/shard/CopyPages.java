@@ -222,7 +222,8 @@ final class CopyPages
             case FUNDING_TERMS -> new Section(assets, (i) -> fundingTerms(venue.custody().asset(assetIds.id(i + 1))));
             case FEE_TIERS -> new Section(1, (i) -> feeTiers(venue.fees().tiers()));
             case ACCESS -> new Section(participants, (i) -> access(venue.participants().at(participants - 1 - i)));
-            case CONTROLS -> new Section(shards.controls.all.count(), (i) -> control(shards.controls.all.at(i)));
+            case CONTROLS -> new Section(shards.controls.all.count(),
+                (i) -> commands.add(Controls.current(venue, shards.controls.all.at(i))));
             case ACTIONS -> new Section(assets, (i) -> newestAction(assetIds.id(i + 1)));
             case DATE -> new Section(1, (i) -> begin(new TakeOverHistoryEncoder()).tradingDate(venue.tradingDate()));
         };
@@ -235,8 +236,7 @@ final class CopyPages
 
     private Series asAdded(final Part part)
     {
-        // A new control shifts the others, which are safe to repeat.
-        final int count = Part.CONTROLS == part ? count(part) : new Filling(venue).count(part);
+        final int count = new Filling(venue).count(part);
         if (Part.KEYS != part)
         {
             return Series.of(List.of(new Section(count, (i) -> written.addAll(asAdded(part, i)))));
@@ -263,14 +263,6 @@ final class CopyPages
     private void keysOf(final int index)
     {
         venue.participants().apiKeys().of(venue.participants().ids().id(index)).forEach(this::key);
-    }
-
-    private void control(final long control)
-    {
-        if (!shards.kept.isInUse() || !Controls.isOfLaterOwner(venue, control))
-        {
-            commands.add(Controls.current(venue, control));
-        }
     }
 
     /** What the successors of the moving asset's instruments take over from those that this shard had. */

@@ -3,6 +3,7 @@ package io.gavel.engine.shard;
 import io.gavel.engine.KeptItems;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
+import io.gavel.schema.Scope;
 
 import java.util.List;
 
@@ -13,7 +14,7 @@ import java.util.List;
 public record Filling(Venue venue)
 {
     private static final List<Part> OF_MARKET = List.of(Part.SHARDS, Part.ASSETS, Part.ASSET_TERMS, Part.INSTRUMENTS,
-        Part.GROUPS, Part.DAY_ROLL, Part.MARKET, Part.FUNDING_TERMS, Part.FEE_TIERS, Part.ACTIONS);
+        Part.GROUPS, Part.DAY_ROLL, Part.MARKET, Part.FUNDING_TERMS, Part.FEE_TIERS, Part.CONTROLS, Part.ACTIONS);
 
     /** In the order of a filling. Snapshots and cursors have their ordinals. */
     enum Part
@@ -70,16 +71,17 @@ public record Filling(Venue venue)
         keep(Part.ACCOUNTS, itemOfAccount(accountId));
     }
 
-    public void beforeLimits(final boolean isAccount, final int ownerId)
+    /** Also before an owner's kill switch changes. */
+    public void beforeLimits(final Scope scope, final int ownerId)
     {
-        keep(isAccount ? Part.ACCOUNT_LIMITS : Part.PARTICIPANT_LIMITS,
-            isAccount ? itemOfAccount(ownerId) : indexOf(ownerId));
-    }
-
-    /** Whether an owner is younger than the new shard, which then hears of him only by the changes. */
-    boolean isLater(final boolean isAccount, final int ownerId)
-    {
-        return isAccount ? itemOfAccount(ownerId) >= count(Part.ACCOUNTS) : indexOf(ownerId) >= count(Part.ACCESS);
+        if (Scope.ACCOUNT == scope)
+        {
+            keep(Part.ACCOUNT_LIMITS, itemOfAccount(ownerId));
+        }
+        else if (Scope.PARTICIPANT == scope)
+        {
+            keep(Part.PARTICIPANT_LIMITS, indexOf(ownerId));
+        }
     }
 
     int count(final Part part)
