@@ -275,11 +275,20 @@ class ShardProtocolTest extends TwoShards
     {
         first.append((exchange, nowNs) -> exchange.venue().capacity().bytes(32 << 20));
         faults.killCourier(0);
-        while (first.venue().shards().mayLogCopy())
+        while (first.venue().shards().backlog.hasRoomForStaff())
         {
             await(Futures.all(
                 IntStream.range(0, 512).mapToObj((i) -> load.admin().setOutsideId("USD", "X" + i)).toList()));
         }
+        // The rest is for restrictions, for which repeats of the last change stand.
+        first.append((exchange, nowNs) ->
+        {
+            final var shards = exchange.venue().shards();
+            while (shards.mayLogCopy())
+            {
+                shards.copies.add(shards.copies.after(shards.copies.cursor() - 1));
+            }
+        });
         first.restart();
 
         assertEquals(RejectReason.SHARD_NOT_READY, await(load.admin().addAccount(1)).rejectReason());
