@@ -26,7 +26,7 @@ class ReleasedNamesTest
     private static final Pattern KEY = Pattern.compile("\"(gavel\\.[a-z.]+)\"");
     private static final Pattern PRINTED_FIELD = Pattern.compile("\"(\\w+)\":");
     private static final Pattern WRITTEN_FIELD =
-        Pattern.compile("\\.(?:put\\w*|set|Layout<>)\\(\\s*\"([a-z]\\w*)\"");
+        Pattern.compile("(?:\\.(?:put\\w*|set|Layout<>)\\(|ListPrinter\\(output,)\\s*\"([a-z]\\w*)\"");
     private static final Pattern WORD = Pattern.compile("\"(?!gavel_|NULL_VAL)([A-Za-z]\\w*(?:\\.\\w+)*)\"");
 
     @Test
