@@ -35,7 +35,7 @@ final class Absence
             nowNs - venue.timeNs() > GAP_NS_MAX || shards.awaitsLease(nowNs) && !shards.isBehind();
         if (mayLackStops && shards.hasPulse && shards.isReady())
         {
-            fallBehind(nowNs);
+            shards.fallBehind(nowNs);
             expectBacklogs(nowNs + Session.BACKLOG_NS);
             onThaw.run();
         }
@@ -45,7 +45,7 @@ final class Absence
     {
         if (applies() && shards.isReady() && venue.timeNs() - venue.previousTimeNs() > GAP_NS_MAX)
         {
-            fallBehind(venue.timeNs());
+            shards.fallBehind(venue.timeNs());
         }
         if (shards.isBehind())
         {
@@ -62,12 +62,6 @@ final class Absence
         poll();
     }
 
-    private void fallBehind(final long nowNs)
-    {
-        shards.behindSince(nowNs);
-        shards.opensAtNs = 0;
-    }
-
     private void expectBacklogs(final long untilNs)
     {
         for (int i = 0; i < venue.sessions().count(); i++)
@@ -82,7 +76,7 @@ final class Absence
     {
         final boolean isDue =
             0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs() && !shards.awaitsLease(venue.timeNs());
-        if (shards.isBehind() && (isDue || shards.isRestored() || !shards.isSharded()))
+        if (shards.isBehind() && !shards.lacksRoom && (isDue || shards.isRestored() || !shards.isSharded()))
         {
             shards.behindSince(0);
             shards.cutOff.onCaughtUp(venue);

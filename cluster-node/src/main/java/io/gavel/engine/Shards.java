@@ -58,6 +58,8 @@ public final class Shards
     public long courierCalls;
     /** While it is behind: the log time from which it counts as caught up; 0 until a courier asks. */
     public long opensAtNs;
+    /** Whether it had no room for the next copy when that last came. It stays behind meanwhile. */
+    public boolean lacksRoom;
     /** When a courier first asked after the last absence. */
     public long greetedNs;
     public CutOff cutOff = new CutOff();
@@ -195,7 +197,7 @@ public final class Shards
         killSwitches.closeShard(!isReady() || isBehind());
     }
 
-    /** Whether it was away, and has yet to get the stops that it has missed. */
+    /** Whether it was away or full, and has yet to get the stops that it has missed. */
     public boolean isBehind()
     {
         return 0 != behindSinceNs;
@@ -216,6 +218,13 @@ public final class Shards
     {
         behindSinceNs = timeNs;
         restored(isRestored);
+    }
+
+    /** Nothing trades until a courier has caught the shard up anew. */
+    public void fallBehind(final long nowNs)
+    {
+        behindSince(nowNs);
+        opensAtNs = 0;
     }
 
     /** Whether this is shard 0, and can keep one more change for the others. */

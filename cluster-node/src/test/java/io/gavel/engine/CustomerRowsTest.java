@@ -47,8 +47,13 @@ class CustomerRowsTest
 
     private void activate()
     {
-        small.exchange.onNewLeadershipTerm(1, BEHAVIOUR);
-        small.operate((seq) -> admin.activateBehaviour(seq, BEHAVIOUR, BEHAVIOUR));
+        activate(BEHAVIOUR);
+    }
+
+    private void activate(final int behaviour)
+    {
+        small.exchange.onNewLeadershipTerm(1, behaviour);
+        small.operate((seq) -> admin.activateBehaviour(seq, behaviour, behaviour));
     }
 
     @Test
@@ -322,6 +327,50 @@ class CustomerRowsTest
         final int rows = small.venue().accounts().balances().usedRows();
         small.restart();
         assertEquals(rows, small.venue().accounts().balances().usedRows());
+    }
+
+    @Test
+    void shouldKeepOnlyTheEmptyBalanceThatAnOpenOrderNeeds()
+    {
+        activate();
+        activate(Feature.FREED_BALANCES.behaviour());
+        final int customer = customers.addCustomer();
+        customers.enter(customer, 1, BUY, 50, GTC);
+        tryNewInstruments(customer, 40);
+        final Ledger ledger = small.venue().accounts().balances();
+        assertTrue(ledger.rowCountOf(customer) <= EmptyBalances.KEPT);
+
+        customers.enter(MAKER, 1, SELL, 50, IOC);
+        final var bought = small.venue().instruments().get(1);
+        assertEquals(
+            bought.lotSize(), ledger.balance(ledger.find(customers.accountOf(customer), bought.baseAssetId())));
+        small.restart();
+    }
+
+    @Test
+    void shouldFreeTheEmptyBalancesOfAMemberWhoseOrderAFullVenueRefuses()
+    {
+        activate();
+        activate(Feature.FREED_BALANCES.behaviour());
+        final Ledger ledger = small.venue().accounts().balances();
+        final int holderId = customers.accountOf(customers.addCustomer());
+        final int rows = ledger.rowCountOf(MAKER);
+        for (int i = 0; i < 20; i++)
+        {
+            small.addInstrument();
+            small.operate((seq) -> small.encoder.adjustBalance(seq, holderId, small.venue().assets().count(), 1));
+            customers.enter(MAKER, small.venue().instruments().count(), BUY, 1, IOC);
+        }
+        assertEquals(rows + 20, ledger.rowCountOf(MAKER));
+        small.addInstrument();
+        small.venue().capacity().measure(small.venue());
+        small.venue().capacity().bytes(small.venue().capacity().usedBytes());
+
+        assertEquals(RejectReason.TOO_MANY, small.send(MAKER,
+            small.encoder.newOrder(small.seq(MAKER), 1, 21, small.venue().instruments().count(), BUY, 1, 1, IOC)));
+
+        assertEquals(rows, ledger.rowCountOf(MAKER));
+        small.restart();
     }
 
     @Test

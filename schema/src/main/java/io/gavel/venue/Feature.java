@@ -122,6 +122,10 @@ public enum Feature
     RECLAIMED_ROOM(19),
     /** A full shard takes the funds that are on their way to it, and asks for none for an order that has no room. */
     ARRIVALS_WHEN_FULL(19),
+    /** A shard that has no room for a copy is behind, as a restriction may wait after that copy. */
+    BEHIND_WHEN_FULL(19),
+    /** Open orders keep only their own empty balances, and a venue that is filling up frees those of members too. */
+    FREED_BALANCES(19),
     /** Staff can ask what a participant pays, and remove its own rates. */
     PARTICIPANT_FEES(12),
     /** After a restore, the ids of assets, participants, accounts and corporate actions skip those that were lost. */

@@ -463,6 +463,7 @@
         <field name="leaseNs" id="60" type="int64" sinceVersion="19" description="how long it trades after a renewal; 0 for no limit"/>
         <field name="renewedNs" id="61" type="int64" sinceVersion="19" description="from when the lease counts, or when it was lifted"/>
         <field name="lifted" id="62" type="uint8" sinceVersion="19" description="1 while it trades without its lease"/>
+        <field name="lacksRoom" id="63" type="uint8" sinceVersion="20" description="1 while it has no room for the next copy"/>
         <group name="restores" id="8" dimensionType="groupSizeEncoding">
             <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
             <field name="epoch" id="10" type="int32"/>

@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.engine.Venue;
@@ -48,6 +49,33 @@ class FullShardTest extends TwoShards
     }
 
     @Test
+    void shouldTradeNothingWhileALimitWaitsBehindACopyThatHasNoRoom()
+    {
+        final long restingId = buy().orderId();
+        fill(second);
+        final var atFirst = load.operator.api().shard(0).operator();
+        IntStream.range(0, 200).forEach((i) -> atFirst.addAccount(2));
+        atFirst.risk().setLimit(new RiskLimit(Scope.ACCOUNT, 1, LimitType.RESTRICTED, null, 1, 0));
+        scene.pass(VirtualTime.SECOND);
+        assertEquals(RejectReason.SHARD_NOT_READY, buy().rejectReason());
+
+        second.restart();
+        scene.pass(10 * VirtualTime.SECOND);
+        assertEquals(RejectReason.TOO_MANY, await(load.operator.api().shard(1).operator().liftLease()).rejectReason());
+        assertEquals(RejectReason.SHARD_NOT_READY, buy().rejectReason());
+        assertEquals(RejectReason.NONE, await(trader().cancelOrder(restingId)).rejectReason());
+
+        second.append((exchange, nowNs) -> exchange.venue().capacity().bytes(1L << 30));
+        scene.until(() -> !second.venue().shards().isBehind(), () -> "catching up");
+        assertEquals(1, second.venue().accountLimits().get(1, 0, LimitType.RESTRICTED));
+    }
+
+    private ExecutionReport buy()
+    {
+        return await(trader().placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "1.00").account(1)));
+    }
+
+    @Test
     void shouldAnswerABurstOnAConnectionThatStaysNarrow()
     {
         fill(first);
@@ -74,8 +102,7 @@ class FullShardTest extends TwoShards
     {
         fill(second);
 
-        assertEquals(RejectReason.ORDERS_FULL,
-            await(trader().placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "1.00").account(1))).rejectReason());
+        assertEquals(RejectReason.ORDERS_FULL, buy().rejectReason());
         assertEquals(0, first.venue().accounts().funds().rowCount());
     }
 

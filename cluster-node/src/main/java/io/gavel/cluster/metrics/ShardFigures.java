@@ -26,6 +26,7 @@ public final class ShardFigures
     private volatile long courierSeenNs = System.nanoTime();
     private volatile boolean hasSeenCourier;
     private volatile boolean isBehind;
+    private volatile boolean lacksRoom;
     private volatile long leaseMs;
     private volatile String lease = "";
     private volatile String moveBack = "";
@@ -47,6 +48,7 @@ public final class ShardFigures
             hasSeenCourier = true;
         }
         isBehind = shards.isBehind();
+        lacksRoom = shards.lacksRoom;
         leaseMs = TimeUnit.NANOSECONDS.toMillis(shards.lease.durationNs);
         lease = 0 == leaseMs ? "OFF" : shards.lease.isLifted ? "LIFTED" :
             shards.awaitsLease(venue.timeNs()) ? "EXPIRED" : "HELD";
@@ -97,7 +99,7 @@ public final class ShardFigures
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
                 .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
                 .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
-                .put("controlsHash", now.controlsHash).put("behind", isBehind)
+                .put("controlsHash", now.controlsHash).put("behind", isBehind).put("lacksRoom", lacksRoom)
                 .put("lease", lease).put("leaseMs", leaseMs).put("moveBack", moveBack));
         }
     }

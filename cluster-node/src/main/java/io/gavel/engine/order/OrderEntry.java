@@ -15,6 +15,7 @@ import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
@@ -376,7 +377,12 @@ public final class OrderEntry
         {
             return RejectReason.DISK_FULL;
         }
-        return admission.isRoomy() ? NONE : admission.checkOrder(participant, mayStay() || reservesExit(),
+        if (admission.isRoomy())
+        {
+            return NONE;
+        }
+        EmptyBalances.makeRoom(venue, rows);
+        return admission.checkOrder(participant, mayStay() || reservesExit(),
             mayStay() && needsLevel(form.isStop(), form.side) || needsLevelForExit(),
             rows.needsExposure(), rows.needsBalance());
     }

@@ -8,31 +8,54 @@ import io.gavel.venue.ShardMap;
 
 import static io.gavel.engine.RowTable.NIL;
 
-/** Frees the balances of shares that a customer no longer has, so that his rows don't grow with the years. */
+/** Frees the balances of shares that a trader no longer has, so that his rows don't grow with the years. */
 public final class EmptyBalances
 {
     /** A customer with fewer balances keeps the empty ones until his account is closed. */
     public static final int KEPT = 16;
 
+    // A refused order may come again and again, so it looks at no more rows than this.
+    private static final int ROWS_PER_ORDER_MAX = 1_024;
+
     private EmptyBalances()
     {
     }
 
-    /** Frees those of an account that nothing refers to, but for one row. */
+    /** Frees those of a customer's account that nothing refers to, but for one row. */
     public static void free(final Venue venue, final int accountId, final int keptRow)
     {
-        if (!venue.behaviour().has(Feature.MANY_CUSTOMERS) || venue.accounts().openOrders(accountId) > 0 ||
-            venue.corporateAction().isUnderWay ||
-            venue.participants().get(venue.accounts().participantId(accountId)).hasPassword())
+        final boolean hasOrders = venue.accounts().openOrders(accountId) > 0;
+        if (venue.behaviour().has(hasOrders ? Feature.FREED_BALANCES : Feature.MANY_CUSTOMERS) &&
+            !venue.participants().get(venue.accounts().participantId(accountId)).hasPassword())
+        {
+            free(venue, accountId, keptRow, hasOrders);
+        }
+    }
+
+    /** The same for anybody's order that needs a balance in a venue that is filling up, be it taken or not. */
+    public static void makeRoom(final Venue venue, final OrderRows rows)
+    {
+        if (rows.needsBalance() && venue.behaviour().has(Feature.FREED_BALANCES))
+        {
+            free(venue, rows.accountId, rows.base, true);
+            venue.capacity().beginInput(venue);
+        }
+    }
+
+    private static void free(final Venue venue, final int accountId, final int keptRow, final boolean mayHaveOrders)
+    {
+        if (venue.corporateAction().isUnderWay)
         {
             return;
         }
         final Ledger ledger = venue.accounts().balances();
         int before = NIL;
-        for (int row = ledger.first(accountId); NIL != row; )
+        int left = mayHaveOrders ? ROWS_PER_ORDER_MAX : Integer.MAX_VALUE;
+        for (int row = ledger.first(accountId); NIL != row && left > 0; left--)
         {
             final int next = ledger.next(row);
-            if (row != keptRow && 0 == ledger.balance(row) && !isNeeded(venue, accountId, ledger.asset(row)))
+            if (row != keptRow && 0 == ledger.balance(row) && !isNeeded(venue, accountId, ledger.asset(row)) &&
+                (!mayHaveOrders || isIdle(venue, accountId, ledger.asset(row))))
             {
                 forgetPlace(venue, accountId, ledger.asset(row));
                 ledger.free(row, before);
@@ -55,6 +78,18 @@ public final class EmptyBalances
             isNeeded = NIL != venue.accounts().funds().find(accountId, assetId, shardId);
         }
         return isNeeded;
+    }
+
+    // Each open order, and each exit that a bracket reserves, counts in its account's exposure.
+    private static boolean isIdle(final Venue venue, final int accountId, final int assetId)
+    {
+        final Exposures exposures = venue.accountExposures();
+        boolean isIdle = true;
+        for (Instrument each = venue.instruments().firstOfBase(assetId); null != each; each = each.nextOfBase())
+        {
+            isIdle &= exposures.isIdle(exposures.find(accountId, each.instrumentId()));
+        }
+        return isIdle;
     }
 
     private static void forgetPlace(final Venue venue, final int accountId, final int assetId)

@@ -254,8 +254,20 @@ public final class ShardCommands
             shards.restored(shards.isRestored());
             tellMap();
         }
+        noteRoom(TOO_MANY == reason);
 
         return reason;
+    }
+
+    // A restriction may wait after a refused copy, pages later. So catching up begins only once there is room.
+    private void noteRoom(final boolean lacksRoom)
+    {
+        if (lacksRoom != shards.lacksRoom && 0 != shards.ownId && shards.copies.cursor() >= 0 &&
+            venue.behaviour().has(Feature.BEHIND_WHEN_FULL))
+        {
+            shards.lacksRoom = lacksRoom;
+            shards.fallBehind(venue.timeNs());
+        }
     }
 
     /** The same for the terms of instruments that move here. */
@@ -512,7 +524,7 @@ public final class ShardCommands
     public void onLiftLease()
     {
         final boolean mayHelp = shards.lease.binds() || shards.isBehind();
-        if (context.answer(0, mayHelp ? NONE : ALREADY_SO))
+        if (context.answer(0, shards.lacksRoom ? TOO_MANY : mayHelp ? NONE : ALREADY_SO))
         {
             shards.lease.renew(venue.timeNs());
             shards.lease.isLifted = 0 != shards.lease.durationNs;

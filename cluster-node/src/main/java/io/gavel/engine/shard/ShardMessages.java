@@ -455,10 +455,10 @@ public final class ShardMessages
         return NONE;
     }
 
-    // Until the lease is renewed, a courier would catch the shard up again and again in vain.
+    // Until the lease is renewed and there is room, a courier would catch the shard up again and again in vain.
     private long absence()
     {
-        return shards.awaitsLease(venue.timeNs()) ? 0 :
+        return shards.awaitsLease(venue.timeNs()) || shards.lacksRoom ? 0 :
             !shards.isBehind() && shards.cutOff.isHealing(venue) ? shards.cutOff.healedNs : shards.behindSinceNs();
     }
 

@@ -73,7 +73,7 @@ final class ShardRecords
             .dayCountedSeq(shards.dayCountedSeq).idReusedNs(shards.idReusedNs)
             .courierNs(shards.cutOff.courierNs).waitedNs(shards.cutOff.waitedNs).healedNs(shards.cutOff.healedNs)
             .greetedNs(shards.greetedNs).leaseNs(shards.lease.durationNs).renewedNs(shards.lease.renewedNs)
-            .lifted(RecordWriter.flag(shards.lease.isLifted))
+            .lifted(RecordWriter.flag(shards.lease.isLifted)).lacksRoom(RecordWriter.flag(shards.lacksRoom))
             .hasPulse((short)(shards.hasPulse ? 1 : 0))
             .restored(RecordWriter.flag(shards.isRestored()));
         final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
@@ -157,6 +157,7 @@ final class ShardRecords
         shards.lease.durationNs = Math.max(0, from.leaseNs());
         shards.lease.renewedNs = Math.max(0, from.renewedNs());
         shards.lease.isLifted = 1 == from.lifted();
+        shards.lacksRoom = 1 == from.lacksRoom();
         shards.hasPulse = 1 == from.hasPulse();
         shards.merged = new Epochs(0 == shards.ownId ? venue.lineage().venueId() : 0, List.of());
         from.restores().forEach((row) -> shards.merged = shards.merged.then(row.epoch(), row.afterSeq()));

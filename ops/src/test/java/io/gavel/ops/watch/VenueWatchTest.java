@@ -115,6 +115,15 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldNameTheCureOfAShardThatHasNoRoomForAChange()
+    {
+        Arrays.stream(nodes).forEach(node -> node.putObject("shard").put("id", 1).put("behind", true)
+            .put("lacksRoom", true).put("map", "venueId=1\nownId=1"));
+        assertEquals(List.of("Give its nodes more heap, and run ./gavel capacity set auto --shard 1. " +
+            "A courier then catches it up."), ShardFindings.of(at(0)).map(Verdict::nextStep).toList());
+    }
+
+    @Test
     void shouldNameNodesWhoseListsOfMembersDiffer()
     {
         // Node 2 is of a release that does not tell its list.

@@ -146,8 +146,8 @@ final class ShardFindings
         final List<Sample> shards = venue.clusters();
         final List<JsonNode> led = shards.stream().map(ShardFindings::figures).filter(JsonNode::isObject).toList();
         return Stream.of(
-            map.stream().flatMap((known) -> strangers(known, shards)), restored(led), expired(led), behind(led),
-            venue.between().stream(), map.stream().flatMap(ShardFindings::joining), moves(led), debts(led),
+            map.stream().flatMap((known) -> strangers(known, shards)), full(led), restored(led), expired(led),
+            behind(led), venue.between().stream(), map.stream().flatMap(ShardFindings::joining), moves(led), debts(led),
             lifted(led), visits(led), backups(shards))
             .flatMap((found) -> found);
     }
@@ -173,10 +173,25 @@ final class ShardFindings
             "Start all shards, then run ./gavel shard reconcile."));
     }
 
+    private static Stream<Verdict> full(final List<JsonNode> led)
+    {
+        return led.stream().filter(ShardFindings::lacksRoom).map((each) -> new Verdict(
+            Verdict.Level.CRITICAL, "Shard " + each.path("id") + " is full, and refuses orders and payouts.",
+            List.of("Shard " + each.path("id") + " has no room for a change of reference data, and a limit or a " +
+            "suspension may wait behind that."),
+            "Give its nodes more heap, and run ./gavel capacity set auto --shard " + each.path("id") +
+            ". A courier then catches it up."));
+    }
+
+    private static boolean lacksRoom(final JsonNode figures)
+    {
+        return figures.path("lacksRoom").asBoolean();
+    }
+
     private static Stream<Verdict> behind(final List<JsonNode> led)
     {
         return led.stream().filter((each) -> each.path("behind").asBoolean() && !isLease(each, "EXPIRED"))
-            .map((each) -> new Verdict(
+            .filter((each) -> !lacksRoom(each)).map((each) -> new Verdict(
             Verdict.Level.CRITICAL, "Shard " + each.path("id") + " refuses orders until it has caught up.",
             List.of("Shard " + each.path("id") + " was away, and may have missed a kill switch or a halt."),
             "Start ./gavel courier. If one runs, its log names what waits."));
