@@ -26,6 +26,7 @@ import io.gavel.venue.Members;
 import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -191,6 +192,10 @@ public final class Reporter implements Monitored, AutoCloseable
             consumer = NamedConsumer.ofEvents(driver.aeron(), context.members, context.credentials,
                 ConsumerPlace.nameOf(context.consumer, "reporter", directory), ledger::position);
         }
+        if (null != consumer)
+        {
+            consumer.watchDisk(this::isDiskLow);
+        }
         filing.scheduleWithFixedDelay(this::file, 0, FILING_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -280,6 +285,13 @@ public final class Reporter implements Monitored, AutoCloseable
             stopped.complete("a day's files can't be written: " + e);
             throw e;
         }
+    }
+
+    // Below 5%, as for a node, or some time before it has to wait.
+    private boolean isDiskLow()
+    {
+        final File disk = context.directory.toFile();
+        return disk.getUsableSpace() < Math.max(0.05 * disk.getTotalSpace(), 1.5 * context.freeBytesMin);
     }
 
     private void checkRoom()

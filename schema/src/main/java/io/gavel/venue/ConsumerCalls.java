@@ -31,6 +31,9 @@ public final class ConsumerCalls
     /** Followed by a name. */
     public static final String FORGET = "forget";
 
+    /** Followed by the name of a consumer whose disk is nearly full. */
+    public static final String LOW_DISK = "low-disk";
+
     /** Asks for the node's table of consumers. */
     public static final String LIST = "list";
 
@@ -82,6 +85,12 @@ public final class ConsumerCalls
     public static Answer report(final AeronArchive archive, final ConsumerPlace place)
     {
         return call(archive, REPORT + " " + place.name() + " " + place.eventPosition() + " " + place.logPosition());
+    }
+
+    /** Tells a node, after each report, that the consumer's disk is nearly full. An earlier release refuses that. */
+    static void reportLowDisk(final AeronArchive archive, final String name)
+    {
+        call(archive, LOW_DISK + " " + name);
     }
 
     /** Has a node forget a consumer. Only an operator may. */

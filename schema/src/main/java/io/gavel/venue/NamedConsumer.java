@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -34,6 +35,7 @@ public final class NamedConsumer implements AutoCloseable
     private boolean hasPlace;
     private volatile boolean isRunning = true;
     private volatile boolean isNewVenue;
+    private volatile BooleanSupplier isDiskLow = () -> false;
 
     /**
      * A consumer that has told nothing yet.
@@ -66,6 +68,12 @@ public final class NamedConsumer implements AutoCloseable
             final long position = stored.getAsLong();
             return position < 0 ? null : new ConsumerPlace(name, position, ConsumerPlace.NO_LOG);
         }).start();
+    }
+
+    /** Also tells the nodes while its disk is nearly full, so that the venue's status warns of that. */
+    public void watchDisk(final BooleanSupplier isLow)
+    {
+        isDiskLow = isLow;
     }
 
     /** Begins to tell. */
@@ -119,6 +127,10 @@ public final class NamedConsumer implements AutoCloseable
             if (null != place && null != archives[id])
             {
                 isNewVenue |= ConsumerCalls.report(archives[id], place).isNewVenue();
+                if (isDiskLow.getAsBoolean())
+                {
+                    ConsumerCalls.reportLowDisk(archives[id], place.name());
+                }
                 refusals[id] = null;
             }
         }
@@ -149,7 +161,7 @@ public final class NamedConsumer implements AutoCloseable
         {
             refusals[nodeId] = why;
             LOGGER.log(isAway ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                "node " + nodeId + " does not learn how far this consumer is: " + why);
+                "node " + nodeId + " does not learn how far this consumer is, or that its disk is low: " + why);
         }
     }
 

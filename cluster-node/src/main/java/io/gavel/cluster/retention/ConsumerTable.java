@@ -30,6 +30,8 @@ final class ConsumerTable
     static final int RESERVED = 4;
 
     private static final long SAVE_INTERVAL_MS = 10_000;
+    // Longer than a consumer needs for a round of all nodes, also where some are down.
+    private static final long LOW_DISK_HOLDS_MS = 15_000;
     private static final String FORGOTTEN = "forgotten";
 
     /**
@@ -70,6 +72,8 @@ final class ConsumerTable
     }
 
     private final Map<String, Row> rows = new TreeMap<>();
+    // By name: the time of the last report that came with a low disk. Neither the file nor the peers get it.
+    private final Map<String, Long> lowDiskMs = new TreeMap<>();
     private final Path file;
     private boolean isChanged;
     private long saveMs;
@@ -115,6 +119,21 @@ final class ConsumerTable
         return (null != old || consumers().size() < CONSUMERS_MAX - RESERVED) && report(place, nowMs);
     }
 
+    synchronized void onLowDisk(final String name)
+    {
+        if (!rows.containsKey(name))
+        {
+            throw new IllegalArgumentException("a consumer must report its place first");
+        }
+        lowDiskMs.put(name, rows.get(name).seenMs);
+    }
+
+    /** It stays so while the consumer is silent, as the disk may have stopped it. */
+    synchronized boolean isDiskLow(final Row row)
+    {
+        return lowDiskMs.containsKey(row.name) && row.seenMs - lowDiskMs.get(row.name) < LOW_DISK_HOLDS_MS;
+    }
+
     /** Drops a name, also where only a peer knows it. */
     synchronized void forget(final String name, final long nowMs)
     {
@@ -150,6 +169,7 @@ final class ConsumerTable
                 return false;
             }
             rows.remove(spare.get().name);
+            lowDiskMs.remove(spare.get().name);
         }
         saveMs = row.isUrgentAfter(rows.put(row.name, row)) ? 0 : saveMs;
         isChanged = true;

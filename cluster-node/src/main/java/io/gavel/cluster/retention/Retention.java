@@ -305,7 +305,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
             readers.add(new RetentionStatus.Reader(row.place(), Math.max(0, System.currentTimeMillis() - row.seenMs()),
                 Math.max(0, node.eventsRecorded.getAsLong() - events),
                 Math.max(0, Math.max(heldLog, eventsWanted - Math.max(events, first))),
-                events > 0 && events < first || log > 0 && log < logStart));
+                events > 0 && events < first || log > 0 && log < logStart, consumers.isDiskLow(row)));
         }
         return new RetentionStatus(isOn, logStart,
             Math.max(found.log().stopPosition(), commitPosition.get()), eventsStart, first,
@@ -346,6 +346,11 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
                 throw new IllegalArgumentException("it has " + consumers.consumers().size() +
                     " consumers already: drop one by ./gavel consumer forget");
             }
+            return origin;
+        }
+        if (2 == words.length && ConsumerCalls.LOW_DISK.equals(words[0]))
+        {
+            consumers.onLowDisk(words[1]);
             return origin;
         }
         if (!isOperator)

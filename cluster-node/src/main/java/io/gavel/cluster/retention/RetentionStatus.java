@@ -29,7 +29,7 @@ record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStar
      * @param heldBytes of events or log that only it keeps from being deleted.
      * @param isLost    whether what it needs next is deleted.
      */
-    record Reader(ConsumerPlace place, long silentMs, long lagBytes, long heldBytes, boolean isLost)
+    record Reader(ConsumerPlace place, long silentMs, long lagBytes, long heldBytes, boolean isLost, boolean isDiskLow)
     {
         /** What an operator should know; empty where nothing. */
         String warning(final long holdBytes)
@@ -48,7 +48,8 @@ record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStar
         {
             return new JsonObject().put("name", place.name()).put("storedEvents", place.eventPosition())
                 .put("storedLog", place.logPosition()).put("silentMs", silentMs).put("lagBytes", lagBytes)
-                .put("heldBytes", heldBytes).put("lost", isLost).put("warning", warning(holdBytes));
+                .put("heldBytes", heldBytes).put("lost", isLost).put("warning", warning(holdBytes))
+                .put("diskLow", isDiskLow);
         }
     }
 

@@ -24,6 +24,19 @@ class ConsumerTableTest
     private Path dir;
 
     @Test
+    void shouldEndTheWarningOfADiskOnceReportsComeWithoutIt(@TempDir final Path folder)
+    {
+        final ConsumerTable known = new ConsumerTable(folder.resolve("consumers"));
+        final ConsumerPlace place = new ConsumerPlace("books", 0, ConsumerPlace.NO_LOG);
+        known.report(place, 1_000);
+        known.onLowDisk("books");
+        known.report(place, 3_000);
+        assertTrue(known.isDiskLow(known.consumers().get(0)));
+        known.report(place, 16_000);
+        assertFalse(known.isDiskLow(known.consumers().get(0)));
+    }
+
+    @Test
     void shouldStayWithinItsBoundByMutatedRowsOfAPeer()
     {
         final ConsumerTable table = table("a");

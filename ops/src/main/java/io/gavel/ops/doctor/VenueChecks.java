@@ -2,6 +2,7 @@ package io.gavel.ops.doctor;
 
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.ops.watch.Verdict;
@@ -42,13 +43,15 @@ final class VenueChecks
         final VenueStatus status = copied.isEmpty() ? asked : VenueStatus.ask(Members.parse(copied.get()), null);
         final List<Finding> findings = new ArrayList<>(strictness(status));
         findings.addAll(bounds(status, "bounds"));
+        findings.addAll(reporterDisks(status));
         final ShardMap map = status.shardMap().orElse(ShardMap.NONE);
         for (final ShardMap.Shard shard : map.shards())
         {
             if (shard.shardId() != map.ownId())
             {
-                findings.addAll(bounds(
-                    VenueStatus.ask(Members.parse(shard.members()), null), "bounds of shard " + shard.shardId()));
+                final VenueStatus other = VenueStatus.ask(Members.parse(shard.members()), null);
+                findings.addAll(bounds(other, "bounds of shard " + shard.shardId()));
+                findings.addAll(reporterDisks(other));
             }
         }
         status.differingMembers().ifPresent(lists -> findings.add(new Finding("member lists", Finding.Level.PROBLEM,
@@ -67,6 +70,12 @@ final class VenueChecks
             }
         }
         return findings;
+    }
+
+    private static List<Finding> reporterDisks(final VenueStatus status)
+    {
+        return Consumers.withLowDisk(status).stream().map(name -> new Finding("reporter's disk", Finding.Level.WARNING,
+            "that of " + name + " is nearly full", Verdict.REPORTER_DISK_MEND)).toList();
     }
 
     private static List<Finding> bounds(final VenueStatus status, final String check)

@@ -15,6 +15,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.ops.Run;
 import io.gavel.ops.venue.FreePorts;
+import io.gavel.reporter.Reporter;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
@@ -100,6 +101,21 @@ class RetentionTest
             checkWhoMayCall(venue);
             assertSays("forgotten by 1 of 1", venue.run("consumer forget copy"));
             assertEquals(1, venue.run("consumer forget copy").status());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @SuppressWarnings("try")
+    void shouldWarnOfTheDiskOfAReporter() throws Exception
+    {
+        try (BusyVenue venue = new BusyVenue(1, Map.of()).open();
+            Reporter reporter = Reporter.launch(new Reporter.Context().directory(dir).consumer("books")
+                .venue(venue.cluster.members(), TestCluster.FOLLOWER).freeBytesMin(Long.MAX_VALUE)))
+        {
+            await().atMost(BusyVenue.PATIENCE)
+                .until(() -> venue.run("status").out().contains("books says that its disk is nearly full"));
+            assertTrue(venue.run("doctor").out().contains("that of books is nearly full"));
         }
     }
 

@@ -29,6 +29,13 @@ public record Consumers(List<JsonNode> rows)
         return new Consumers(List.copyOf(byName.values()));
     }
 
+    /** The names of those that have told any node that their disk is nearly full. */
+    public static List<String> withLowDisk(final VenueStatus status)
+    {
+        return status.answers().stream().flatMap(node -> node.retention().findParents("diskLow").stream())
+            .filter(row -> row.path("diskLow").asBoolean()).map(row -> row.path("name").asText()).distinct().toList();
+    }
+
     /** The one of a name. */
     public Optional<JsonNode> find(final String name)
     {

@@ -44,6 +44,10 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     public static final String PACKETS_MEND = "Run ./gavel doctor on both machines. Lower gavel.mtu on the nodes, " +
         "and upgrade readers and clients of an earlier release, whose packets need fragments.";
 
+    /** What to do about a reporter whose disk is nearly full. */
+    public static final String REPORTER_DISK_MEND =
+        "Free space on that disk, or enlarge it. Keep the ledger: it has the payments that the venue has forgotten.";
+
     private static final double DISK_FREE_SHARE_MIN = 0.05;
     private static final long DISK_FULL_IN_MS_MIN = TimeUnit.HOURS.toMillis(2);
 
@@ -96,7 +100,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
-            NetworkFindings.standby(sample),
+            reporterDisks(sample), NetworkFindings.standby(sample),
             certificates(sample), notifiers(sample), builds(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
@@ -193,6 +197,13 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 "Node " + node.nodeId() + " has " + (freeBytes >> 20) + " of " + (totalBytes >> 20) + " MiB free.",
                 "Free space on it: take a snapshot, then purge the log with ./gavel purge."));
         });
+    }
+
+    private static Stream<Verdict> reporterDisks(final Sample sample)
+    {
+        return Consumers.withLowDisk(sample.status()).stream().map(name -> warning(
+            "The disk of a reporter is nearly full.", "Consumer " + name + " says that its disk is nearly full.",
+            REPORTER_DISK_MEND));
     }
 
     // Only the leader sends log.
