@@ -340,7 +340,8 @@ class CustomerRowsTest
         final Ledger ledger = small.venue().accounts().balances();
         assertTrue(ledger.rowCountOf(customer) <= EmptyBalances.KEPT);
 
-        customers.enter(MAKER, 1, SELL, 50, IOC);
+        small.operate((seq) -> small.encoder.adjustBalance(seq, 1, 2, 1));
+        assertEquals(NONE, small.enter(MAKER, OrderSpec.limit(SELL, 1, 50)));
         final var bought = small.venue().instruments().get(1);
         assertEquals(
             bought.lotSize(), ledger.balance(ledger.find(customers.accountOf(customer), bought.baseAssetId())));
@@ -359,15 +360,14 @@ class CustomerRowsTest
         {
             small.addInstrument();
             small.operate((seq) -> small.encoder.adjustBalance(seq, holderId, small.venue().assets().count(), 1));
-            customers.enter(MAKER, small.venue().instruments().count(), BUY, 1, IOC);
+            assertEquals(NONE, tryNewestAsMember());
         }
         assertEquals(rows + 20, ledger.rowCountOf(MAKER));
         small.addInstrument();
         small.venue().capacity().measure(small.venue());
         small.venue().capacity().bytes(small.venue().capacity().usedBytes());
 
-        assertEquals(RejectReason.TOO_MANY, small.send(MAKER,
-            small.encoder.newOrder(small.seq(MAKER), 1, 21, small.venue().instruments().count(), BUY, 1, 1, IOC)));
+        assertEquals(RejectReason.TOO_MANY, tryNewestAsMember());
 
         assertEquals(rows, ledger.rowCountOf(MAKER));
         small.restart();
@@ -401,6 +401,12 @@ class CustomerRowsTest
         assertArrayEquals(expected, ledger.keysIn(assets));
         small.restart();
         assertArrayEquals(expected, small.venue().accounts().balances().keysIn(assets));
+    }
+
+    private RejectReason tryNewestAsMember()
+    {
+        final int id = small.venue().instruments().count();
+        return small.send(MAKER, small.encoder.newOrder(small.seq(MAKER), 1, id, id, BUY, 1, 1, IOC));
     }
 
     private void tryNewInstruments(final int customer, final int count)
