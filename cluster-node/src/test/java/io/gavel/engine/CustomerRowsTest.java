@@ -367,7 +367,7 @@ class CustomerRowsTest
         small.venue().capacity().measure(small.venue());
         small.venue().capacity().bytes(small.venue().capacity().usedBytes());
 
-        assertEquals(RejectReason.TOO_MANY, tryNewestAsMember());
+        assertEquals(RejectReason.CL_ORD_IDS_FULL, tryNewestAsMember());
 
         assertEquals(rows, ledger.rowCountOf(MAKER));
         small.restart();

@@ -327,6 +327,10 @@ public final class OrderEntry
         {
             return RejectReason.RATE_EXCEEDED;
         }
+        if (!admission.isRoomy() && isOwned && null != instrument)
+        {
+            EmptyBalances.makeRoom(venue, rows);
+        }
         RejectReason reason =
             clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : idUse.check(participant, clOrdId, form.reusedOrderId);
         reason = NONE != reason ? reason : NONE != ofTail ? ofTail :
@@ -377,12 +381,7 @@ public final class OrderEntry
         {
             return RejectReason.DISK_FULL;
         }
-        if (admission.isRoomy())
-        {
-            return NONE;
-        }
-        EmptyBalances.makeRoom(venue, rows);
-        return admission.checkOrder(participant, mayStay() || reservesExit(),
+        return admission.isRoomy() ? NONE : admission.checkOrder(participant, mayStay() || reservesExit(),
             mayStay() && needsLevel(form.isStop(), form.side) || needsLevelForExit(),
             rows.needsExposure(), rows.needsBalance());
     }
