@@ -1,6 +1,7 @@
 package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.threads.Daemons;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +110,11 @@ public final class WarmUp
                 venues[turn].step();
             }
             commands += BLOCK;
+        }
+        if (null != venues[0])
+        {
+            // Otherwise the first snapshot loads its classes while trading waits.
+            venues[0].exchange().freezeSnapshot(new FrozenSnapshot(venues[0].exchange().venue()));
         }
         return commands;
     }
