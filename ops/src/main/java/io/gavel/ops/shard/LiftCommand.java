@@ -1,15 +1,21 @@
 package io.gavel.ops.shard;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardOption;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+
+import java.util.concurrent.CompletableFuture;
 
 /** Lifts the lease of one shard. It needs no other shard, and no courier. */
 @Command(name = "lift", description = "Let one shard trade although it may have missed a stop.",
@@ -23,7 +29,13 @@ final class LiftCommand extends OperatorCommand
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         Behaviours.require(client, SchemaVersion.LEASES, "a lease");
-        AdminReports.accepted(operator.liftLease());
+        final CompletableFuture<AdminReport> answer = operator.liftLease();
+        if (VenueOptions.await(answer).rejectReason() == RejectReason.ALREADY_SO)
+        {
+            throw new CommandFailure("ALREADY_SO: this shard has no lease, or it is lifted already; if it refuses " +
+                "orders, see ./gavel status");
+        }
+        AdminReports.accepted(answer);
         done(Output.object().put("lifted", true), "the shard trades, and may miss a stop until it hears from all");
     }
 }
