@@ -1,5 +1,6 @@
 package io.gavel.trading.binance;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.trading.binance.Endpoints.Endpoint;
 import io.gavel.trading.http.Dialect;
@@ -87,6 +88,12 @@ public final class BinanceDialect implements Dialect
     public boolean isCancel(final String method, final String path)
     {
         return "DELETE".equals(method) && path.matches("/api/v3/(order|orderList|openOrders)");
+    }
+
+    @Override
+    public boolean isCancel(final JsonNode message)
+    {
+        return message.path("method").asText().matches("(v3/)?(order(List)?\\.cancel|openOrders\\.cancelAll)");
     }
 
     @Override

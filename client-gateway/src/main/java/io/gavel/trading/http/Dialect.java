@@ -1,5 +1,6 @@
 package io.gavel.trading.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -42,6 +43,12 @@ public interface Dialect extends AutoCloseable
 
     /** Whether a request only cancels orders. It is then served with a key that the venue can't confirm. */
     default boolean isCancel(final String method, final String path)
+    {
+        return false;
+    }
+
+    /** The same for a message on a WebSocket, and the keys in this dialect's {@link #keyFields}. */
+    default boolean isCancel(final JsonNode message)
     {
         return false;
     }

@@ -19,6 +19,7 @@ final class KeyedMessages implements Consumer<String>
     private static final int WAITING_CHARS_MAX = 512 * 1024;
     private static final int MESSAGE_CHARS_MIN = 256;
 
+    private final List<Dialect> dialects;
     private final List<JsonPointer> keyFields;
     private final Function<String, CompletableFuture<?>> fetch;
     private final Peer peer;
@@ -31,6 +32,7 @@ final class KeyedMessages implements Consumer<String>
     KeyedMessages(final List<Dialect> dialects, final Function<String, CompletableFuture<?>> fetch, final Peer peer,
         final Executor executor, final BiConsumer<String, List<String>> next)
     {
+        this.dialects = dialects;
         keyFields = dialects.stream().flatMap(dialect -> dialect.keyFields().stream()).distinct()
             .map(JsonPointer::compile).toList();
         this.fetch = fetch;
@@ -42,8 +44,7 @@ final class KeyedMessages implements Consumer<String>
     @Override
     public void accept(final String message)
     {
-        final List<String> keyIds = keysIn(message);
-        keyIds.forEach(keyId -> last = CompletableFuture.allOf(last, fetch.apply(keyId)));
+        final List<String> keyIds = fetchKeys(parse(message));
         if (last.isDone() && !last.isCompletedExceptionally())
         {
             next.accept(message, keyIds);
@@ -62,17 +63,31 @@ final class KeyedMessages implements Consumer<String>
         }, executor);
     }
 
-    private List<String> keysIn(final String message)
+    private List<String> fetchKeys(final JsonNode message)
+    {
+        final List<JsonPointer> fields = keyFields.stream().filter(field -> message.at(field).isValueNode()).toList();
+        fields.forEach(field -> last = CompletableFuture.allOf(last,
+            NewKeys.excusingLapse(fetch.apply(message.at(field).asText()), () -> isCancel(message, field))));
+        return fields.stream().map(field -> message.at(field).asText()).toList();
+    }
+
+    // What is a cancel in one dialect may be a logon in another.
+    private boolean isCancel(final JsonNode message, final JsonPointer keyField)
+    {
+        return dialects.stream().filter(each -> each.keyFields().contains(keyField.toString()))
+            .allMatch(each -> each.isCancel(message));
+    }
+
+    private static JsonNode parse(final String message)
     {
         try
         {
-            final JsonNode json = TradingJson.MAPPER.readTree(message);
-            return keyFields.stream().map(json::at).filter(JsonNode::isValueNode).map(JsonNode::asText).toList();
+            return TradingJson.MAPPER.readTree(message);
         }
         catch (final JsonProcessingException | NumberFormatException malformed)
         {
             // The dialect that gets it says what is wrong.
-            return List.of();
+            return TradingJson.MAPPER.missingNode();
         }
     }
 }

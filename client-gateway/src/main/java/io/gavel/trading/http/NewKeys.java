@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** Holds a request until the API key that it names is fetched. So a key works at once at every gateway. */
 final class NewKeys extends Handler.Wrapper
@@ -61,18 +62,24 @@ final class NewKeys extends Handler.Wrapper
             final String keyId = request.getHeaders().get(header);
             if (keyId != null)
             {
-                all = CompletableFuture.allOf(all, fetch.apply(keyId, () -> requireWithinLimit(request))
-                    .exceptionallyCompose(failure -> isExcused(request, failure) ?
-                    CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure)));
+                all = CompletableFuture.allOf(all,
+                    excusingLapse(fetch.apply(keyId, () -> requireWithinLimit(request)), () -> isCancel(request)));
             }
         }
         return all;
     }
 
-    private boolean isExcused(final Request request, final Throwable failure)
+    private boolean isCancel(final Request request)
     {
-        return Keys.LAPSED.equals(Futures.cause(failure).getMessage()) &&
-            dialects.stream().anyMatch(each -> each.isCancel(request.getMethod(), request.getHttpURI().getPath()));
+        return dialects.stream().anyMatch(each -> each.isCancel(request.getMethod(), request.getHttpURI().getPath()));
+    }
+
+    /** Fails as a key's fetch does, unless the key has only lapsed and is used to cancel. */
+    static CompletableFuture<?> excusingLapse(final CompletableFuture<?> fetched, final BooleanSupplier isCancel)
+    {
+        return fetched.exceptionallyCompose(failure ->
+            Keys.LAPSED.equals(Futures.cause(failure).getMessage()) && isCancel.getAsBoolean() ?
+            CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure));
     }
 
     // The request itself is counted later.
