@@ -60,6 +60,7 @@ class FrozenFilesTest
         "cluster-node/" + FROZEN + "/40a923d3",
         "cluster-node/" + FROZEN + "/eebc5521",
         "cluster-node/" + FROZEN + "/b31395c3",
+        "cluster-node/" + FROZEN + "/0ccab51f",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "market-data-gateway/" + FROZEN + "/853b9c3b",
         "market-data-gateway/" + FROZEN + "/96832047",
