@@ -3,19 +3,25 @@ package io.gavel.ops.capacity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.engine.Behaviour;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.ArchiveCredentials;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -74,9 +80,27 @@ public final class CapacityCommand extends CommandGroup
             output.print(document.put("percent", capacity.percent()).put("heapsHoldBytes", heapsHoldBytes(status)),
                 capacity.bytes() == 0 ? "The capacity is set when the first client logs on." :
                 "The capacity is " + text(capacity.bytes()) + ", and " + capacity.percent() + "% full. The nodes' " +
-                "heaps allow up to " + text(heapsHoldBytes(status)) + ".\n" + capacity.causes() + "\n\n" + table +
-                bounds(capacity));
+                "heaps allow up to " + text(heapsHoldBytes(status)) + ".\n" + capacity.causes() +
+                heaviestName(capacity) + "\n\n" + table + bounds(capacity));
             return 0;
+        }
+
+        // A node's status needs no password, so it has no names. The figures are shown even where the logon fails.
+        private String heaviestName(final NodeCapacity capacity) throws IOException, InterruptedException
+        {
+            if (output.json() || ArchiveCredentials.NONE.equals(venue.operatorCredentials(output)))
+            {
+                return "";
+            }
+            try (GavelClient client = venue.connectOperator(output))
+            {
+                final int id = capacity.document().path("heaviestParticipantId").asInt();
+                return " Its name is " + Participants.shown(Participants.names(client), id) + ".";
+            }
+            catch (final GavelException | CommandFailure e)
+            {
+                return " Its name could not be looked up: " + Errors.describe(e);
+            }
         }
 
         private static String bounds(final NodeCapacity capacity)
@@ -102,6 +126,7 @@ public final class CapacityCommand extends CommandGroup
         private String size;
 
         private long bytes;
+        private VenueStatus status;
 
         @Override
         protected void check() throws IOException, InterruptedException
@@ -109,7 +134,7 @@ public final class CapacityCommand extends CommandGroup
             final Matcher given = SIZE.matcher(size.toLowerCase(Locale.ROOT));
             output.checkValue("SIZE", size, given.matches() || "auto".equals(size),
                 "whole MiB or GiB such as 800m or 6g, or auto");
-            final VenueStatus status = VenueStatus.ask(venue.members(output), null);
+            status = VenueStatus.ask(venue.members(output), null);
             leader(status);
             status.requireEveryNode("whose heap may be too small: start it first, nothing was changed");
             bytes = !given.matches() ? NodeHeap.withMargin(heapsHoldBytes(status)) :
@@ -117,14 +142,28 @@ public final class CapacityCommand extends CommandGroup
             if (bytes > heapsHoldBytes(status))
             {
                 throw new CommandFailure("the smallest node's heap holds " + text(heapsHoldBytes(status)) +
-                    ": first restart the nodes one by one with GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(bytes));
+                    ": first restart the nodes one by one with GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(bytes) +
+                    "; under ./gavel up, set that heap in processes.yaml and restart up");
             }
         }
 
         @Override
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
-            AdminReports.resultOf(operator.setCapacity(bytes));
+            final var answer = operator.setCapacity(bytes);
+            final RejectReason refusal = VenueOptions.await(answer).rejectReason();
+            final long neededBytes = NodeCapacity.of(leader(status)).neededBytes();
+            if (refusal == RejectReason.INVALID_CAPACITY && bytes < neededBytes)
+            {
+                throw new CommandFailure("INVALID_CAPACITY: the state needs at least " +
+                    (((neededBytes - 1) >> 20) + 1) + "m: nothing was changed");
+            }
+            if (refusal == RejectReason.ALREADY_SO)
+            {
+                throw new CommandFailure("ALREADY_SO: the capacity is " + text(bytes) + " already, and more than " +
+                    text(heapsHoldBytes(status)) + " needs a larger heap: nothing was changed");
+            }
+            AdminReports.accepted(answer);
             done(Output.object().put("capacityBytes", bytes), "the capacity is " + text(bytes));
         }
     }

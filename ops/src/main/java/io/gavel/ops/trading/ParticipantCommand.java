@@ -11,6 +11,7 @@ import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.ListOptions;
 import io.gavel.ops.cli.Output;
@@ -133,6 +134,15 @@ public final class ParticipantCommand extends CommandGroup
                     client, SchemaVersion.numberOf(Feature.MANY_CUSTOMERS.behaviour()), "--no-customers");
             }
             final DirectoryDesk directory = client.directory();
+            final Long afterId = list.after();
+            if (prefix != null && afterId != null && afterId >= 0)
+            {
+                if (afterId > Integer.MAX_VALUE ||
+                    VenueOptions.await(directory.participant(afterId.intValue())).isEmpty())
+                {
+                    throw new CommandFailure("UNKNOWN_PARTICIPANT: --after " + afterId + " is no participant's id");
+                }
+            }
             final Pages<Participant> pages = omitsCustomers ? directory::members :
                 prefix == null ? directory::participants : after -> directory.participants(prefix, after);
             final Table table = new Table(">ID", "NAME", "ROLE", "OF", "KILLED", "DISABLED");

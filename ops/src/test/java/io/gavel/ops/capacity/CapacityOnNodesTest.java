@@ -76,9 +76,13 @@ class CapacityOnNodesTest
                 final String told = gavel(command).out();
                 assertTrue(told.matches("(?s).*capacity_reference_data is \\d+% used.*time left.*"), told);
             }
-            assertTrue(gavel("capacity", "show").out().contains("(near)"));
+            final String shown = gavel("capacity", "show").out();
+            assertTrue(shown.contains("(near)") && shown.contains("Its name is operator."), shown);
+            assertTrue(gavel("capacity", "set", "1m", "--why", "test").err().contains("needs at least 4m"));
 
             assertEquals(0, gavel("capacity", "set", "auto", "--why", "test").status());
+            final String again = gavel("capacity", "set", "auto", "--why", "test").err();
+            assertTrue(again.matches("(?s).*ALREADY_SO.* MiB already.*larger heap.*"), again);
             await().atMost(BOUND).until(() -> !gavel("status").out().matches("(?s).*(% full|its bound).*"));
             assertEquals(0, applyInstruments(1_000).status());
         }
@@ -107,6 +111,7 @@ class CapacityOnNodesTest
             assertEquals(237, capacityMib(), 2);
             final Run tooMuch = gavel("capacity", "set", "1g", "--why", "test");
             assertTrue(tooMuch.status() == 1 && tooMuch.err().contains("-Xmx1792m"), tooMuch.err());
+            assertTrue(tooMuch.err().contains("processes.yaml"), tooMuch.err());
             assertEquals(0, gavel("capacity", "set", "250m", "--why", "test").status());
             await().atMost(BOUND).until(() -> capacityMib() == 250);
             assertEquals(0, gavel("snapshot").status());

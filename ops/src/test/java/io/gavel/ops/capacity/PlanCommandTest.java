@@ -59,7 +59,7 @@ class PlanCommandTest
     @ParameterizedTest
     @ValueSource(strings = { "--orders-per-day 0", "--orders-per-day 1.5", "--orders-per-day 1e999999999",
         "--users 70000000", "--symbols 0", "--keep 5m", "--trading-day 25h", "--random-ids 101", "--shards 17",
-        "--shards 3 --symbols 2", "--payments-per-day -1" })
+        "--shards 3 --symbols 2", "--payments-per-day -1", "--users 1.5", "--open-orders 1e99" })
     void shouldNameAFlagThatIsOutOfRange(final String flag)
     {
         final Run run = Run.of(("plan " + flag).split(" "));
@@ -71,6 +71,7 @@ class PlanCommandTest
     void shouldFitAMillionUsersOnOneMachineAndCountTheirPayments() throws IOException
     {
         final JsonNode plan = plan("--users 1000000");
+        assertEquals(plan, plan("--users 1e6 --symbols 1e2"));
         final long heaps = plan.path("nodeHeapBytes").asLong() + plan.path("gatewayHeapBytes").asLong() +
             plan.path("clientGatewayHeapBytes").asLong() + 2 * plan.path("reporterHeapBytes").asLong();
 

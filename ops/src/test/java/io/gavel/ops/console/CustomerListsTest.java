@@ -144,7 +144,7 @@ class CustomerListsTest
         assertFalse(done("participant list --no-customers").out().contains("c1000"));
         assertEquals(2, done("account list --of c1004 --json").json().path("accounts").size());
         assertEquals(2, run("account list --limit 0").status());
-        assertTrue(run("participant list --prefix c --after 9999").err().contains("UNKNOWN_PARTICIPANT"));
+        assertTrue(run("participant list --prefix c --after 9999").err().contains("UNKNOWN_PARTICIPANT: --after"));
 
         final String lastId = olga.rows("participants?text=C", "Participants", 1).get(99);
         assertTrue(olga.get("/api/views/participants?text=C").body().contains("\"after\":\"" + lastId));

@@ -27,11 +27,11 @@ public final class DemandOptions
     private BigDecimal ordersPerDay;
 
     @Option(names = "--symbols", paramLabel = "COUNT", description = "Instruments (default: 100).")
-    private Integer symbols;
+    private BigDecimal symbols;
 
     @Option(names = "--users", paramLabel = "COUNT",
         description = "Participants, each with an account (default: 1000).")
-    private Integer users;
+    private BigDecimal users;
 
     @Option(names = "--keep", paramLabel = "DURATION", description = "How long events and trades stay (default: 30d).")
     private Duration keep;
@@ -43,15 +43,15 @@ public final class DemandOptions
     @Option(names = "--open-orders", paramLabel = "COUNT",
         description = "Open orders at one time (default: 200 for each instrument, 20 for each of the first 65,536 " +
             "users, and one for every five further users).")
-    private Integer openOrders;
+    private BigDecimal openOrders;
 
     @Option(names = "--random-ids", paramLabel = "PERCENT",
         description = "Orders whose client order ids do not count up, such as UUIDs (default: 10).")
-    private Integer randomIdsPercent;
+    private BigDecimal randomIdsPercent;
 
     @Option(names = "--payments-per-day", paramLabel = "COUNT",
         description = "Deposits and withdrawals together (default: one for every 30 users).")
-    private Integer paymentsPerDay;
+    private BigDecimal paymentsPerDay;
 
     /** Whether any of the flags was given. */
     public boolean isGiven()
@@ -63,12 +63,8 @@ public final class DemandOptions
     /** Refuses flags that are out of range. */
     public Demand demand(final Output output)
     {
-        final BigDecimal given = Objects.requireNonNullElse(ordersPerDay, BigDecimal.valueOf(1_000_000));
-        if (given.compareTo(BigDecimal.ONE) < 0 || given.compareTo(BigDecimal.valueOf(ORDERS_PER_DAY_MAX)) > 0 ||
-            given.stripTrailingZeros().scale() > 0)
-        {
-            throw output.wrongArgument("--orders-per-day " + given + ": expected a whole number from 1 to 1e11");
-        }
+        final long orders =
+            ordersPerDay == null ? 1_000_000 : whole(output, "--orders-per-day", ordersPerDay, 1, ORDERS_PER_DAY_MAX);
         final int symbolCount = inRange(output, "--symbols", symbols, 100, 1, Limits.INSTRUMENTS_MAX);
         final int userCount = inRange(output, "--users", users, 1_000, 1, Limits.CUSTOMERS_MAX - Limits.STAFF_RESERVE);
         final int busy = Math.min(userCount, Demand.BUSY_USERS_MAX);
@@ -84,17 +80,25 @@ public final class DemandOptions
         final Duration kept = Objects.requireNonNullElse(keep, Duration.ofDays(30));
         output.checkRange("--trading-day, in minutes,", day.toMinutes(), 1, Duration.ofDays(1).toMinutes());
         output.checkRange("--keep, in hours,", kept.toHours(), 1, Duration.ofDays(36_500).toHours());
-        return new Demand(given.longValueExact(), day, symbolCount, userCount, kept, open,
+        return new Demand(orders, day, symbolCount, userCount, kept, open,
             (long)busy * Math.min(HOLDINGS, symbolCount) + customers,
-            (long)(given.doubleValue() * Demand.IDS_PER_ORDER * percent / 100),
+            (long)((double)orders * Demand.IDS_PER_ORDER * percent / 100),
             Math.min(CONNECTIONS_MAX, userCount) + OWN_CONNECTIONS, payments);
     }
 
-    private static int inRange(
-        final Output output, final String option, final Integer given, final int absent, final int min, final int max)
+    private static int inRange(final Output output, final String option, final BigDecimal given, final int absent,
+        final int min, final int max)
     {
-        final int value = Objects.requireNonNullElse(given, absent);
-        output.checkRange(option, value, min, max);
-        return value;
+        return given == null ? absent : (int)whole(output, option, given, min, max);
+    }
+
+    private static long whole(
+        final Output output, final String option, final BigDecimal given, final long min, final long max)
+    {
+        final boolean isInRange =
+            given.compareTo(BigDecimal.valueOf(min)) >= 0 && given.compareTo(BigDecimal.valueOf(max)) <= 0;
+        output.checkValue(option, given, isInRange && given.stripTrailingZeros().scale() <= 0,
+            "a whole number from " + min + " to " + max);
+        return given.longValueExact();
     }
 }

@@ -27,6 +27,12 @@ public final class ListOptions
     {
     }
 
+    /** The id of {@code --after}, or null. */
+    public Long after()
+    {
+        return after;
+    }
+
     /** Where the limit cuts the list short, JSON has the value for {@code --after} as {@code next}. */
     public <T> void print(final Output output, final Pages<T> pages, final Layout<T> layout)
     {
