@@ -245,6 +245,7 @@ public final class Errors
             case WRONG_PAYMENT_STATUS -> ". Read the payment to see how it stands";
             case DEPOSIT_BEFORE_SPLIT -> ". Its amount counts in the old shares, so ask the operator to take them back";
             case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait for the custodian or for staff";
+            case TOO_MANY -> ". You have as many as one participant may, or the venue is full: ask its operator";
             case SHARD_NOT_READY -> ". Nothing was done, so send it again later";
             default -> "";
         };

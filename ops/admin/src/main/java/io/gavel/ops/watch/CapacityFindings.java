@@ -29,7 +29,7 @@ final class CapacityFindings
             leader(sample).filter(NodeCapacity::isTight).map(capacity -> new Verdict(Verdict.Level.WARNING,
                 "The venue is " + capacity.percent() + "% full, and refuses its heaviest participants first.",
                 List.of(capacity.causes()),
-                "See ./gavel capacity show. Raise the capacity, or limit that participant.")),
+                "See ./gavel capacity show. Raise the capacity, as a full venue refuses sign-ups and deposits.")),
             leader(sample).flatMap(capacity -> capacity.nearBounds().stream()).map(CapacityFindings::bound),
             sample.nodes().stream().filter(Sample.Node::isReachable).flatMap(CapacityFindings::heap))
             .flatMap(found -> found);
