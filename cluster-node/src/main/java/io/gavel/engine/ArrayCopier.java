@@ -84,7 +84,7 @@ public final class ArrayCopier
         return copy;
     }
 
-    /** Whether an array of so many bytes may be made now. */
+    /** Whether so many bytes may be made, or copied ahead, now. */
     public boolean spend(final long bytes)
     {
         final boolean isLeft = bytesLeft > 0;

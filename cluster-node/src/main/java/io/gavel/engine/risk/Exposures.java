@@ -64,31 +64,33 @@ public final class Exposures extends RowTable
             if ((null == copy.copied[i] || copy.copied[i].length < length) && copier.spend((long)length * Long.BYTES))
             {
                 copy.copied[i] = new long[length];
+                // A trial run, so that a large table's loop is compiled before a snapshot waits for it.
+                collectTraded(cells(i << CHUNK_SHIFT), copy.copied, i << CHUNK_SHIFT);
             }
         }
-        copy.copiedRows = copier.isCopying() ? collectTraded(copy.copied) : 0;
+        copy.copiedRows = 0;
+        for (int i = 0; i < chunkCount && copier.isCopying(); i++)
+        {
+            copy.copiedRows = collectTraded(cells(i << CHUNK_SHIFT), copy.copied, copy.copiedRows);
+        }
     }
 
-    // It runs too seldom to be compiled beforehand, so it calls little.
-    private int collectTraded(final long[][] into)
+    // Gives the next free place.
+    private int collectTraded(final long[] cells, final long[][] into, final int firstPlace)
     {
-        int count = 0;
-        for (int first = 0; first < rowCount(); first += CHUNK_ROWS)
+        int place = firstPlace;
+        for (int at = 0; at < cells.length; at += 1 << ROW_SHIFT)
         {
-            final long[] cells = cells(first);
-            for (int at = 0; at < cells.length; at += 1 << ROW_SHIFT)
+            if (day == cells[at + DAY] && 0 != (cells[at + DAY_LOTS] | cells[at + DAY_NOTIONAL]))
             {
-                if (day == cells[at + DAY] && 0 != (cells[at + DAY_LOTS] | cells[at + DAY_NOTIONAL]))
-                {
-                    final long[] chunk = into[count >> CHUNK_SHIFT];
-                    final int to = (count++ & CHUNK_MASK) * COPIED_CELLS;
-                    chunk[to] = cells[at];
-                    chunk[to + 1] = cells[at + DAY_LOTS];
-                    chunk[to + 2] = cells[at + DAY_NOTIONAL];
-                }
+                final long[] chunk = into[place >> CHUNK_SHIFT];
+                final int to = (place++ & CHUNK_MASK) * COPIED_CELLS;
+                chunk[to] = cells[at];
+                chunk[to + 1] = cells[at + DAY_LOTS];
+                chunk[to + 2] = cells[at + DAY_NOTIONAL];
             }
         }
-        return count;
+        return place;
     }
 
     private long copied(final int place, final int cell)

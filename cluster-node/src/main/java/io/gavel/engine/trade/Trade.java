@@ -46,17 +46,26 @@ public final class Trade
         private final long[] trades = new long[TRADES * LENGTH];
         // The other words of the ids: null where none had a second one.
         private long[] longIds;
+        // Counts the windows that were put on it, as each may have changed it. A copy has the count at its making.
+        private long visits;
+        private long copiedVisits;
 
-        /** Copies it into its last copy, or a new one where that is null. */
+        /** Brings its last copy up to date, or makes the first. Trades seldom change, so it copies ahead too. */
         Chunk copy(final Chunk last, final ArrayCopier copier)
         {
-            if (null == last && !copier.spend((long)trades.length * Long.BYTES))
+            final long cells = trades.length + (null == longIds ? 0 : longIds.length);
+            if (null != last && visits == last.copiedVisits || !copier.spend(cells * Long.BYTES))
             {
-                return null;
+                return last;
             }
             final Chunk copy = null == last ? new Chunk() : last;
-            copier.copy(trades, copy.trades);
-            copy.longIds = copier.copy(longIds, copy.longIds);
+            System.arraycopy(trades, 0, copy.trades, 0, trades.length);
+            if (null != longIds)
+            {
+                copy.longIds = null == copy.longIds ? new long[longIds.length] : copy.longIds;
+                System.arraycopy(longIds, 0, copy.longIds, 0, longIds.length);
+            }
+            copy.copiedVisits = visits;
             return copy;
         }
     }
@@ -64,6 +73,7 @@ public final class Trade
     Trade wrap(final Chunk ofHistory, final int indexInChunk, final long id)
     {
         chunk = ofHistory;
+        ofHistory.visits++;
         trades = ofHistory.trades;
         index = indexInChunk;
         at = indexInChunk * LENGTH;

@@ -37,7 +37,11 @@ public final class TradeHistory
     {
         for (int i = 0; i < chunks.length; i++)
         {
-            copy.chunks[i] = null == chunks[i] ? null : chunks[i].copy(copy.chunks[i], copier);
+            // The newest chunk is about to change again.
+            if (null != chunks[i] && (copier.isCopying() || i != chunk(newest) || null == copy.chunks[i]))
+            {
+                copy.chunks[i] = chunks[i].copy(copy.chunks[i], copier);
+            }
         }
         copy.count = count;
         copy.newest = newest;

@@ -1,5 +1,6 @@
 package io.gavel.engine.trade;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.NumberedIds;
@@ -32,6 +33,32 @@ class TradeHistoryTest
         assertEquals(expected(1, 1_000), text(history.get(1)));
         assertEquals(expected(2, 2_000), text(history.get(2)));
         assertEquals(2, history.count());
+    }
+
+    @Test
+    void shouldCopyAheadAndThenCopyWhatHasChanged()
+    {
+        final TradeHistory copy = new TradeHistory();
+        final ArrayCopier copier = new ArrayCopier();
+        final long last = 3 * Trade.Chunk.TRADES;
+        for (long matchId = 1; matchId <= last; matchId++)
+        {
+            add(history, matchId);
+        }
+        copier.beginReserve(Long.MAX_VALUE);
+        history.copyTo(copy, copier);
+        assertEquals(expected(2, 2_000), text(copy.get(2)));
+
+        history.get(2).busted(!copy.get(2).busted());
+        add(history, last + 1);
+        copier.beginCopy();
+        history.copyTo(copy, copier);
+
+        for (long matchId = 1; matchId <= last + 1; matchId++)
+        {
+            assertEquals(text(history.get(matchId)), text(copy.get(matchId)));
+            assertEquals(history.get(matchId).busted(), copy.get(matchId).busted());
+        }
     }
 
     @Test
