@@ -65,7 +65,7 @@ class ManyPaymentsTest implements EngineOutput
         deposit(0, count, PaymentStatus.CREDITED);
         assertEquals(count, payments().wholeCount());
         exchange.onNewLeadershipTerm(1, NEWEST);
-        done(OPERATOR, "ActivateBehaviour behaviourVersion=" + NEWEST + " knownUpTo=" + NEWEST);
+        done(OPERATOR, "ActivateBehaviour behaviourVersion=18 knownUpTo=" + NEWEST);
 
         deposit(0, 1, PaymentStatus.CREDITED);
         assertEquals(count - Forgetting.SLICE, payments().wholeCount());
