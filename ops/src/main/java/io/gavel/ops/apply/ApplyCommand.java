@@ -100,7 +100,7 @@ public final class ApplyCommand extends VenueCommand
         VenueStatus.ask(venue.members(output), null).answers().stream().filter(NodeStatus::isLeader)
             .map(NodeCapacity::of).filter(capacity -> !capacity.bounds().isEmpty()).findFirst()
             .ifPresentOrElse(new Growth(plan)::requireRoom,
-                () -> plan.notes().add("the venue's room was not checked, as no leader's status port told of it"));
+                () -> output.progress("the venue's room was not checked, as no leader's status port told of it"));
     }
 
     private MarketFile read() throws IOException
