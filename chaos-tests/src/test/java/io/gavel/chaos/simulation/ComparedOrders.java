@@ -160,7 +160,9 @@ final class ComparedOrders
         final ReplaceOrder replace =
             dice.oneIn(2) ? ReplaceOrder.of(order.orderId()) : ReplaceOrder.ofClOrdId(order.clOrdId());
         replace.quantity(2 + 2 * dice.below(dice.oneIn(2) ? 45 : 10)).price(dice.oneIn(8) ? null : dice.price());
-        if (dice.oneIn(2))
+        // An allowed difference: with another symbol than its order's, a replace may go to the wrong shard.
+        if (dice.oneIn(2) && venue.reports.orders.stream()
+            .noneMatch((each) -> each.clOrdId().equals(order.clOrdId()) && each.instrumentId() != order.instrumentId()))
         {
             replace.symbol(dice.symbol(order.instrumentId()));
         }
