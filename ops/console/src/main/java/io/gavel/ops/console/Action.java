@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 
@@ -21,6 +22,10 @@ import java.util.StringJoiner;
  */
 record Action(String name, String title, Role role, List<Field> fields, @JsonIgnore Planner planner)
 {
+    // What stops trading or takes access away is not here: it must never wait for a provider or a phone.
+    static final Set<String> MOVING_MONEY_OR_GIVING_ACCESS = Set.of("approve-withdrawal", "end-staffs-wait", "pay-debt",
+        "write-off-debt", "dividend", "split", "bust", "correct", "password", "role", "enable", "strict-off");
+
     /** Checks the arguments and looks at the venue. It changes nothing. */
     interface Planner
     {

@@ -140,6 +140,13 @@ final class AuditTrail implements AutoCloseable
         });
     }
 
+    /** Writes what has happened in the console alone, such as a logon. */
+    void note(final String who, final String address, final String action, final String detail, final Outcome outcome,
+        final String result)
+    {
+        end(begin(who, address, action, detail, ""), outcome, result, null);
+    }
+
     /** The report is null where the venue gave none. */
     void end(final long id, final Outcome outcome, final String result, final AdminReport report)
     {

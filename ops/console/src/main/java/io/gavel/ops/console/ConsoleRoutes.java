@@ -149,31 +149,43 @@ final class ConsoleRoutes implements Dialect
         }
         catch (final ApiException e)
         {
-            if (e.httpStatus() != 429)
-            {
-                audit.end(audit.begin(AuditTrail.NOBODY, address(context), "Log on", "name=" + logon.name, ""),
-                    Outcome.REFUSED, e.getMessage(), null);
-            }
-            throw e;
+            throw refused(context, "name=" + logon.name, e);
         }
-        audit.end(audit.begin(logon.name, address(context), "Log on", "", ""), Outcome.DONE,
-            session.person().isConnected() ? "" : "The venue did not answer; the console knew the password.", null);
+        return loggedOn(context, session,
+            session.person().isConnected() ? "" : "The venue did not answer; the console knew the password.");
+    }
+
+    /** Writes a refused logon into the audit trail, and gives the refusal back. */
+    ApiException refused(final Context context, final String detail, final ApiException refusal)
+    {
+        if (refusal.httpStatus() != 429)
+        {
+            audit.note(AuditTrail.NOBODY, address(context), "Log on", detail, Outcome.REFUSED, refusal.getMessage());
+        }
+        return refusal;
+    }
+
+    /** Writes a logon into the audit trail, and gives the browser its session in place of any other. */
+    Object loggedOn(final Context context, final Session session, final String note)
+    {
+        audit.note(session.person().name(), address(context), "Log on", "", Outcome.DONE, note);
         Optional.<Session>ofNullable(context.attribute(SESSION)).ifPresent(sessions::end);
-        setCookie(context, session.id());
+        setCookie(context, cookieName(context), session.id());
         return describe(session);
     }
 
     private Object logOff(final Context context)
     {
         sessions.end(poster(context));
-        setCookie(context, "; Max-Age=0");
+        setCookie(context, cookieName(context), "; Max-Age=0");
         return Map.of();
     }
 
     private Object describe(final Session session)
     {
         return session == null ? Map.of() : Map.of("name", session.person().name(), "role", session.person().role(),
-            "token", session.token(), "views", views.values().stream().map(View::title).toList(), "actions", actions);
+            "token", session.token(), "views", views.values().stream().map(View::title).toList(), "actions", actions,
+            "proof", session.proof().method());
     }
 
     private <T> T read(final Context context, final Reading<T> reading) throws IOException, InterruptedException
@@ -199,7 +211,33 @@ final class ConsoleRoutes implements Dialect
     {
         final Action action = named(actions, context);
         final Form form = TradingJson.read(requests.body(context), Form.class);
-        return action.planner().plan(new Call(authorize(context, action, form), form.arguments, null));
+        final Call call = new Call(authorize(context, action, form), form.arguments, null);
+        requireProof(context, action);
+        return action.planner().plan(call);
+    }
+
+    private void requireProof(final Context context, final Action action)
+    {
+        if (Action.MOVING_MONEY_OR_GIVING_ACCESS.contains(action.name()))
+        {
+            session(context).proof().requireFresh(sessions.now());
+        }
+    }
+
+    // Once for a submission: a proof that grows old while the action runs must not hide its result.
+    private long beginProved(final Context context, final Action action, final Form form)
+    {
+        final long row = begin(context, action, form);
+        try
+        {
+            requireProof(context, action);
+        }
+        catch (final ApiException e)
+        {
+            audit.end(row, Outcome.REFUSED, e.getMessage(), null);
+            throw e;
+        }
+        return row;
     }
 
     private Object act(final Context context) throws InterruptedException
@@ -209,11 +247,11 @@ final class ConsoleRoutes implements Dialect
         final Call call = new Call(authorize(context, action, form), form.arguments, form.why);
         if (form.id == null)
         {
-            return Map.of("result", carryOut(action, call, form, begin(context, action, form)));
+            return Map.of("result", carryOut(action, call, form, beginProved(context, action, form)));
         }
         return submissions.result(call.person().name() + " " + form.id, () ->
         {
-            final long row = begin(context, action, form);
+            final long row = beginProved(context, action, form);
             return () -> carryOut(action, call, form, row);
         }).map(result -> Map.of("result", result)).orElse(Map.of());
     }
@@ -284,7 +322,7 @@ final class ConsoleRoutes implements Dialect
             .orElseThrow(() -> new ApiException(401, "NO_SESSION", "there is no session, or it has ended: log on"));
     }
 
-    private static Session poster(final Context context)
+    static Session poster(final Context context)
     {
         final Session session = session(context);
         checkOrigin(context);
@@ -297,7 +335,7 @@ final class ConsoleRoutes implements Dialect
     }
 
     // Another site can't post JSON without asking first, and can't hide its origin.
-    private static void checkOrigin(final Context context)
+    static void checkOrigin(final Context context)
     {
         final String origin = context.header("Origin");
         if (!String.valueOf(context.contentType()).startsWith("application/json") ||
@@ -308,19 +346,19 @@ final class ConsoleRoutes implements Dialect
     }
 
     // Browsers don't tell cookies apart by the port, and a machine may have several consoles.
-    private static String cookieName(final Context context)
+    static String cookieName(final Context context)
     {
         return "gavel-console-" + context.req().getLocalPort();
     }
 
-    private static void setCookie(final Context context, final String value)
+    static void setCookie(final Context context, final String name, final String value)
     {
         final boolean isSecure = context.req().isSecure() || "https".equals(context.header("X-Forwarded-Proto"));
         context.header("Set-Cookie",
-            cookieName(context) + "=" + value + "; Path=/; HttpOnly; SameSite=Strict" + (isSecure ? "; Secure" : ""));
+            name + "=" + value + "; Path=/; HttpOnly; SameSite=Strict" + (isSecure ? "; Secure" : ""));
     }
 
-    private String address(final Context context)
+    String address(final Context context)
     {
         return ClientLimits.client(requests.address(context));
     }
@@ -350,7 +388,7 @@ final class ConsoleRoutes implements Dialect
         return new ApiException(404, "NOT_FOUND", "there is nothing at this address");
     }
 
-    private static void answer(final Context context, final Callable<?> work)
+    static void answer(final Context context, final Callable<?> work)
     {
         context.contentType("application/json")
             .result(TradingJson.text(refusing(work)).getBytes(StandardCharsets.UTF_8));

@@ -30,7 +30,7 @@ final class Sessions implements AutoCloseable
     private final Semaphore strangers = new Semaphore(2);
 
     /** A browser that is logged on. Its id is in a cookie, its token in a header of each POST. */
-    record Session(String id, String token, Person person, Instant begun, AtomicReference<Instant> used)
+    record Session(String id, String token, Person person, Proof proof, Instant begun, AtomicReference<Instant> used)
     {
     }
 
@@ -58,7 +58,7 @@ final class Sessions implements AutoCloseable
             return joined;
         }
         final Person person = admit(name, password, knownRole);
-        final Session session = begin(person);
+        final Session session = begin(person, new Proof(Proof.PASSWORD, now()));
         if (person.isConnected())
         {
             known.remember(person, password, address);
@@ -66,7 +66,13 @@ final class Sessions implements AutoCloseable
         return session;
     }
 
-    private void countTry(final String name, final String address)
+    Instant now()
+    {
+        return settings.clock.instant();
+    }
+
+    /** Throws where an address, or a name unless it is null, tries too often. */
+    void countTry(final String name, final String address)
     {
         try
         {
@@ -135,16 +141,16 @@ final class Sessions implements AutoCloseable
     private synchronized Session join(final String name)
     {
         return people().stream().filter(person -> person.name().equals(name) && !person.isEnded()).findAny()
-            .map(this::begin).orElse(null);
+            .map(person -> begin(person, new Proof(Proof.PASSWORD, now()))).orElse(null);
     }
 
-    private synchronized Session begin(final Person person)
+    synchronized Session begin(final Person person, final Proof proof)
     {
         sessions.values().stream().filter(each -> each.person == person)
             .sorted(Comparator.comparing(Session::begun).reversed()).skip(SESSIONS_OF_ONE_MAX - 1).forEach(this::end);
         final Instant now = settings.clock.instant();
-        final Session session =
-            new Session(Secrets.random() + Secrets.random(), Secrets.random(), person, now, new AtomicReference<>(now));
+        final Session session = new Session(
+            Secrets.random() + Secrets.random(), Secrets.random(), person, proof, now, new AtomicReference<>(now));
         sessions.put(session.id, session);
         return session;
     }

@@ -3,6 +3,13 @@
 /** Name, role, token, views and actions; empty while nobody is logged on. */
 export let session = {};
 
+/**
+ * Has the person prove again who he is, by the method of his logon. Each gets the request that waits for it.
+ *
+ * @type {Record<string, (path: string, body: any) => Promise<unknown>>}
+ */
+export const provers = {};
+
 export function setSession(next)
 {
     session = next;
@@ -17,7 +24,9 @@ export function get(path, isRefresh = false)
 export function post(path, body)
 {
     const headers = {'Content-Type': 'application/json', 'X-CSRF-Token': session.token ?? ''};
-    return request(path, {method: 'POST', headers, body: JSON.stringify(body)});
+    const send = () => request(path, {method: 'POST', headers, body: JSON.stringify(body)});
+    return send().catch(failure =>
+        failure.code === 'PROVE_AGAIN' ? provers[session.proof](path, body).then(send) : Promise.reject(failure));
 }
 
 /** Fails with an error that has a sentence for the person, and the HTTP status where there was an answer. */
@@ -31,7 +40,7 @@ async function request(path, options)
     if (!response.ok)
     {
         const sentence = body.detail.replace(/^./, first => first.toUpperCase()).replace(/[^.?]$/, '$&.');
-        throw Object.assign(new Error(sentence), {status: response.status});
+        throw Object.assign(new Error(sentence), {status: response.status, code: body.code});
     }
     return body;
 }

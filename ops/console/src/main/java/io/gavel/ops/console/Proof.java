@@ -1,0 +1,51 @@
+package io.gavel.ops.console;
+
+import io.gavel.gateway.republish.ApiException;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/** How the person at a browser has proved who he is, and when he last did. For any thread. */
+final class Proof
+{
+    static final String PASSWORD = "password";
+    static final String PROVIDER = "provider";
+    static final String FACTOR = "factor";
+    static final String EMERGENCY = "emergency";
+
+    private static final Duration FRESH = Duration.ofMinutes(5);
+
+    private final String method;
+    private volatile Instant time;
+
+    Proof(final String method, final Instant time)
+    {
+        this.method = method;
+        this.time = time;
+    }
+
+    String method()
+    {
+        return method;
+    }
+
+    /** Whether the console has checked more than a password. */
+    boolean isStrong()
+    {
+        return PROVIDER.equals(method) || FACTOR.equals(method);
+    }
+
+    void renew(final Instant now)
+    {
+        time = now;
+    }
+
+    /** Throws where a strong proof is not of the last minutes. The page then asks for a new one. */
+    void requireFresh(final Instant now)
+    {
+        if (isStrong() && (now.isBefore(time) || now.isAfter(time.plus(FRESH))))
+        {
+            throw new ApiException(403, "PROVE_AGAIN", "this moves money or gives access: prove again who you are");
+        }
+    }
+}
