@@ -193,6 +193,12 @@ public final class GavelOperator
         return new RiskDesk(this);
     }
 
+    /** How operators and risk officers log on. */
+    public StaffDesk staff()
+    {
+        return new StaffDesk(this);
+    }
+
     /** Splits, dividends and changes of symbol. */
     public CorporateActionDesk corporateActions()
     {

@@ -136,6 +136,8 @@ public enum Feature
     SYMBOL_CLAIMS(15),
     /** The nodes can hash their state while trading goes on. */
     BACKGROUND_HASH(19),
+    /** Staff can log on by passes from a console, and a venue can demand that. */
+    STAFF_LOGONS(20),
     /** An order can say whose it is, and a venue can require that of a member. */
     ORDER_PARTIES(20),
     /** A repeated identity check does not undo a later decision. */

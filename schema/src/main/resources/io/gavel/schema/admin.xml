@@ -349,6 +349,49 @@
         <field name="why" id="7" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="SetLogon" id="94" sinceVersion="21" description="Says how a participant logs on">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="kind" id="3" type="LogonKind"/>
+        <field name="factorId" id="4" type="int64" description="only in a copy"/>
+        <field name="subject" id="5" type="Name" description="only in a copy"/>
+        <field name="why" id="6" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetFactor" id="95" sinceVersion="21" description="A console notes an enrolment, or an operator resets that of somebody else">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="expectedId" id="3" type="int64" description="the factorId until now"/>
+        <field name="factorId" id="4" type="int64" description="0 for none"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="AdmitStaff" id="96" sinceVersion="21" description="A console adds a person of the identity provider, or sets his role; resultId the participant">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="name" id="2" type="Name" description="for a new one"/>
+        <field name="subject" id="3" type="Name" description="a hash of what the provider knows him by"/>
+        <field name="role" id="4" type="Role"/>
+        <field name="salt" id="5" type="Salt" description="for a new one"/>
+        <field name="why" id="6" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="GrantPass" id="97" sinceVersion="21" description="A console gives, renews or ends a temporary password on one shard; resultId 0 for a renewal, else 1">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="durationNs" id="3" type="int64" description="up to 1 h; 0 ends it"/>
+        <field name="factorId" id="4" type="int64" description="as the console has checked it"/>
+        <field name="role" id="5" type="Role" description="as the console has checked it"/>
+        <field name="salt" id="6" type="Salt" description="that of his password"/>
+        <field name="storedKey" id="7" type="Key"/>
+        <field name="why" id="8" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetStaffDemand" id="98" sinceVersion="21" description="Whether all people on the staff need a pass">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="demanded" id="2" type="uint8"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="DisableParticipant" id="31" sinceVersion="3" description="Ends its sessions, revokes its API keys, cancels its orders and refuses its logons">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="participantId" id="2" type="int32"/>

@@ -533,6 +533,34 @@
         <field name="participantId" id="3" type="int32"/>
     </sbe:message>
 
+    <sbe:message name="LogonSet" id="102" sinceVersion="21" description="Private: how a participant logs on from now on">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="kind" id="4" type="LogonKind"/>
+        <field name="hasFactor" id="5" type="uint8"/>
+        <field name="needsPass" id="6" type="uint8" description="1 where his password opens no session"/>
+    </sbe:message>
+
+    <sbe:message name="PassSet" id="103" sinceVersion="21" description="Private: a pass was given, or has ended. A renewal has no event">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="expireTimeNs" id="4" type="int64" description="0 where it has ended"/>
+    </sbe:message>
+
+    <sbe:message name="StaffDemandSet" id="104" sinceVersion="21" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="demanded" id="3" type="uint8"/>
+    </sbe:message>
+
+    <sbe:message name="EmergencyLogon" id="105" sinceVersion="21" description="Private: an emergency logon has opened a session">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+    </sbe:message>
+
     <sbe:message name="ParticipantDisabled" id="75" sinceVersion="3" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>

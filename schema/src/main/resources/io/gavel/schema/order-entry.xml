@@ -199,6 +199,32 @@
         <field name="afterKeyId" id="2" type="Name" description="page cursor; empty first"/>
     </sbe:message>
 
+    <sbe:message name="StaffQuery" id="101" sinceVersion="21" description="Of staff and consoles; answered by StaffReply">
+        <field name="correlationId" id="1" type="int64"/>
+        <field name="afterId" id="2" type="int32" description="page cursor; -1 first"/>
+        <field name="participantId" id="3" type="int32" description="only this one; else -1"/>
+        <field name="name" id="4" type="Name" description="only this one; else empty"/>
+    </sbe:message>
+
+    <sbe:message name="StaffReply" id="102" sinceVersion="21" description="One page of staff and consoles, by ascending id">
+        <field name="correlationId" id="1" type="int64"/>
+        <field name="nextId" id="2" type="int32" description="-1 on the last page"/>
+        <field name="demanded" id="3" type="uint8"/>
+        <group name="logons" id="4" dimensionType="groupSizeEncoding">
+            <field name="participantId" id="5" type="int32"/>
+            <field name="name" id="6" type="Name"/>
+            <field name="role" id="7" type="Role"/>
+            <field name="kind" id="8" type="LogonKind"/>
+            <field name="disabled" id="9" type="uint8"/>
+            <field name="needsPass" id="10" type="uint8"/>
+            <field name="factorId" id="11" type="int64"/>
+            <field name="passes" id="12" type="int32"/>
+            <field name="iterations" id="13" type="int32"/>
+            <field name="salt" id="14" type="Salt" description="only for a console"/>
+            <field name="keyStart" id="15" type="Salt" description="the first half of the stored key, only for a console that asks for one PERSON"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="CalendarQuery" id="22" description="Answered by CalendarReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="groupId" id="2" type="int32" description="0..255"/>

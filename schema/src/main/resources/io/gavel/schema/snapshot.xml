@@ -100,6 +100,29 @@
         <field name="malformed" id="5" type="int32" description="messages that could not be decoded"/>
         <field name="resumesDoneNs" id="6" type="int64" description="when its resumes would be done at one a second"/>
         <field name="backlogUntilNs" id="7" type="int64" sinceVersion="17" description="until when its commands may be ones that have waited for this shard"/>
+        <field name="passId" id="8" type="int64" sinceVersion="21" description="of the pass that opened it; 0 for a password"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotLogon" id="59" sinceVersion="21" description="By ascending id">
+        <field name="participantId" id="1" type="int32"/>
+        <field name="kind" id="2" type="LogonKind"/>
+        <field name="factorId" id="3" type="int64"/>
+        <field name="subject" id="4" type="Name"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotStaffDemand" id="60" sinceVersion="21" description="Only where the venue demands passes">
+        <field name="demanded" id="1" type="uint8"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotPass" id="61" sinceVersion="21" description="In the order of their last renewals">
+        <field name="participantId" id="1" type="int32"/>
+        <field name="expireTimeNs" id="2" type="int64"/>
+        <field name="timerId" id="3" type="int64"/>
+        <field name="storedKey" id="4" type="Key"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotEmergency" id="62" sinceVersion="21" description="Only where an emergency logon was used">
+        <field name="timeNs" id="1" type="int64" description="when the last of its sessions began or ended"/>
     </sbe:message>
 
     <sbe:message name="SnapshotAccounts" id="10" description="By ascending id">

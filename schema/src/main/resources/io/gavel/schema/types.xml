@@ -155,6 +155,13 @@
         <validValue name="CATCH_UP" description="from version 17: the result names the absence after which the shard is behind, or is 0; that value lets it trade; with 0, it waits until the shard is behind">25</validValue>
         <validValue name="RENEW_LEASE" description="from version 19: the shard has the stops that the shards up to shardId had at this log time; the result is the log time, or 0 without a lease; with 0, it waits until there is one">30</validValue>
     </enum>
+    <enum name="LogonKind" encodingType="uint8" description="How a member of staff logs on">
+        <validValue name="PERSON" description="By a password; by a pass with a second factor, or where the venue demands one">1</validValue>
+        <validValue name="PROVIDER" description="By a pass, after single sign-on">2</validValue>
+        <validValue name="SERVICE" description="A program: always by its password">3</validValue>
+        <validValue name="EMERGENCY" description="Always by its password, which raises an alert">4</validValue>
+        <validValue name="CONSOLE" description="A market data reader that gives passes to staff">5</validValue>
+    </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">
         <validValue name="HMAC_SHA256">1</validValue>
         <validValue name="ED25519">2</validValue>

@@ -2,8 +2,10 @@ package io.gavel.client.query;
 
 import io.gavel.schema.*;
 import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -22,6 +24,8 @@ public final class WireEnum<E>
         new WireEnum<>((raw) -> ExecType.get((short)raw), ExecType.NULL_VAL);
     static final WireEnum<CorporateActionType> ACTION_TYPE =
         new WireEnum<>((raw) -> CorporateActionType.get((short)raw), CorporateActionType.NULL_VAL);
+    static final WireEnum<LogonKind> LOGON_KIND =
+        new WireEnum<>((raw) -> LogonKind.get((short)raw), LogonKind.NULL_VAL);
     static final WireEnum<KeyKind> KEY_KIND =
         new WireEnum<>((raw) -> KeyKind.get((short)raw), KeyKind.NULL_VAL);
     static final WireEnum<KeyRights> KEY_RIGHTS =
