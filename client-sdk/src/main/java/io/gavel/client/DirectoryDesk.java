@@ -79,6 +79,27 @@ public final class DirectoryDesk
             () -> filtered(participants(after), (each) -> hasLimits(Scope.PARTICIPANT, each.participantId())));
     }
 
+    /** Of those who have an LEI or required terms. Before behaviour 20, nobody has. */
+    public CompletableFuture<DirectoryPage<ParticipantTerms>> terms(final long after)
+    {
+        return client.ask(DirectoryQueries.terms(after)).exceptionallyCompose((failure) ->
+            Futures.cause(failure) instanceof VersionMismatchException ?
+            completedFuture(new DirectoryPage<>(List.of(), NO_CURSOR)) : failedFuture(failure));
+    }
+
+    /** Empty where there is no such participant. */
+    public CompletableFuture<Optional<ParticipantTerms>> termsOf(final int participantId)
+    {
+        return client.ask(DirectoryQueries.termsOfAll(participantId - 1L)).thenApply(
+            (page) -> page.rows().stream().filter((each) -> each.participantId() == participantId).findFirst());
+    }
+
+    /** Every participant may ask this. */
+    public CompletableFuture<ParticipantTerms> ownTerms()
+    {
+        return client.ask(DirectoryQueries.ownTerms());
+    }
+
     public CompletableFuture<DirectoryPage<AccountSummary>> accounts(final long after)
     {
         return client.ask(DirectoryQueries.accounts(after));

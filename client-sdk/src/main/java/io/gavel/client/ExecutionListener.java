@@ -1,5 +1,7 @@
 package io.gavel.client;
 
+import io.gavel.venue.OrderParties;
+
 /** Receives every execution report of a connection, once each, in the order of their report sequence. */
 @FunctionalInterface
 public interface ExecutionListener
@@ -11,4 +13,13 @@ public interface ExecutionListener
      * @param report immutable, may be kept.
      */
     void onExecution(ExecutionReport report);
+
+    /**
+     * The client calls this one. Override it to get the parties of the report's order too. They are
+     * {@link OrderParties#NONE} where it has none, and for a bust, a correction or a rejected cancel.
+     */
+    default void onExecution(final ExecutionReport report, final OrderParties parties)
+    {
+        onExecution(report);
+    }
 }

@@ -24,6 +24,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
@@ -322,7 +323,7 @@ public final class GavelClient implements AutoCloseable
         {
             throw new IllegalStateException("nobody would get the answers: give the context a rawListener");
         }
-        return new RawOrders(core, onBehalfOf, deadlineNs);
+        return new RawOrders(core, onBehalfOf, deadlineNs, OrderParties.NONE);
     }
 
     /**
@@ -633,6 +634,13 @@ public final class GavelClient implements AutoCloseable
     {
         return route.isSpread() ? route.router().reads().openOrders(onBehalfOf, accountId) :
             ask(Queries.openOrders(accountId));
+    }
+
+    /** The parties of this participant's open orders that have any, by orderId. It reads as {@link #openOrders}. */
+    public CompletableFuture<Map<Long, OrderParties>> openOrderParties()
+    {
+        return askAll(Queries::openOrderParties).thenApply((parts) -> parts.stream().flatMap(List::stream)
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer)));
     }
 
     /**

@@ -7,7 +7,9 @@ import io.gavel.schema.LiftLeaseEncoder;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Lei;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ScramSha256;
 import io.gavel.venue.Symbols;
@@ -16,6 +18,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import static io.gavel.client.transport.Message.message;
@@ -359,6 +362,26 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> enableParticipant(final int participantId)
     {
         return submit(message(new EnableParticipantEncoder()).participantId(participantId).why(why));
+    }
+
+    /** Sets a participant's legal entity identifier, or removes it by an empty one. Needs behaviour 20. */
+    public CompletableFuture<AdminReport> setLei(final int participantId, final String lei)
+    {
+        AdminChecks.check(lei != null && (lei.isEmpty() || Lei.isValid(lei)),
+            "LEI '" + lei + "': expected 20 capital letters or digits, with the right check digits");
+        return submit(message(new SetLeiEncoder()).participantId(participantId).lei(lei).why(why));
+    }
+
+    /**
+     * Has a participant's orders rejected as {@code PARTIES_REQUIRED} unless they have these terms. It replaces the
+     * earlier set. Open orders stay, and can always be reduced or cancelled. Needs behaviour 20.
+     */
+    public CompletableFuture<AdminReport> requireTerms(final int participantId, final Set<OrderParties.Term> terms)
+    {
+        AdminChecks.check(terms != null && OrderParties.Term.REQUIRABLE.containsAll(terms),
+            "required terms " + terms + ": expected any of " + OrderParties.Term.REQUIRABLE);
+        return submit(message(new SetRequiredTermsEncoder())
+            .participantId(participantId).requiredTerms((short)OrderParties.Term.bitsOf(terms)).why(why));
     }
 
     /**

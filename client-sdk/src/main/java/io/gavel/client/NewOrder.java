@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
@@ -46,6 +47,7 @@ public final class NewOrder
     private boolean isAmountBeforeFee;
     private boolean areFundsRequired;
     private boolean mustStopWait;
+    private OrderParties parties = OrderParties.NONE;
 
     private NewOrder(
         final String symbol,
@@ -386,6 +388,13 @@ public final class NewOrder
         return this;
     }
 
+    /** Says whose order it is, and marks it. A short sale still needs the shares in the account. Needs behaviour 20. */
+    public NewOrder parties(final OrderParties parties)
+    {
+        this.parties = OrderChecks.parties(parties, side == Side.SELL);
+        return this;
+    }
+
     String symbol()
     {
         return symbol;
@@ -418,6 +427,7 @@ public final class NewOrder
             .selfTradeScope(selfTradeScope).postOnly(postOnly).reusedOrderId(reusedOrderId)
             .amountBeforeFee(Message.flag(isAmountBeforeFee)).fundsRequired(Message.flag(areFundsRequired))
             .stopMustWait(Message.flag(mustStopWait)).nextActionId(nextActionId);
+        parties.write(order.buffer(), order.offset() + NewOrderSingleEncoder.clientCodeEncodingOffset());
         if (takeProfitPrice != null || stopLossPrice != null || stopLossLimitPrice != null)
         {
             checkBracket();
@@ -591,7 +601,7 @@ public final class NewOrder
     private boolean isPlain()
     {
         return stopPrice == null && displayQuantity.signum() == 0 && minQuantity.signum() == 0 && amount == null &&
-            stopLimitPrice == null && trail == null && trailBps == 0 && expireTime == null &&
+            stopLimitPrice == null && trail == null && trailBps == 0 && expireTime == null && parties.isEmpty() &&
             selfTradePrevention == SelfTradePrevention.NULL_VAL && postOnly == PostOnly.NULL_VAL &&
             reusedOrderId == 0 && !isAmountBeforeFee && !areFundsRequired && !mustStopWait && nextActionId == 0;
     }

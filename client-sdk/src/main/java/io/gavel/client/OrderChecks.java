@@ -1,6 +1,8 @@
 package io.gavel.client;
 
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.PartyWords;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -170,5 +172,15 @@ final class OrderChecks
             throw new InvalidOrderException("clOrdId " + clOrdId + ": expected an id above zero");
         }
         return Long.toString(clOrdId);
+    }
+
+    static OrderParties parties(final OrderParties parties, final boolean maySell)
+    {
+        if (parties == null || !parties.isEmpty() && !PartyWords.areValid(parties.first(), parties.second(), maySell))
+        {
+            throw new InvalidOrderException("parties " + parties +
+                ": expected a value that was made from OrderParties.NONE, with a short sale's mark only for a sell");
+        }
+        return parties;
     }
 }

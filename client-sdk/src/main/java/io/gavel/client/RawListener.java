@@ -1,5 +1,7 @@
 package io.gavel.client;
 
+import io.gavel.venue.OrderParties;
+
 /**
  * Learns what became of the commands of {@link RawOrders}: each ends in one report or one failure. It is called on the
  * client's thread. What it throws goes to {@link GavelClient.Context#errorHandler}, and changes nothing.
@@ -11,6 +13,12 @@ public interface RawListener
      * the answer to a raw command that had to be reconstructed, whose reportSeq is 0.
      */
     void onReport(RawReport report);
+
+    /** As {@link ExecutionListener#onExecution(ExecutionReport, OrderParties)}. A reconstructed report has none. */
+    default void onReport(final RawReport report, final OrderParties parties)
+    {
+        onReport(report);
+    }
 
     /**
      * No report will answer a command.

@@ -12,6 +12,7 @@ import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.time.Duration;
@@ -32,12 +33,20 @@ public final class RawOrders
     private final ClientCore core;
     private final int onBehalfOf;
     private final long deadlineNs;
+    private final OrderParties parties;
 
-    RawOrders(final ClientCore core, final int onBehalfOf, final long deadlineNs)
+    RawOrders(final ClientCore core, final int onBehalfOf, final long deadlineNs, final OrderParties parties)
     {
         this.core = core;
         this.onBehalfOf = onBehalfOf;
         this.deadlineNs = deadlineNs;
+        this.parties = parties;
+    }
+
+    /** Gives a view whose new orders have these parties, as {@link NewOrder#parties}. This one stays as it is. */
+    public RawOrders parties(final OrderParties ofOrders)
+    {
+        return new RawOrders(core, onBehalfOf, deadlineNs, OrderChecks.parties(ofOrders, true));
     }
 
     /**
@@ -74,11 +83,12 @@ public final class RawOrders
                 "timeInForce " + timeInForce + ": expected DAY, GTC, IOC, FOK, AT_THE_OPEN or AT_THE_CLOSE");
         }
         checkPostOnly(postOnly, timeInForce);
+        OrderChecks.parties(parties, side == Side.SELL);
         final RawCommand command = core.rawCommand();
         final NewOrderSingleEncoder order = command.beginOrder()
             .accountId(accountId).priceTicks(priceTicks).quantityLots(quantityLots)
             .instrumentId(instrument.instrumentId()).side(side).ordType(OrdType.LIMIT).timeInForce(timeInForce);
-        if (postOnly == PostOnly.NONE)
+        if (postOnly == PostOnly.NONE && parties.isEmpty())
         {
             Message.endFields(order, NewOrderSingleEncoder.stopPriceTicksEncodingOffset());
         }
@@ -86,6 +96,7 @@ public final class RawOrders
         {
             order.selfTradePrevention(SelfTradePrevention.NULL_VAL).selfTradeScope(SelfTradeScope.NULL_VAL)
                 .postOnly(postOnly);
+            parties.write(order.buffer(), order.offset() + NewOrderSingleEncoder.clientCodeEncodingOffset());
         }
         putId(order, clOrdId);
         submit(command, order, clOrdId, instrument);

@@ -6,6 +6,7 @@ import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -34,6 +35,7 @@ public final class ReplaceOrder
     private short selfTradeScope;
     private boolean endsIfFilled;
     private boolean mustStopWait;
+    private OrderParties parties = OrderParties.NONE;
 
     private ReplaceOrder(final long orderId, final String origClOrdId)
     {
@@ -182,6 +184,13 @@ public final class ReplaceOrder
         return this;
     }
 
+    /** Restates the terms that this value has. The order keeps its other ones. Needs behaviour 20. */
+    public ReplaceOrder parties(final OrderParties parties)
+    {
+        this.parties = OrderChecks.parties(parties, true);
+        return this;
+    }
+
     ReplaceOrder copy()
     {
         final ReplaceOrder copy = new ReplaceOrder(orderId, origClOrdId);
@@ -197,6 +206,7 @@ public final class ReplaceOrder
         copy.selfTradeScope = selfTradeScope;
         copy.endsIfFilled = endsIfFilled;
         copy.mustStopWait = mustStopWait;
+        copy.parties = parties;
         return copy;
     }
 
@@ -230,8 +240,9 @@ public final class ReplaceOrder
             .selfTradePrevention(selfTradePrevention).selfTradeScope(selfTradeScope)
             .endsIfFilled(Message.flag(endsIfFilled)).stopMustWait(Message.flag(mustStopWait && stopPrice != null))
             .instrumentId(isNamed ? instrument.instrumentId() : 0);
+        parties.write(replace.buffer(), replace.offset() + OrderCancelReplaceRequestEncoder.clientCodeEncodingOffset());
         if (stopPrice == null && displayQuantity.signum() == 0 && expireTime == null && postOnly == 0 &&
-            selfTradeScope == 0 && !endsIfFilled && !isNamed)
+            selfTradeScope == 0 && !endsIfFilled && !isNamed && parties.isEmpty())
         {
             Message.endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
         }

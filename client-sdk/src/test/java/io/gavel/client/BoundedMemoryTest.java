@@ -8,6 +8,7 @@ import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.query.QueryDesk;
 import io.gavel.client.session.ReportSequence;
 import io.gavel.schema.AccountQueryDecoder;
+import io.gavel.venue.OrderParties;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,7 @@ class BoundedMemoryTest
         for (long seq = 2; seq < 2 + 2L * ReportSequence.HELD_MAX; seq++)
         {
             assertEquals(ReportSequence.Verdict.EARLY, sequence.accept(seq));
-            sequence.hold(new CommandReport(seq, 0, seq, 0, 0, 0, null));
+            sequence.hold(new CommandReport(seq, 0, seq, 0, 0, 0, null), OrderParties.NONE);
         }
         sequence.accept(1);
         int held = 0;

@@ -52,6 +52,8 @@ public enum AdminCommand
     ADD_API_KEY(new AddApiKeyDecoder(), COPIED, OPERATOR, TRADER),
     REVOKE_API_KEY(new RevokeApiKeyDecoder(), COPIED, OPERATOR, TRADER),
     RESEAL_API_KEY(new ResealApiKeyDecoder(), COPIED, OPERATOR),
+    SET_LEI(new SetLeiDecoder(), COPIED, OPERATOR),
+    SET_REQUIRED_TERMS(new SetRequiredTermsDecoder(), COPIED, OPERATOR),
     ADD_ACCOUNT(new AddAccountDecoder(), COPIED, OPERATOR),
     SET_ACCOUNT_STATUS(new SetAccountStatusDecoder(), COPIED, OPERATOR, RISK_OFFICER),
     ONBOARD_TRADER(new OnboardTraderDecoder(), COPIED, OPERATOR, ONBOARDING),

@@ -55,6 +55,9 @@ public final class SchemaVersion
     /** The version by which staff places a payment among the corporate actions. */
     public static final int PLACED_PAYMENTS = 14;
 
+    /** The version that brings the parties of orders, and the LEIs of participants. */
+    public static final int ORDER_PARTIES = 21;
+
     /** The version that brings the leases of shards. */
     public static final int LEASES = 19;
 

@@ -130,6 +130,20 @@
         <field name="why" id="4" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="SetLei" id="100" sinceVersion="21" description="Sets or removes a participant&apos;s legal entity identifier">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="lei" id="3" type="LegalEntityId"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetRequiredTerms" id="101" sinceVersion="21" description="Sets which terms a participant&apos;s orders must have; open orders stay">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="requiredTerms" id="3" type="uint8" description="bits from the lowest up: capacity, client, decision maker, executor"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="SetDayRoll" id="42" sinceVersion="6" description="When the day ends for instruments without a calendar">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="secondOfDay" id="2" type="int32" description="local time, 0..86399; -1 for never"/>

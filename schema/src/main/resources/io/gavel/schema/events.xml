@@ -274,6 +274,10 @@
         <field name="liquidity" id="28" type="Liquidity"/>
         <field name="senderId" id="29" type="int32" description="whose connection it is: participantId, or the gateway that entered the order or sent the command"/>
         <field name="epoch" id="30" type="int32" sinceVersion="5" description="the execId is eventSeq + 10,000,000 x epoch"/>
+        <field name="clientCode" id="31" type="uint32" sinceVersion="21" description="the first of the four fields of the parties, as in order-entry.xml; blockLength ends before them where there are none"/>
+        <field name="decisionMakerCode" id="32" type="uint32" sinceVersion="21"/>
+        <field name="executorCode" id="33" type="uint32" sinceVersion="21"/>
+        <field name="partyMarks" id="34" type="uint32" sinceVersion="21"/>
         <data name="clOrdId" id="9" type="ClOrdId"/>
         <data name="origClOrdId" id="10" type="ClOrdId" description="before a replace; else none"/>
     </sbe:message>
@@ -580,6 +584,14 @@
         <field name="role" id="4" type="Role"/>
         <field name="ofParticipantId" id="5" type="int32" description="whose executions a drop copy reader reads; else -1"/>
         <field name="exactRole" id="6" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
+    </sbe:message>
+
+    <sbe:message name="ParticipantTermsSet" id="107" sinceVersion="21" description="Private: a participant&apos;s LEI, and the terms that its orders must have, after either has changed">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="lei" id="4" type="LegalEntityId"/>
+        <field name="requiredTerms" id="5" type="uint8" description="bits from the lowest up: capacity, client, decision maker, executor"/>
     </sbe:message>
 
     <sbe:message name="ApiKeyResealed" id="78" sinceVersion="3" description="Private">

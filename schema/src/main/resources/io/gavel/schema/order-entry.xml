@@ -26,6 +26,11 @@
 
  The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
  says so, and the fields from there on are not given.
+
+ From version 21 on an order has parties: three short codes, and partyMarks. That has four bits for each term, 0 where the
+ term is not given. From the lowest up: the capacity (1 agency, 2 principal, 3 riskless principal); the kinds of the client,
+ the decision maker and the executor (1 unspecified, 2 person, 3 algorithm, 4 firm); whether it is algorithmic (1 yes, 2 no);
+ and a sell's mark (1 short, 2 short exempt, 3 long). The codes 0 NONE, 1 AGGR, 2 PNAL and 3 NORE have the kind 1.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
@@ -62,6 +67,10 @@
         <field name="fundsRequired" id="23" type="uint8" sinceVersion="4" description="1 to reject a market buy that the balance does not pay for"/>
         <field name="stopMustWait" id="24" type="uint8" sinceVersion="4" description="1 to reject an order whose stop price is already reached"/>
         <field name="nextActionId" id="25" type="int64" sinceVersion="9" description="1 more than the id of the newest corporate action that the sender knows; 0 for no check; from behaviour 15, negated where the actions on the former shards of the asset count too"/>
+        <field name="clientCode" id="26" type="uint32" sinceVersion="21" description="the first of the four fields of its parties"/>
+        <field name="decisionMakerCode" id="27" type="uint32" sinceVersion="21"/>
+        <field name="executorCode" id="28" type="uint32" sinceVersion="21"/>
+        <field name="partyMarks" id="29" type="uint32" sinceVersion="21"/>
         <data name="clOrdId" id="3" type="ClOrdId" description="the client&apos;s, unique per participant and day, and among its open orders"/>
     </sbe:message>
 
@@ -88,6 +97,10 @@
         <field name="endsIfFilled" id="13" type="uint8" sinceVersion="4" description="1 where a quantity that is not above the filled one ends the order as filled"/>
         <field name="stopMustWait" id="14" type="uint8" sinceVersion="4" description="1 to reject a new stop price that is already reached"/>
         <field name="instrumentId" id="15" type="int32" sinceVersion="6" description="in whose ticks and lots it counts; 0 for the order&apos;s, unless that has taken its symbol over and another connection entered the order"/>
+        <field name="clientCode" id="16" type="uint32" sinceVersion="21" description="the first of the four fields of its parties; a term that is not given stays"/>
+        <field name="decisionMakerCode" id="17" type="uint32" sinceVersion="21"/>
+        <field name="executorCode" id="18" type="uint32" sinceVersion="21"/>
+        <field name="partyMarks" id="19" type="uint32" sinceVersion="21"/>
         <data name="origClOrdId" id="3" type="ClOrdId"/>
         <data name="clOrdId" id="4" type="ClOrdId" description="the order&apos;s new one; none keeps the old"/>
     </sbe:message>
@@ -166,6 +179,7 @@
         <field name="ownerId" id="3" type="int32" description="of OWNED_ACCOUNTS"/>
         <field name="selection" id="4" type="Selection"/>
         <field name="name" id="5" type="Name" description="of NAME and NAME_PREFIX"/>
+        <field name="withTerms" id="6" type="uint8" sinceVersion="21" description="1 selects those who have an LEI or required terms, in place of MEMBERS"/>
     </sbe:message>
 
     <sbe:message name="SelfQuery" id="16" description="Who is asking; answered by SelfReply">
@@ -337,6 +351,10 @@
             <field name="waiting" id="19" type="uint8" description="1 where it is in no book: a stop that was not triggered, or at the close"/>
             <field name="heldMinor" id="20" type="int64" description="what it binds: of the base asset for a sell, else of the quote asset, fees included"/>
             <field name="exitHeldMinor" id="21" type="int64" sinceVersion="15" description="what a bracket&apos;s entry binds for its exit, of the other asset"/>
+            <field name="clientCode" id="22" type="uint32" sinceVersion="21"/>
+            <field name="decisionMakerCode" id="23" type="uint32" sinceVersion="21"/>
+            <field name="executorCode" id="24" type="uint32" sinceVersion="21"/>
+            <field name="partyMarks" id="25" type="uint32" sinceVersion="21"/>
             <data name="clOrdId" id="5" type="ClOrdId"/>
         </group>
     </sbe:message>
@@ -373,6 +391,8 @@
             <field name="connections" id="9" type="uint16" description="bit n is set where a session has connection n"/>
             <field name="disabled" id="10" type="uint8" sinceVersion="3"/>
             <field name="exactRole" id="11" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
+            <field name="lei" id="12" type="LegalEntityId" sinceVersion="21"/>
+            <field name="requiredTerms" id="13" type="uint8" sinceVersion="21" description="bits from the lowest up: capacity, client, decision maker, executor"/>
         </group>
     </sbe:message>
 
@@ -387,6 +407,8 @@
         <field name="eventSeq" id="8" type="int64" description="of the newest event"/>
         <field name="epoch" id="9" type="int32" sinceVersion="5" description="begun by the newest restore; 0 before the first"/>
         <field name="exactRole" id="10" type="Role" sinceVersion="11" description="role is MARKET_DATA_READER where this is newer than version 10, as older decoders fail on an unknown value"/>
+        <field name="lei" id="11" type="LegalEntityId" sinceVersion="21"/>
+        <field name="requiredTerms" id="12" type="uint8" sinceVersion="21" description="bits from the lowest up: capacity, client, decision maker, executor"/>
     </sbe:message>
 
     <sbe:message name="TradingStateReply" id="61" description="One page of instruments as they trade now">

@@ -397,6 +397,20 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="SnapshotOrderParties" id="71" sinceVersion="21" description="Of the orders that have parties, in the order of SnapshotOrders">
+        <group name="orders" id="1" dimensionType="groupSizeEncoding">
+            <field name="orderId" id="2" type="int64"/>
+            <field name="first" id="3" type="int64" description="clientCode, and above it decisionMakerCode"/>
+            <field name="second" id="4" type="int64" description="executorCode, and above it partyMarks"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotParticipantTerms" id="72" sinceVersion="21" description="Of those who have any, by ascending id">
+        <field name="participantId" id="1" type="int32"/>
+        <field name="lei" id="2" type="LegalEntityId"/>
+        <field name="requiredTerms" id="3" type="uint8" description="bits from the lowest up: capacity, client, decision maker, executor"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotEpoch" id="32" sinceVersion="5" description="One record for each restore, oldest first, behind SnapshotVenue">
         <field name="epoch" id="1" type="int32"/>
         <field name="afterSeq" id="2" type="int64" description="the last event of the epoch before"/>

@@ -21,6 +21,7 @@
 
     <type name="Symbol" primitiveType="char" length="16" characterEncoding="US-ASCII" description="Zero padded; see INVALID_SYMBOL"/>
     <type name="OutsideId" primitiveType="char" length="64" characterEncoding="US-ASCII" description="An ISIN or another id of an asset: characters from ! to ~, zero padded; empty for none"/>
+    <type name="LegalEntityId" primitiveType="char" length="20" characterEncoding="US-ASCII" description="An LEI by ISO 17442; zeros for none"/>
     <type name="Name" primitiveType="char" length="32" characterEncoding="US-ASCII" description="a-z, A-Z, 0-9, '.', '_' and '-', zero padded"/>
     <type name="Key" primitiveType="uint8" length="32" description="An SHA-256 value"/>
     <type name="Salt" primitiveType="uint8" length="16"/>
@@ -366,5 +367,8 @@
         <validValue name="NOT_RECONCILED" description="The venue was restored, and the asset's custodian or staff has not reconciled its payments yet. Or a payment follows a corporate action that the restore has lost.">155</validValue>
         <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit was credited before a split of its asset, and the venue has not activated behaviour 12.">156</validValue>
         <validValue name="INVALID_FEE_TIERS" description="There are more than 16 tiers or 128 rows; a volume is not above 0; or the rows do not ascend by volume and class.">157</validValue>
+        <validValue name="INVALID_PARTIES" description="A capacity or a mark is unknown, a short code does not fit its role, or a buy has the mark of a sale. Or a term can't be required.">165</validValue>
+        <validValue name="PARTIES_REQUIRED" description="The order lacks its capacity, client, decision maker or executor, which the venue requires of this participant.">166</validValue>
+        <validValue name="INVALID_LEI" description="The LEI is not 20 capital letters or digits, or its check digits are wrong.">167</validValue>
     </enum>
 </types>

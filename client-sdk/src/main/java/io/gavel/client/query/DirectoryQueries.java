@@ -4,6 +4,7 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.DirectoryPage;
 import io.gavel.client.FeeRates;
 import io.gavel.client.Participant;
+import io.gavel.client.ParticipantTerms;
 import io.gavel.schema.AccountListQueryEncoder;
 import io.gavel.schema.AccountListReplyDecoder;
 import io.gavel.schema.DirectoryQueryEncoder;
@@ -12,7 +13,12 @@ import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.schema.ParticipantQueryEncoder;
 import io.gavel.schema.ParticipantReplyDecoder;
 import io.gavel.schema.Selection;
+import io.gavel.schema.SelfQueryEncoder;
+import io.gavel.schema.SelfReplyDecoder;
+import io.gavel.venue.OrderParties;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 import static io.gavel.client.transport.Message.message;
@@ -46,6 +52,43 @@ public final class DirectoryQueries
         final Selection selection, final int ownerId, final long after)
     {
         return accounts((id, none) -> question(id, selection, after).ownerId(ownerId));
+    }
+
+    /** Of those who have any. */
+    public static Query<?, ?, DirectoryPage<ParticipantTerms>> terms(final long after)
+    {
+        return terms((id, none) -> question(id, Selection.MEMBERS, after).withTerms((short)1));
+    }
+
+    public static Query<?, ?, DirectoryPage<ParticipantTerms>> termsOfAll(final long after)
+    {
+        return terms(
+            (id, none) -> message(new ParticipantQueryEncoder()).correlationId(id).afterParticipantId(cursor(after)));
+    }
+
+    public static Query<?, ?, ParticipantTerms> ownTerms()
+    {
+        return Queries.single("the query for one's own terms",
+            (id, none) -> message(new SelfQueryEncoder()).correlationId(id), new SelfReplyDecoder(),
+            (reply) -> terms(reply.participantId(), reply.name(), reply.lei(), reply.requiredTerms()));
+    }
+
+    private static Query<?, ?, DirectoryPage<ParticipantTerms>> terms(final Query.Question question)
+    {
+        return Queries.single("the query for the participants' terms", question, new ParticipantReplyDecoder(),
+            (reply) ->
+            {
+                final List<ParticipantTerms> rows = new ArrayList<>();
+                reply.participants()
+                    .forEach((row) -> rows.add(terms(row.participantId(), row.name(), row.lei(), row.requiredTerms())));
+                return new DirectoryPage<>(List.copyOf(rows), reply.nextParticipantId());
+            });
+    }
+
+    private static ParticipantTerms terms(final int id, final String name, final String lei, final short required)
+    {
+        return new ParticipantTerms(id, name, lei,
+            OrderParties.Term.setOf(required == SelfReplyDecoder.requiredTermsNullValue() ? 0 : required));
     }
 
     public static Query<?, ?, DirectoryPage<FeeRates>> feeRates(final long from)

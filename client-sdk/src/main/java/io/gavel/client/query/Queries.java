@@ -37,7 +37,9 @@ import io.gavel.schema.Role;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.Roles;
+import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.Symbols;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -299,6 +301,30 @@ public final class Queries
             "the query for the open orders of " + (accountId == 0 ? "every account" : "account " + accountId), 0,
             (id, after) -> message(new OpenOrdersQueryEncoder()).correlationId(id).accountId(accountId).cursor(after),
             new OrderReplyDecoder(), Queries::readOrders, List::copyOf);
+    }
+
+    /** The ids and parties of the participant's open orders that have any. */
+    public static Query<?, ?, List<Map.Entry<Long, OrderParties>>> openOrderParties()
+    {
+        return new Query<>("the query for the parties of the open orders", 0,
+            (id, after) -> message(new OpenOrdersQueryEncoder()).correlationId(id).cursor(after),
+            new OrderReplyDecoder(), Queries::readParties, List::copyOf);
+    }
+
+    private static long readParties(
+        final OrderReplyDecoder reply, final InstrumentCache unused, final List<Map.Entry<Long, OrderParties>> rows)
+    {
+        for (final OrderReplyDecoder.OrdersDecoder row : reply.orders())
+        {
+            if (reply.actingVersion() >= SchemaVersion.ORDER_PARTIES && row.partyMarks() != 0)
+            {
+                rows.add(Map.entry(row.orderId(), new OrderParties(
+                    row.clientCode() | row.decisionMakerCode() << Integer.SIZE,
+                    row.executorCode() | row.partyMarks() << Integer.SIZE)));
+            }
+            row.skipClOrdId();
+        }
+        return reply.nextCursor();
     }
 
     /** One open order, by orderId, or by clOrdId where that is 0; the other is empty. */

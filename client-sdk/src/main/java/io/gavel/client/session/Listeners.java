@@ -11,6 +11,7 @@ import io.gavel.client.RecoveredCommand;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.VenueRestore;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.OrderParties;
 
 import java.util.function.Consumer;
 
@@ -69,12 +70,12 @@ public final class Listeners
         }
     }
 
-    public void onExecution(final ExecutionReport report)
+    public void onExecution(final ExecutionReport report, final OrderParties parties)
     {
         // The command is sent again, and its last answer counts.
         if (report.rejectReason() != RejectReason.NEEDS_FUNDS)
         {
-            call(() -> execution.onExecution(report));
+            call(() -> execution.onExecution(report, parties));
         }
     }
 
@@ -89,9 +90,9 @@ public final class Listeners
         return hasRaw() && execution == NO_EXECUTION_LISTENER;
     }
 
-    void onRawReport(final RawReport report)
+    void onRawReport(final RawReport report, final OrderParties parties)
     {
-        call(() -> raw.onReport(report));
+        call(() -> raw.onReport(report, parties));
     }
 
     void onRawFailure(final CommandKind kind, final long clOrdId, final Throwable cause)

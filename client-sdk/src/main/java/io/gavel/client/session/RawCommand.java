@@ -12,6 +12,7 @@ import io.gavel.schema.OrderCancelReplaceRequestEncoder;
 import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.schema.SetDeadMansTimerEncoder;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -142,7 +143,7 @@ public final class RawCommand extends Command
         // The listener has had every other report.
         if (report instanceof ExecutionReport execution && execution.isReconstructed())
         {
-            listeners.onRawReport(named(execution));
+            listeners.onRawReport(named(execution), OrderParties.NONE);
         }
         else if (report instanceof CommandReport && report.isRejected())
         {

@@ -4,12 +4,12 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.JournalException;
-import io.gavel.client.RawReport;
 import io.gavel.client.Report;
 import io.gavel.client.VenueRestore;
 import io.gavel.client.journal.JournalWord;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.OrderParties;
 
 /** The reports of a connection, put in order, on their way to the listener and to the commands that they answer. */
 public final class ReportFlow
@@ -110,7 +110,7 @@ public final class ReportFlow
     }
 
     /** Delivers a report where it lies. False where somebody needs it as an object: then nothing was done. */
-    boolean onRawReport(final RawReport report, final long nowNs)
+    boolean onRawReport(final ReportView report, final long nowNs)
     {
         if (!listeners.isRawOnly() || !sequence.isPlainlyNext(report.reportSeq()) || !commands.takesRaw(report))
         {
@@ -120,24 +120,24 @@ public final class ReportFlow
         sequence.accept(reportSeq);
         handledBefore(reportSeq - 1);
         orderInstruments.onReport(report);
-        listeners.onRawReport(report);
+        listeners.onRawReport(report, report.parties());
         commands.onRawAnswer(report.clientSeq(), nowNs);
         handled(reportSeq);
         return true;
     }
 
     /** A report came; false where it is early, since others are missing before it. */
-    public boolean onReport(final Report report, final long nowNs)
+    public boolean onReport(final Report report, final OrderParties parties, final long nowNs)
     {
         final ReportSequence.Verdict verdict = sequence.accept(report.reportSeq());
         if (verdict == ReportSequence.Verdict.NEXT)
         {
-            deliver(report, nowNs);
+            deliver(report, parties, nowNs);
             deliverHeld(nowNs);
         }
         else if (verdict == ReportSequence.Verdict.EARLY)
         {
-            sequence.hold(report);
+            sequence.hold(report, parties);
         }
         return verdict != ReportSequence.Verdict.EARLY;
     }
@@ -183,25 +183,25 @@ public final class ReportFlow
 
     private void deliverHeld(final long nowNs)
     {
-        Report held;
+        ReportSequence.Held held;
         while ((held = sequence.takeNext()) != null)
         {
-            deliver(held, nowNs);
+            deliver(held.report(), held.parties(), nowNs);
         }
     }
 
-    private void deliver(final Report report, final long nowNs)
+    private void deliver(final Report report, final OrderParties parties, final long nowNs)
     {
         handledBefore(report.reportSeq() - 1);
         if (report instanceof ExecutionReport execution)
         {
             orderInstruments.onReport(execution);
-            listeners.onExecution(execution);
+            listeners.onExecution(execution, parties);
             // The router sends a command again that needs funds, unless it is a raw one.
             if (listeners.hasRaw() &&
                 (execution.rejectReason() != RejectReason.NEEDS_FUNDS || commands.isRaw(execution)))
             {
-                listeners.onRawReport(commands.forRaw(execution));
+                listeners.onRawReport(commands.forRaw(execution), parties);
             }
         }
         commands.onAnswer(report, nowNs);

@@ -2,6 +2,7 @@ package io.gavel.client.session;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.Report;
+import io.gavel.venue.OrderParties;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
@@ -25,7 +26,13 @@ public final class ReportSequence
         EARLY
     }
 
-    private final PriorityQueue<Report> held = new PriorityQueue<>(Comparator.comparingLong(Report::reportSeq));
+    /** An early report, and the parties of its order. */
+    public record Held(Report report, OrderParties parties)
+    {
+    }
+
+    private final PriorityQueue<Held> held =
+        new PriorityQueue<>(Comparator.comparingLong((each) -> each.report.reportSeq()));
     private long lastSeq;
 
     public ReportSequence(final long lastSeq)
@@ -88,26 +95,26 @@ public final class ReportSequence
     }
 
     /** Keeps an early report. */
-    public void hold(final Report report)
+    public void hold(final Report report, final OrderParties parties)
     {
         if (held.size() < HELD_MAX)
         {
-            held.add(report);
+            held.add(new Held(report, parties));
         }
     }
 
     /** Takes out the kept report that is next, and counts it as let through; null where it is not here. */
-    public Report takeNext()
+    public Held takeNext()
     {
         while (!held.isEmpty())
         {
-            final Report first = held.peek();
-            if (first.reportSeq() > lastSeq + 1)
+            final Held first = held.peek();
+            if (first.report.reportSeq() > lastSeq + 1)
             {
                 return null;
             }
             held.remove();
-            if (first.reportSeq() == lastSeq + 1)
+            if (first.report.reportSeq() == lastSeq + 1)
             {
                 lastSeq++;
                 return first;

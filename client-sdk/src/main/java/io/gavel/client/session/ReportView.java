@@ -10,6 +10,7 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import org.agrona.AsciiSequenceView;
 
 /** A report where it lies in the transport's buffer. */
@@ -18,6 +19,7 @@ public final class ReportView implements RawReport
     private final AsciiSequenceView clOrdId = new AsciiSequenceView();
     private final ExecutionReportDecoder event;
     private Listing instrument;
+    private OrderParties parties = OrderParties.NONE;
 
     /** Shows whatever the decoder is wrapped around. */
     ReportView(final ExecutionReportDecoder event)
@@ -29,6 +31,13 @@ public final class ReportView implements RawReport
     {
         instrument = newInstrument;
         return this;
+    }
+
+    /** It allocates only where they differ from those of the last report. */
+    OrderParties parties()
+    {
+        parties = OrderParties.of(event, parties);
+        return parties;
     }
 
     /** The number above zero that an id is in decimal digits, without a zero in front; else 0. */

@@ -19,6 +19,7 @@ import io.gavel.client.transport.TransportListener;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
@@ -548,17 +549,22 @@ public final class VenueSession implements TransportListener
         }
         else
         {
-            onReport(report.toExecutionReport());
+            onReport(report.toExecutionReport(), report.parties());
         }
     }
 
     void onReport(final Report report)
     {
+        onReport(report, OrderParties.NONE);
+    }
+
+    private void onReport(final Report report, final OrderParties parties)
+    {
         if (report.rejectReason() == RejectReason.INSTRUMENT_CHANGED)
         {
             queries.refreshInstruments();
         }
-        final boolean isInOrder = reports.onReport(report, nowNs);
+        final boolean isInOrder = reports.onReport(report, parties, nowNs);
         if (commands.conflict() != null)
         {
             onConflict(commands.conflict());

@@ -174,6 +174,8 @@ public final class AdminAdapter
             case ADD_API_KEY -> call(keys::onAddApiKey, new AddApiKeyDecoder());
             case REVOKE_API_KEY -> call(keys::onRevokeApiKey, new RevokeApiKeyDecoder());
             case RESEAL_API_KEY -> call(keys::onResealApiKey, new ResealApiKeyDecoder());
+            case SET_LEI -> call(new TermsCommands(context)::onSetLei, new SetLeiDecoder());
+            case SET_REQUIRED_TERMS -> call(new TermsCommands(context)::onRequire, new SetRequiredTermsDecoder());
             case ADD_ACCOUNT -> call(accounts::onAddAccount, new AddAccountDecoder());
             case SET_ACCOUNT_STATUS -> call(accounts::onSetAccountStatus, new SetAccountStatusDecoder());
             case ONBOARD_TRADER -> call(onboarding::onOnboard, new OnboardTraderDecoder());

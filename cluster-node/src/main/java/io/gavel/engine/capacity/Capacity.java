@@ -203,6 +203,7 @@ public final class Capacity
             (long)venue.assets().actionLog().oldSymbolCount() * Table.OLD_SYMBOL_BYTES +
             (long)venue.instruments().count() * Table.INSTRUMENT_BYTES +
             participantBytes(venue) +
+            (long)venue.participants().idsWithTerms().count() * Table.PARTICIPANT_TERMS_BYTES +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
             (long)venue.shards().movedKeys.count() * Table.REQUEST_KEY_BYTES +
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +

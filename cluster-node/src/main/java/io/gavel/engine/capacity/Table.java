@@ -38,6 +38,7 @@ public enum Table
     public static final int CUSTOMER_BYTES = 512;
     /** From behaviour 18, for each that a participant has: own fee rates, request keys, tables of client order ids. */
     public static final int CUSTOMER_EXTRA_BYTES = 800;
+    public static final int PARTICIPANT_TERMS_BYTES = 160;
     public static final int ACCOUNT_BYTES = 48;
     public static final int IDENTITY_CHECK_BYTES = 112;
     public static final int CONTROL_BYTES = 320;

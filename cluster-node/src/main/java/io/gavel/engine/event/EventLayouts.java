@@ -6,16 +6,21 @@ import io.gavel.schema.OrderAddedEncoder;
 import io.gavel.schema.OrderDeletedEncoder;
 import io.gavel.schema.OrderExecutedEncoder;
 import io.gavel.schema.OrderReducedEncoder;
+import io.gavel.venue.PartyWords;
 import io.gavel.venue.SchemaVersion;
 
 /** How events look in the version that is in force. Each is looked up once after an activation. */
 final class EventLayouts
 {
+    static final int PARTIES_AT = ExecutionReportEncoder.clientCodeEncodingOffset();
+    static final int PARTIES_END = PARTIES_AT + PartyWords.LENGTH;
+
     private static final int SCHEMA_ID = OrderAddedEncoder.SCHEMA_ID;
     private static final int TEMPLATES = 256;
 
     // The most frequent ones.
     Layout report;
+    Layout reportWithParties;
     Layout added;
     Layout executed;
     Layout reduced;
@@ -44,7 +49,11 @@ final class EventLayouts
 
     private void lookUpFrequent()
     {
-        report = get(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH);
+        final Layout whole = get(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH);
+        reportWithParties = whole;
+        // A report without parties ends before them, as long as they are its last fields.
+        report = PARTIES_END != whole.blockLength ? whole :
+            new Layout(whole.schema, whole.header - PartyWords.LENGTH, PARTIES_AT, whole.firstBlockLength);
         added = get(OrderAddedEncoder.TEMPLATE_ID, OrderAddedEncoder.BLOCK_LENGTH);
         executed = get(OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH);
         reduced = get(OrderReducedEncoder.TEMPLATE_ID, OrderReducedEncoder.BLOCK_LENGTH);

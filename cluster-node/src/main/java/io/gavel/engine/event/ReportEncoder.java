@@ -5,12 +5,15 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventLayouts.Layout;
 import io.gavel.engine.order.Order;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.order.Parties;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.UsualReport;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
 
+import static io.gavel.engine.event.EventLayouts.PARTIES_AT;
+import static io.gavel.engine.event.EventLayouts.PARTIES_END;
 import static io.gavel.schema.ExecutionReportEncoder.*;
 
 /**
@@ -22,12 +25,12 @@ import static io.gavel.schema.ExecutionReportEncoder.*;
  */
 public final class ReportEncoder
 {
-    private static final int WRITTEN_LENGTH = epochEncodingOffset() + Integer.BYTES;
     private static final long NO_LIQUIDITY = Liquidity.NULL_VAL.value();
 
     private final Venue venue;
     private final EventEncoder events;
     private final ClOrdId clOrdId = new ClOrdId();
+    private final Parties ofOrder = new Parties();
     private final AdminReportEncoder adminReport = new AdminReportEncoder();
     private final CommandReportEncoder commandReport = new CommandReportEncoder();
     private final OrderTermsEncoder orderTerms = new OrderTermsEncoder();
@@ -53,7 +56,8 @@ public final class ReportEncoder
         final Connection connection, final long clientSeq, final Order order, final ExecType execType,
         final OrdStatus ordStatus, final int leavesLots)
     {
-        final long at = begin(connection, order.participantId(), clientSeq);
+        final long at =
+            begin(connection, order.participantId(), clientSeq, order.hasParties() ? order.parties(ofOrder) : null);
         // Whole words only. A word may reach into the field written after it.
         events.putLong(at + accountIdEncodingOffset(), order.accountId());
         events.putLong(at + orderIdEncodingOffset(), order.orderId());
@@ -105,15 +109,25 @@ public final class ReportEncoder
         final Connection connection, final int participantId, final long clientSeq, final ExecType execType,
         final RejectReason reason)
     {
-        return beginBlank(connection, participantId, clientSeq, execType, OrdStatus.REJECTED).rejectReason(reason);
+        return beginBlank(connection, participantId, clientSeq, execType, OrdStatus.REJECTED, null)
+            .rejectReason(reason);
+    }
+
+    /** The same for a new order. Its parties are null where it has none. */
+    public ReportEncoder rejectedOrder(
+        final Connection connection, final int participantId, final long clientSeq, final RejectReason reason,
+        final Parties parties)
+    {
+        return beginBlank(connection, participantId, clientSeq, ExecType.REJECTED, OrdStatus.REJECTED, parties)
+            .rejectReason(reason);
     }
 
     /** Begins a report with nothing in it: each number is 0, each reason NONE, all else the null value. */
     private ReportEncoder beginBlank(
         final Connection connection, final int participantId, final long clientSeq, final ExecType execType,
-        final OrdStatus ordStatus)
+        final OrdStatus ordStatus, final Parties parties)
     {
-        begin(connection, participantId, clientSeq);
+        begin(connection, participantId, clientSeq, parties);
         end = fieldsEnd + 2;
         isUsual = false;
         events.clear(body + accountIdEncodingOffset(), body + liquidityEncodingOffset());
@@ -124,9 +138,9 @@ public final class ReportEncoder
 
     // Writes whose report it is, and gives its body's offset. The caller writes each byte from the account to the stop
     // price, and the ids.
-    private int begin(final Connection connection, final int participantId, final long clientSeq)
+    private int begin(final Connection connection, final int participantId, final long clientSeq, final Parties parties)
     {
-        final Layout layout = events.layouts().report;
+        final Layout layout = null == parties ? events.layouts().report : events.layouts().reportWithParties;
         body = events.begin(layout, 2 * ClOrdId.ENCODED_LENGTH_MAX);
         fieldsEnd = body + layout.blockLength();
         final long at = body;
@@ -138,9 +152,14 @@ public final class ReportEncoder
             participantId & 0xFFFF_FFFFL | (long)connection.connectionId() << 32);
         // A field that a later schema appends would otherwise keep old bytes, which differ from node to node.
         // The first comparison is of constants, so the compiler drops all this until there is such a field.
-        if (BLOCK_LENGTH > WRITTEN_LENGTH && layout.blockLength() > WRITTEN_LENGTH)
+        if (BLOCK_LENGTH > PARTIES_END && layout.blockLength() > PARTIES_AT)
         {
-            events.clear(body + WRITTEN_LENGTH, fieldsEnd);
+            events.clear(body + PARTIES_AT, fieldsEnd);
+        }
+        if (null != parties)
+        {
+            events.putLong(at + PARTIES_AT, parties.first);
+            events.putLong(at + PARTIES_AT + Long.BYTES, parties.second);
         }
         return body;
     }
@@ -159,7 +178,7 @@ public final class ReportEncoder
     {
         final Connection connection = venue.participants().connection(trade.connection(side));
         final int accountId = trade.accountId(side);
-        beginBlank(connection, venue.accounts().participantId(accountId), 0, execType, OrdStatus.NULL_VAL)
+        beginBlank(connection, venue.accounts().participantId(accountId), 0, execType, OrdStatus.NULL_VAL, null)
             .accountId(accountId).orderId(trade.orderId(side)).clOrdId(trade.clOrdId(side, clOrdId))
             .matchId(trade.matchId())
             .lastPxTicks(trade.priceTicks()).lastQtyLots(trade.lots()).instrumentId(trade.instrumentId()).side(side)

@@ -22,6 +22,7 @@ final class DueExits
     /** What an exit takes from its entry, whose slot may have another order by then. */
     static final class Exit
     {
+        final Parties parties = new Parties();
         ExitReserve reserve;
         // Whether the reserve is still bound, so that nothing else in the command can spend it.
         boolean isReserved;
@@ -66,6 +67,7 @@ final class DueExits
         exit.accountId = venue.accountId(slot);
         exit.instrumentId = orders.instrumentId(slot);
         exit.connection = orders.connection(slot);
+        orders.parties(slot, exit.parties);
         // A delisting or a corporate action rejects the exit, and may need the balances before that.
         final Instrument instrument = venue.instruments().get(exit.instrumentId);
         exit.isReserved = orders.reservesExit(slot) && !instrument.trading().isDelisted &&

@@ -314,6 +314,16 @@ public final class Order
         return 1 + (flags & OrderFlags.IS_SELL) | ordType << 8 | OrderFlags.rawTimeInForce(flags) << 16;
     }
 
+    public boolean hasParties()
+    {
+        return !isPlain && orders.hasParties(slot);
+    }
+
+    public Parties parties(final Parties into)
+    {
+        return orders.parties(slot, into);
+    }
+
     /** The first word of the client's id, which is all of most. */
     public long clOrdIdWord()
     {

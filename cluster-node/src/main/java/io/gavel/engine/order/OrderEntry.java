@@ -260,7 +260,7 @@ public final class OrderEntry
             // The entry has left a slot free, unless that slot has used up its order ids.
             return pool.isFull() ? RejectReason.ORDERS_FULL : risk.checkMayHaveOrders(exit.accountId, owner, senderId);
         }
-        final RejectReason reason = risk.checkStanding(exit.accountId, owner, senderId);
+        final RejectReason reason = risk.checkStanding(exit.accountId, owner, senderId, PreTradeRisk.ANY_PARTIES);
         return NONE != reason ? reason : checkMeansAndRoom(owner);
     }
 
@@ -268,7 +268,8 @@ public final class OrderEntry
         final Participant participant, final Connection connection, final long clientSeq, final long accountId,
         final int instrumentId, final RejectReason reason)
     {
-        return reports.rejected(connection, participant.participantId(), clientSeq, ExecType.REJECTED, reason)
+        final Parties parties = 0 != form.parties.second && form.parties.areValid(form.side) ? form.parties : null;
+        return reports.rejectedOrder(connection, participant.participantId(), clientSeq, reason, parties)
             .accountId(accountId).clOrdId(clOrdId).priceTicks(form.priceTicks).orderQtyLots(form.lots)
             .instrumentId(instrumentId).side(form.side).ordType(OrderForm.reported(form.ordType, form.isIfTouched))
             .timeInForce(form.timeInForce).stopPriceTicks(form.stopTicks);
@@ -304,6 +305,7 @@ public final class OrderEntry
         }
         orders.instruct(slot, venue.timeNs(), form.stopTicks, form.trail(), form.stopLimitTicks, form.expireTimeNs,
             form.isIceberg() ? (int)form.displayLots : 0, (int)form.minLots);
+        orders.parties(slot, form.parties.first, form.parties.second);
         if (form.isOfBracket())
         {
             orders.bracket(slot, form.parentOrderId, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
@@ -338,7 +340,7 @@ public final class OrderEntry
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
             hasMissedAction() ? RejectReason.CORPORATE_ACTION_MISSED :
             form.isPlain ? NONE : form.check(venue.timeNs(), isStrict());
-        reason = NONE != reason ? reason : risk.checkStanding((int)account, participant, senderId);
+        reason = NONE != reason ? reason : risk.checkStanding((int)account, participant, senderId, form.parties.second);
         priceTicks = form.priceTicks;
         reason = NONE != reason ? reason : form.isPlain && instrument.trading().isContinuous() ?
             checkCollar(priceTicks) : checkAgainstMarket((int)account, participantId);
@@ -717,6 +719,7 @@ public final class OrderEntry
     {
         orders.displayQty(slot, (int)form.displayLots);
         orders.instructions(slot, form);
+        orders.parties(slot, form.parties.first, form.parties.second);
         openOrders.expireAt(slot, form.expireTimeNs);
         order.readAgain();
         if (orders.hasMoreTerms(slot))
@@ -754,7 +757,8 @@ public final class OrderEntry
             return NONE;
         }
         isReduction = form.isReductionOf(orders, order);
-        reason = risk.checkStanding(order.accountId, participant, connection.participantId());
+        reason = risk.checkStanding(order.accountId, participant, connection.participantId(),
+            isReduction ? PreTradeRisk.ANY_PARTIES : form.parties.second);
         reason = NONE != reason ? reason : checkPhaseOfReplace();
         reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(OrderFlags.awaitsRise(order.flags));
         if (NONE == reason)

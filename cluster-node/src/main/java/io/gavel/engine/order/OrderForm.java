@@ -58,6 +58,8 @@ final class OrderForm
     boolean mustStopWait;
     boolean isReservedExit;
     boolean hasSpareLot;
+    final Parties parties = new Parties();
+    private final Parties restated = new Parties();
     // Stands for the terms of an order that ends before them.
     private final NewOrderSingleDecoder noTerms =
         new NewOrderSingleDecoder().wrap(new UnsafeBuffer(UNSET_ORDER), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
@@ -137,6 +139,11 @@ final class OrderForm
         takeProfitTicks = 0;
         stopLossTicks = 0;
         stopLossLimitTicks = 0;
+        parties.set(0, 0);
+        if (terms.actingVersion() >= SchemaVersion.ORDER_PARTIES)
+        {
+            parties.read(terms.buffer(), terms.offset() + NewOrderSingleDecoder.clientCodeEncodingOffset());
+        }
         final int bracketAt = noTerms == terms ? terms.limit() :
             terms.offset() + SchemaVersion.of(terms.actingVersion()).bracketOffset();
         if (terms.limit() > bracketAt)
@@ -193,6 +200,7 @@ final class OrderForm
         prevention = OrderFlags.prevention(exit.entryFlags);
         scope = OrderFlags.scope(exit.entryFlags);
         postOnly = PostOnly.NONE;
+        parties.exitOf(exit.parties);
     }
 
     // What is not given is the first of a table: NONE, or no value.
@@ -246,6 +254,7 @@ final class OrderForm
         {
             checkBracket();
         }
+        require(parties.areValid(side), RejectReason.INVALID_PARTIES);
         return reason;
     }
 
@@ -356,6 +365,7 @@ final class OrderForm
         prevention = orders.prevention(slot);
         scope = orders.scope(slot);
         postOnly = orders.postOnly(slot);
+        orders.parties(slot, parties);
     }
 
     private void amendInstructions(final OrderCancelReplaceRequestDecoder command, final Orders orders, final int slot)
@@ -372,6 +382,13 @@ final class OrderForm
             postOnly = decode(Orders.POST_ONLY, command.postOnly(), PostOnly.NULL_VAL);
             require(mayPostOnly(orders.ordType(slot)) && orders.mayRest(slot) && 0 == orders.minQty(slot),
                 RejectReason.INVALID_POST_ONLY);
+        }
+        if (command.actingVersion() >= SchemaVersion.ORDER_PARTIES)
+        {
+            restated.read(
+                command.buffer(), command.offset() + OrderCancelReplaceRequestDecoder.clientCodeEncodingOffset());
+            require(restated.areValid(orders.side(slot)), RejectReason.INVALID_PARTIES);
+            parties.restate(restated);
         }
     }
 

@@ -82,11 +82,14 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private static final int TRAIL = 1;
     private static final int STOP_LIMIT = 2;
     private static final int EXPIRE_TIME = 3;
-    private static final int DISPLAY_QTY = 4;
-    private static final int MIN_QTY = 5;
-    private static final int HEAP_POSITION = 6;
-    private static final int WATCH_POSITION = 7;
+    private static final int FIRST_OF_PARTIES = 4;
+    private static final int SECOND_OF_PARTIES = 5;
     private static final int RARE_FIELDS = 8;
+    // Their last two longs, in ints.
+    private static final int DISPLAY_QTY = 12;
+    private static final int MIN_QTY = 13;
+    private static final int HEAP_POSITION = 14;
+    private static final int WATCH_POSITION = 15;
 
     // Fields of a bracket, in longs.
     private static final int PARENT = 0;
@@ -241,8 +244,8 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
             putRare(slot, TRAIL, trail);
             putRare(slot, STOP_LIMIT, stopLimitTicks);
             putRare(slot, EXPIRE_TIME, expireTimeNs);
-            putRare(slot, DISPLAY_QTY, displayQty);
-            putRare(slot, MIN_QTY, minQty);
+            putRareInt(slot, DISPLAY_QTY, displayQty);
+            putRareInt(slot, MIN_QTY, minQty);
         }
     }
 
@@ -259,6 +262,22 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         brackets[chunk][at + STOP_LOSS] = stopLossTicks;
         brackets[chunk][at + STOP_LOSS_LIMIT] = stopLossLimitTicks;
         put(slot, FLAGS, get(slot, FLAGS) | OF_BRACKET);
+    }
+
+    public void parties(final int slot, final long first, final long second)
+    {
+        putRare(slot, FIRST_OF_PARTIES, first);
+        putRare(slot, SECOND_OF_PARTIES, second);
+    }
+
+    public Parties parties(final int slot, final Parties into)
+    {
+        return into.set(getRare(slot, FIRST_OF_PARTIES), getRare(slot, SECOND_OF_PARTIES));
+    }
+
+    public boolean hasParties(final int slot)
+    {
+        return 0 != getRare(slot, SECOND_OF_PARTIES);
     }
 
     /** Sets its limit and what is ordered, filled part included. */
@@ -653,41 +672,41 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     /** What it shows at a time, 0 for all. */
     public int displayQty(final int slot)
     {
-        return (int)getRare(slot, DISPLAY_QTY);
+        return getRareInt(slot, DISPLAY_QTY);
     }
 
     void displayQty(final int slot, final int lots)
     {
-        putRare(slot, DISPLAY_QTY, lots);
+        putRareInt(slot, DISPLAY_QTY, lots);
     }
 
     public int minQty(final int slot)
     {
-        return (int)getRare(slot, MIN_QTY);
+        return getRareInt(slot, MIN_QTY);
     }
 
     @Override
     public int heapPosition(final int slot)
     {
-        return (int)getRare(slot, HEAP_POSITION);
+        return getRareInt(slot, HEAP_POSITION);
     }
 
     @Override
     public void heapPosition(final int slot, final int position)
     {
-        putRare(slot, HEAP_POSITION, position);
+        putRareInt(slot, HEAP_POSITION, position);
     }
 
     @Override
     public int watchPosition(final int slot)
     {
-        return (int)getRare(slot, WATCH_POSITION);
+        return getRareInt(slot, WATCH_POSITION);
     }
 
     @Override
     public void watchPosition(final int slot, final int position)
     {
-        putRare(slot, WATCH_POSITION, position);
+        putRareInt(slot, WATCH_POSITION, position);
     }
 
     /** Type, side and the like, as a snapshot has them; the methods below say what is in them. */
@@ -910,6 +929,18 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         {
             obtainRareTerms(slot)[(slot & CHUNK_MASK) * RARE_FIELDS + field] = value;
         }
+    }
+
+    private int getRareInt(final int slot, final int field)
+    {
+        return (int)(getRare(slot, field / 2) >> field % 2 * Integer.SIZE);
+    }
+
+    private void putRareInt(final int slot, final int field, final int value)
+    {
+        final int shift = field % 2 * Integer.SIZE;
+        final long other = getRare(slot, field / 2) & ~(0xFFFF_FFFFL << shift);
+        putRare(slot, field / 2, other | Integer.toUnsignedLong(value) << shift);
     }
 
     private long[] obtainRareTerms(final int slot)

@@ -14,6 +14,7 @@ public final class Participant
     /** Of one that reads nobody's executions. */
     public static final int NOBODY = -1;
 
+    private static final int DISABLED = 1 << 6;
     // Those who have none share these. Nothing changes them.
     private static final RequestKeys NO_KEYS = new RequestKeys(0, 0);
     private static final Connection[] NO_CONNECTIONS = new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX];
@@ -33,11 +34,12 @@ public final class Participant
     private ConnectionTimer deadMansTimer = NO_TIMER;
     private int firstAccountId;
     private int openOrders;
-    // Invariant: these four are as its row has them.
+    // Invariant: these three are as its row has them.
     private Role role;
-    private boolean isDisabled;
     private boolean isOnboarded;
     private boolean hasPassword;
+    // DISABLED and the bits of its required terms. They share a byte, so that an order has one thing to ask.
+    private byte restrictions;
 
     Participant(final Participants table, final int participantId, final int index, final long hashSalt)
     {
@@ -75,7 +77,7 @@ public final class Participant
     {
         table.beforeAccess(this, next);
         role = next.role();
-        isDisabled = next.isDisabled();
+        restrictions = (byte)(restrictions & ~DISABLED | (next.isDisabled() ? DISABLED : 0));
         isOnboarded = next.isOnboarded();
         hasPassword = next.hasPassword();
     }
@@ -103,7 +105,25 @@ public final class Participant
 
     public boolean isDisabled()
     {
-        return isDisabled;
+        return 0 != (restrictions & DISABLED);
+    }
+
+    /** Whether it is disabled, or terms are required of it. */
+    public boolean isRestricted()
+    {
+        return 0 != restrictions;
+    }
+
+    public Terms terms()
+    {
+        return Objects.requireNonNullElse(table.terms.get(index), Terms.NONE);
+    }
+
+    public void terms(final Terms next)
+    {
+        table.terms.set(index, next.isEmpty() ? null : next);
+        table.idsWithTerms().set(participantId, !next.isEmpty());
+        restrictions = (byte)(restrictions & DISABLED | next.required());
     }
 
     public boolean isOnboarded()

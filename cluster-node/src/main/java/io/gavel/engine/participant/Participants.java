@@ -36,6 +36,7 @@ public final class Participants
     // By index: each one's packed Access, and the accounts of those who have more than one.
     final PagedRows<byte[]> rows = new PagedRows<>();
     final PagedRows<IntArrayList> severalAccounts = new PagedRows<>();
+    final PagedRows<Terms> terms = new PagedRows<>();
     final MutableRows<RequestKeys> requestKeys = new MutableRows<>(RequestKeys::copy);
     int requestKeyOwners;
     private int passwordCount;
@@ -43,6 +44,7 @@ public final class Participants
     private final SortedRows active = new SortedRows();
     private final SortedKeys staffIds = new SortedKeys();
     private final SortedKeys memberIds = new SortedKeys();
+    private final SortedKeys idsWithTerms = new SortedKeys();
     private final Ids ids = new Ids(0);
     // It is only appended to, so a snapshot shares it.
     private Participant[] participants = new Participant[16];
@@ -181,6 +183,18 @@ public final class Participants
     public SortedKeys memberIds()
     {
         return memberIds;
+    }
+
+    /** To read only. */
+    public SortedKeys idsWithTerms()
+    {
+        return idsWithTerms;
+    }
+
+    /** By index, for a snapshot: null for who has none. */
+    public PagedRows<Terms> freezeTerms()
+    {
+        return terms.freeze();
     }
 
     public int passwordCount()

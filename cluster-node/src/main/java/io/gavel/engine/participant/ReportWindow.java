@@ -6,6 +6,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.Words;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.PartyWords;
 import java.util.Arrays;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
@@ -28,7 +29,12 @@ public final class ReportWindow extends Window
     // Two ids as the SDK makes them, each with its length.
     private static final int SHORT_IDS_BYTES = 3 * Long.BYTES;
     static final int RECORD_BYTES = UsualReport.BYTES + SHORT_IDS_BYTES;
-    static final int OVERFLOW_BYTES = REPORT_LENGTH_MAX - (RECORD_BYTES - Long.BYTES);
+    // Only the answer to a replace can be longer, with parties and two long ids. It has no last price and quantity, so
+    // its end is kept in their place. That keeps a window within the bytes that the capacity counts for it.
+    private static final int KEPT_BYTES_MAX = REPORT_LENGTH_MAX - PartyWords.LENGTH;
+    private static final int LAST_PX_AT =
+        MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.lastPxTicksEncodingOffset();
+    static final int OVERFLOW_BYTES = KEPT_BYTES_MAX - (RECORD_BYTES - Long.BYTES);
     private static final int READ_AHEAD_REPORTS = 32;
     private static final long TIME_AT =
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
@@ -61,7 +67,18 @@ public final class ReportWindow extends Window
         requireFits(length);
         final int at = next();
         Words.put(records, at, length);
-        keep(source, offset, length, at, Long.BYTES);
+        if (length <= KEPT_BYTES_MAX)
+        {
+            keep(source, offset, length, at, Long.BYTES);
+            return;
+        }
+        System.arraycopy(source, offset, report, 0, length);
+        if (0 != (Words.get(report, LAST_PX_AT) | Words.get(report, LAST_PX_AT + Long.BYTES)))
+        {
+            throw new InvariantViolation("report of " + length + " bytes: expected no last price and quantity");
+        }
+        System.arraycopy(report, KEPT_BYTES_MAX, report, LAST_PX_AT, length - KEPT_BYTES_MAX);
+        keep(report, 0, KEPT_BYTES_MAX, at, Long.BYTES);
     }
 
     /** The same for a {@link UsualReport} of this connection. The array must go on for 24 bytes behind it. */
@@ -156,12 +173,17 @@ public final class ReportWindow extends Window
         }
         final int usedBytes = isUsual ? UsualReport.BYTES : Long.BYTES;
         final int from = isUsual ? UsualReport.IDS_AT : 0;
-        final int length = length(reportSeq) - from;
+        final int length = Math.min(length(reportSeq), KEPT_BYTES_MAX) - from;
         final int inRecord = Math.min(length, RECORD_BYTES - usedBytes);
         System.arraycopy(records, at + usedBytes, report, from, inRecord);
         if (length > inRecord)
         {
             System.arraycopy(overflows, overflowAt(at), report, from + inRecord, length - inRecord);
+        }
+        if (length(reportSeq) > KEPT_BYTES_MAX)
+        {
+            System.arraycopy(report, LAST_PX_AT, report, KEPT_BYTES_MAX, PartyWords.LENGTH);
+            Arrays.fill(report, LAST_PX_AT, LAST_PX_AT + PartyWords.LENGTH, (byte)0);
         }
         return 0;
     }

@@ -40,7 +40,8 @@ record Directory(Venue venue)
         {
             case NAME -> named(query.name());
             case NAME_PREFIX -> beginningWith(query.name(), after);
-            case MEMBERS -> page(after, (id) -> (int)venue.participants().memberIds().after(id));
+            case MEMBERS -> page(after, (id) -> (int)(1 == query.withTerms() ?
+                venue.participants().idsWithTerms() : venue.participants().memberIds()).after(id));
             case LIMITED_PARTICIPANTS -> participants(after, venue.participantLimits()::nextOwner);
             case OWNED_ACCOUNTS -> accountsOf(query.ownerId(), after);
             case OWING_ACCOUNTS -> page(after, venue.accounts().debtors()::accountAfter);

@@ -25,6 +25,7 @@ import io.gavel.engine.order.CustomerOrders;
 import io.gavel.engine.order.ExitReserve;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.order.Parties;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.InboundMessage;
@@ -117,6 +118,7 @@ public final class Queries
     private final SessionReplies replies;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PAGE_BYTES_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final Parties parties = new Parties();
     private final ClOrdId clOrdId = new ClOrdId();
     // The query that is being answered: where it is, and who asks, or has a gateway ask for him.
     private InboundMessage message;
@@ -268,7 +270,7 @@ public final class Queries
     {
         send(begin(new SelfReplyEncoder()).timeNs(venue.timeNs()).participantId(asker.participantId())
             .ofParticipantId(asker.ofParticipantId()).role(Roles.forOldDecoders(asker.role())).exactRole(asker.role())
-            .name(asker.credential().name())
+            .name(asker.credential().name()).lei(asker.terms().lei()).requiredTerms(asker.terms().required())
             .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, asker.participantId())))
             .eventSeq(venue.eventSeq()).epoch(venue.lineage().epoch()));
     }
@@ -522,6 +524,7 @@ public final class Queries
             final Participant participant = venue.participants().get(id);
             rows.next().participantId(id).role(Roles.forOldDecoders(participant.role())).exactRole(participant.role())
                 .name(participant.credential().name())
+                .lei(participant.terms().lei()).requiredTerms(participant.terms().required())
                 .ofParticipantId(participant.ofParticipantId()).connections(participant.connectedBits())
                 .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, id)))
                 .disabled(flag(participant.isDisabled()));
@@ -773,7 +776,10 @@ public final class Queries
         final Orders orders = venue.orders();
         final Instrument instrument = venue.instruments().get(orders.instrumentId(slot));
         instrument.trading().watched().refresh(slot);
+        orders.parties(slot, parties);
         rows.next().orderId(venue.pool().orderId(slot)).accountId(venue.accountId(slot))
+            .clientCode(parties.first).decisionMakerCode(parties.first >>> Integer.SIZE)
+            .executorCode(parties.second).partyMarks(parties.second >>> Integer.SIZE)
             .priceTicks(orders.isMarket(slot) ? 0 : orders.priceTicks(slot)).orderQtyLots(orders.orderQty(slot))
             .cumQtyLots(orders.cumQty(slot)).leavesQtyLots(orders.leavesQty(slot))
             .entryTimeNs(orders.entryTimeNs(slot)).instrumentId(orders.instrumentId(slot)).side(orders.side(slot))

@@ -10,6 +10,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
+import io.gavel.venue.PartyWords;
 import io.gavel.venue.Roles;
 
 import static io.gavel.engine.risk.Exposures.sum;
@@ -27,6 +28,9 @@ import static io.gavel.engine.risk.LimitTable.RESTRICTED;
  */
 public final class PreTradeRisk
 {
+    /** Stands for the parties of an order of which none are required. */
+    public static final long ANY_PARTIES = -1;
+
     private final Venue venue;
     private boolean isWithinDayNotional;
 
@@ -35,13 +39,26 @@ public final class PreTradeRisk
         this.venue = venue;
     }
 
-    /** Whether one may enter orders at all: NONE, or the switch, of the sender too, or the status that forbids it. */
-    public RejectReason checkStanding(final int accountId, final Participant participant, final int senderId)
+    /**
+     * Whether one may enter orders at all: NONE, or the switch, of the sender too, the required term or the status that
+     * forbids it.
+     *
+     * @param partiesWord the second of the order's {@link PartyWords}.
+     */
+    public RejectReason checkStanding(
+        final int accountId, final Participant participant, final int senderId, final long partiesWord)
     {
         return orStatus(accountId,
-            !venue.killSwitches().isAnyEngaged() && !participant.isDisabled() ? RejectReason.NONE :
+            !venue.killSwitches().isAnyEngaged() && !participant.isRestricted() ? RejectReason.NONE :
             venue.killSwitches().isShardClosed() ? RejectReason.SHARD_NOT_READY :
-            checkSwitches(accountId, participant, senderId));
+            orTerms(participant, partiesWord, checkSwitches(accountId, participant, senderId)));
+    }
+
+    private static RejectReason orTerms(final Participant owner, final long partiesWord, final RejectReason reason)
+    {
+        final int required = owner.terms().required();
+        final boolean lacksAny = 0 != required && 0 != (required & ~PartyWords.givenTerms(partiesWord));
+        return RejectReason.NONE == reason && lacksAny ? RejectReason.PARTIES_REQUIRED : reason;
     }
 
     /** The same, but only for what cancels open orders too. */

@@ -45,10 +45,12 @@ import io.gavel.schema.SetHomeEncoder;
 import io.gavel.schema.SetInstrumentEncoder;
 import io.gavel.schema.SetLastPriceEncoder;
 import io.gavel.schema.SetLeaseEncoder;
+import io.gavel.schema.SetLeiEncoder;
 import io.gavel.schema.SetLimitEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
 import io.gavel.schema.SetPasswordEncoder;
 import io.gavel.schema.SetPhaseEncoder;
+import io.gavel.schema.SetRequiredTermsEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetSwitchEncoder;
 import io.gavel.schema.SkipIdsEncoder;
@@ -505,6 +507,11 @@ final class CopyPages
     {
         final int id = participant.participantId();
         final ParticipantCredential credential = participant.credential();
+        if (!participant.terms().isEmpty())
+        {
+            begin(new SetLeiEncoder()).participantId(id).lei(participant.terms().lei());
+            begin(new SetRequiredTermsEncoder()).participantId(id).requiredTerms(participant.terms().required());
+        }
         if (Role.DROP_COPY_READER == participant.role() || Limits.FIRST_OPERATOR_ID == id)
         {
             begin(new SetRoleEncoder()).participantId(id).role(participant.role())

@@ -46,7 +46,7 @@ public record Filling(Venue venue)
         }
     }
 
-    /** Call it before a participant's password, role or being disabled changes. */
+    /** Call it before a participant's password, role, terms or being disabled changes. */
     public void beforeAccess(final int participantId)
     {
         keep(Part.PARTICIPANTS, indexOf(participantId) - 1);

@@ -10,6 +10,7 @@ import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.Terms;
 import io.gavel.engine.participant.UsedIds;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
@@ -21,6 +22,7 @@ import io.gavel.schema.SnapshotIdentityChecksEncoder;
 import io.gavel.schema.SnapshotKilledEncoder;
 import io.gavel.schema.SnapshotLimitsEncoder;
 import io.gavel.schema.SnapshotParticipantEncoder;
+import io.gavel.schema.SnapshotParticipantTermsEncoder;
 
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -39,6 +41,7 @@ final class OwnerWriter
     private final RecordWriter writer;
     private final Participants.Frozen participants;
     private final IntFunction<UsedIds> usedIds;
+    private final PagedRows<Terms> terms;
     private final IdTable movedIds;
     private final PagedRows<RequestKeys> requestKeys;
     private final Consumer<LimitTable.Visitor> accountLimits;
@@ -51,6 +54,7 @@ final class OwnerWriter
     {
         this.writer = writer;
         participants = venue.participants().freeze();
+        terms = venue.participants().freezeTerms();
         usedIds = venue.participants().dayIds().freeze(blocks);
         movedIds = venue.participants().movedIds().table().in(blocks);
         requestKeys = venue.participants().freezeRequestKeys();
@@ -103,6 +107,19 @@ final class OwnerWriter
         if (movedIds.bucketCount() > 0)
         {
             visitor.onTable(0, UsedIdsLoader.MOVED, 0, movedIds);
+        }
+    }
+
+    void writeTerms()
+    {
+        final SnapshotParticipantTermsEncoder record = new SnapshotParticipantTermsEncoder();
+        for (int index = 0; index < terms.size(); index++)
+        {
+            if (null != terms.get(index))
+            {
+                writer.send(writer.begin(record).participantId(participants.all().get(index).participantId())
+                    .lei(terms.get(index).lei()).requiredTerms(terms.get(index).required()));
+            }
         }
     }
 

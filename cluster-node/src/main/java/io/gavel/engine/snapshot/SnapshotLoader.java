@@ -31,6 +31,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.Terms;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
@@ -200,6 +201,9 @@ public final class SnapshotLoader
             case SnapshotApiKeyDecoder.TEMPLATE_ID -> loadApiKey();
             case SnapshotTraderTimerDecoder.TEMPLATE_ID -> timers.restore(read(new SnapshotTraderTimerDecoder()));
             case SnapshotBracketsDecoder.TEMPLATE_ID -> loadBrackets();
+            case SnapshotOrderPartiesDecoder.TEMPLATE_ID -> read(new SnapshotOrderPartiesDecoder()).orders().forEach(
+                (row) -> venue.orders().parties(venue.pool().find(row.orderId()), row.first(), row.second()));
+            case SnapshotParticipantTermsDecoder.TEMPLATE_ID -> loadTerms();
             case SnapshotCorporateActionDecoder.TEMPLATE_ID -> venue.corporateAction().restore(
                 read(new SnapshotCorporateActionDecoder()), venue.accounts().balances());
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
@@ -476,6 +480,12 @@ public final class SnapshotLoader
                 new ExitReserve(venue).of(slot).restore();
             }
         }
+    }
+
+    private void loadTerms()
+    {
+        final SnapshotParticipantTermsDecoder from = read(new SnapshotParticipantTermsDecoder());
+        venue.participants().get(from.participantId()).terms(new Terms(from.lei(), from.requiredTerms()));
     }
 
     private void loadMarket()

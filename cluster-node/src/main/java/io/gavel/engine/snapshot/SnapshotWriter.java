@@ -153,6 +153,8 @@ public final class SnapshotWriter extends RecordWriter
         sections.accept(() -> tables.writeApiKeys());
         writeTraderTimers();
         sections.accept(() -> tables.writeBrackets());
+        sections.accept(tables::writeParties);
+        sections.accept(tables.owners::writeTerms);
         if (0 != venue.corporateAction().actionId)
         {
             send(venue.corporateAction().write(begin(new SnapshotCorporateActionEncoder())));

@@ -13,6 +13,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.order.Parties;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
@@ -66,6 +67,7 @@ final class TableWriter extends RecordWriter
     private final ClOrdId clOrdId = new ClOrdId();
     // Noted while the orders are written, which saves a second walk over all of them.
     private final IntArrayList bracketSlots = new IntArrayList();
+    private final IntArrayList partySlots = new IntArrayList();
 
     /** For a venue's own tables, or a copy of them that was just made. */
     TableWriter(final Venue venue, final LargeTables tables)
@@ -221,6 +223,10 @@ final class TableWriter extends RecordWriter
         {
             bracketSlots.addInt(slot);
         }
+        if (orders.hasParties(slot))
+        {
+            partySlots.addInt(slot);
+        }
     }
 
     void writeSlots()
@@ -282,6 +288,18 @@ final class TableWriter extends RecordWriter
                 .takeProfitTicks(orders.takeProfitTicks(slot)).stopLossTicks(orders.stopLossTicks(slot))
                 .stopLossLimitTicks(orders.stopLossLimitTicks(slot));
         });
+    }
+
+    void writeParties()
+    {
+        final Parties parties = new Parties();
+        writeRows(new SnapshotOrderPartiesEncoder(), SnapshotOrderPartiesEncoder::ordersCount, partySlots.size(),
+            (rows, i) ->
+            {
+                final int slot = partySlots.getInt(i);
+                orders.parties(slot, parties);
+                rows.next().orderId(pool.orderId(slot)).first(parties.first).second(parties.second);
+            });
     }
 
     void writeActionLog()

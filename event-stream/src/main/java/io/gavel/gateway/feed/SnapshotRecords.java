@@ -18,9 +18,11 @@ import io.gavel.schema.SnapshotGroupDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
+import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
 import io.gavel.schema.SnapshotParticipantEncoder;
+import io.gavel.schema.SnapshotParticipantTermsDecoder;
 import io.gavel.schema.SnapshotShardDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.schema.SnapshotStatisticsDecoder;
@@ -47,10 +49,12 @@ final class SnapshotRecords implements FragmentHandler
         SnapshotTradingDecoder.TEMPLATE_ID, SnapshotStatisticsDecoder.TEMPLATE_ID,
         SnapshotLoggedActionDecoder.TEMPLATE_ID);
     private static final Set<Integer> PRIVATE = Set.of(SnapshotEpochDecoder.TEMPLATE_ID,
+        SnapshotOrderPartiesDecoder.TEMPLATE_ID, SnapshotParticipantTermsDecoder.TEMPLATE_ID,
         SnapshotAccountsDecoder.TEMPLATE_ID, SnapshotBalancesDecoder.TEMPLATE_ID, SnapshotMarketDecoder.TEMPLATE_ID,
         SnapshotBracketsDecoder.TEMPLATE_ID, SnapshotDayRollDecoder.TEMPLATE_ID, SnapshotGroupDecoder.TEMPLATE_ID,
         SnapshotShardsDecoder.TEMPLATE_ID, SnapshotShardDecoder.TEMPLATE_ID, SnapshotFundsDecoder.TEMPLATE_ID);
     private static final Set<Integer> OF_OWNERS = Set.of(SnapshotParticipantDecoder.TEMPLATE_ID,
+        SnapshotOrderPartiesDecoder.TEMPLATE_ID, SnapshotParticipantTermsDecoder.TEMPLATE_ID,
         SnapshotAccountsDecoder.TEMPLATE_ID, SnapshotBalancesDecoder.TEMPLATE_ID, SnapshotFundsDecoder.TEMPLATE_ID,
         SnapshotOrdersDecoder.TEMPLATE_ID, SnapshotBracketsDecoder.TEMPLATE_ID);
 

@@ -1,0 +1,21 @@
+package io.gavel.venue;
+
+/** Legal entity identifiers, as ISO 17442 defines them. */
+public final class Lei
+{
+    private Lei()
+    {
+    }
+
+    /** Whether it has 18 capital letters or digits, and then their two check digits by ISO 7064, MOD 97-10. */
+    public static boolean isValid(final String text)
+    {
+        int remainder = 0;
+        for (int i = 0; i < text.length(); i++)
+        {
+            final int value = Character.digit(text.charAt(i), Character.MAX_RADIX);
+            remainder = (remainder * (value < 10 ? 10 : 100) + value) % 97;
+        }
+        return 1 == remainder && text.matches("[0-9A-Z]{18}[0-9]{2}");
+    }
+}
