@@ -7,6 +7,7 @@ import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.Shards;
+import io.gavel.client.query.WorthQueries;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
 import io.gavel.client.session.Listeners;
@@ -697,6 +698,17 @@ public final class GavelClient implements AutoCloseable
         AdminChecks.limitOwner(scope, ownerId);
         return route.isSpread() ? route.router().reads().limits(onBehalfOf, scope, ownerId) :
             ask(Queries.limits(scope, ownerId));
+    }
+
+    /**
+     * The worth limits of a participant and its accounts, with their use. Needs behaviour 20.
+     *
+     * @param participantId -1 for all that one may see: one's own, or everybody's for operators and risk officers.
+     */
+    public CompletableFuture<List<WorthUse>> worthLimits(final int participantId)
+    {
+        return route.isSpread() ? route.router().reads().worthLimits(onBehalfOf, participantId) :
+            ask(WorthQueries.of(participantId));
     }
 
     /** The venue's id, and where it was restored. Needs behaviour 4. */

@@ -3,6 +3,9 @@ package io.gavel.client;
 import static io.gavel.client.transport.Message.message;
 
 import io.gavel.schema.*;
+import io.gavel.schema.SetWorthLimitEncoder;
+import io.gavel.schema.WorthType;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,6 +33,27 @@ public final class RiskDesk
         return operator.submit(operator.core().about(instrument, message(new SetLimitEncoder())).value(limit.value())
             .ownerId(limit.ownerId()).instrumentId(instrument == null ? 0 : instrument.instrumentId())
             .burst(limit.burst()).scope(limit.scope()).limitType(limit.type()).why(operator.why()));
+    }
+
+    /**
+     * Sets a limit over all instruments of a quote asset. What is open, or was traded today, counts at once. Needs
+     * behaviour 20.
+     *
+     * @param limit its {@link WorthLimit#cleared()} to take it away.
+     */
+    public CompletableFuture<AdminReport> setWorthLimit(final WorthLimit limit)
+    {
+        AdminChecks.limitOwner(limit.scope(), limit.ownerId());
+        final WorthType type = limit.type();
+        AdminChecks.check(type != null && type != WorthType.NULL_VAL, "limit type " + type + ": expected one");
+        AdminChecks.check(limit.amount() == null || limit.amount().signum() >= 0,
+            type + " " + limit.amount() + ": expected 0 or more");
+        final Asset asset = operator.asset(limit.asset());
+
+        return operator.submit(operator.core().about(asset, message(new SetWorthLimitEncoder()))
+            .valueMinor(limit.amount() == null ? RiskLimit.NONE : asset.toMinor(limit.amount(), "limit"))
+            .ownerId(limit.ownerId()).assetId(asset.assetId()).scope(limit.scope()).worthType(type)
+            .why(operator.why()));
     }
 
     private static void checkLimit(final RiskLimit limit)

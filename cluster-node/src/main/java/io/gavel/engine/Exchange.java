@@ -25,6 +25,7 @@ import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.WorthLimitNearEncoder;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
@@ -50,6 +51,7 @@ public final class Exchange
     private final Queries queries;
     private final ShardAdapter shards;
     private final Absence absence;
+    private final WorthWarnings worthWarnings;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
@@ -95,6 +97,7 @@ public final class Exchange
         queries = new Queries(venue, output, replies);
         shards = new ShardAdapter(venue, output, events, replies, admin);
         absence = new Absence(venue, output, shards::onNews, calendars::onCaughtUp);
+        worthWarnings = new WorthWarnings(venue, events, new WorthLimitNearEncoder());
         replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
@@ -394,6 +397,10 @@ public final class Exchange
         trading.orderEntry.placeExits();
         admin.collectDebts();
         shards.tellPositions();
+        if (venue.isWorthWarningDue())
+        {
+            worthWarnings.emit();
+        }
     }
 
     private void execute(final DirectBuffer buffer, final Participant sender, final Connection connection)

@@ -17,9 +17,11 @@ import io.gavel.engine.participant.Participants;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.risk.WorthLimits;
 import io.gavel.engine.session.Sessions;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
 import io.gavel.venue.LimitShare;
 
@@ -45,6 +47,9 @@ public record Venue(
         private final Capacity capacity = new Capacity();
         private Shards shards;
         private Custody custody;
+        private WorthLimits accountWorth;
+        private WorthLimits participantWorth;
+        private boolean isWorthWarningDue;
         private final CorporateAction corporateAction = new CorporateAction();
         private long timeNs;
         private long previousTimeNs;
@@ -76,6 +81,8 @@ public record Venue(
             new LimitTable(accounts.ids(), mayTakeTurns), new LimitTable(participants.ids(), mayTakeTurns),
             new Exposures(), new Exposures(), killSwitches, new FeeSchedule(participants.ids()),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
+        counts.accountWorth = new WorthLimits(venue, Scope.ACCOUNT);
+        counts.participantWorth = new WorthLimits(venue, Scope.PARTICIPANT);
         behaviour.afterSchemaChange(venue::shareLimits);
         behaviour.afterSchemaChange(venue::raiseBounds);
         counts.shards.afterCountChange = venue::shareLimits;
@@ -144,6 +151,22 @@ public record Venue(
     public Shards shards()
     {
         return counts.shards;
+    }
+
+    public WorthLimits worthLimits(final Scope scope)
+    {
+        return Scope.ACCOUNT == scope ? counts.accountWorth : counts.participantWorth;
+    }
+
+    /** Whether this input may have brought the use of a worth limit near its end. */
+    boolean isWorthWarningDue()
+    {
+        return counts.isWorthWarningDue;
+    }
+
+    public void worthWarningDue(final boolean isDue)
+    {
+        counts.isWorthWarningDue = isDue;
     }
 
     /** Deposits and withdrawals through custodians. */

@@ -56,6 +56,10 @@ final class LimitChecks
         {
             final int owner = exposures.owner(row);
             final int instrumentId = exposures.item(row);
+            if (instrumentId > Exposures.INHERITED)
+            {
+                continue;
+            }
             final long lots = exposures.dayTradedLots(row) + exposures.openBuyLots(row) + exposures.openSellLots(row);
             final long minor = saturating(exposures.dayTradedNotionalMinor(row), exposures.openNotionalMinor(row));
             final long most = position(exposures, owner, venue.instruments().get(instrumentId));

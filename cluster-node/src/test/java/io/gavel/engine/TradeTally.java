@@ -29,10 +29,10 @@ final class TradeTally
     private final Int2IntHashMap uncounted = new Int2IntHashMap(0);
     private int told;
     private int today = 1;
-    private long[] accountLots = new long[256];
-    private long[] accountMinor = new long[256];
-    private long[] participantLots = new long[256];
-    private long[] participantMinor = new long[256];
+    private long[] accountLots = new long[512];
+    private long[] accountMinor = new long[512];
+    private long[] participantLots = new long[512];
+    private long[] participantMinor = new long[512];
     long busted;
     long corrected;
 
@@ -167,6 +167,11 @@ final class TradeTally
                 assertTrue(Exposures.NIL != toRow, "what has traded today still counts");
                 lots[toRow] = convert.applyAsLong(lots[row]);
                 minor[toRow] = minor[row];
+                final int inherited = exposures.find(exposures.owner(row), toId | Exposures.INHERITED);
+                if (fromId != toId && Exposures.NIL != inherited)
+                {
+                    minor[inherited] = minor[row];
+                }
             }
         }
     }
@@ -281,7 +286,7 @@ final class TradeTally
     {
         for (int row = 0; row < exposures.rowCount(); row++)
         {
-            if (isDue.test(exposures.item(row)))
+            if (isDue.test(exposures.item(row) & ~Exposures.INHERITED))
             {
                 lots[row] = 0;
                 minor[row] = 0;

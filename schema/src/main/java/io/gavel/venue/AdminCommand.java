@@ -109,6 +109,7 @@ public enum AdminCommand
     SET_LAST_PRICE(new SetLastPriceDecoder(), ONLY_AS_COPY, OPERATOR),
     SKIP_IDS(new SkipIdsDecoder(), ONLY_AS_COPY, OPERATOR),
     TAKE_OVER_TIMERS(new TakeOverTimersDecoder(), ONLY_AS_COPY, OPERATOR),
+    SET_WORTH_LIMIT(new SetWorthLimitDecoder(), COPIED, OPERATOR, RISK_OFFICER),
     TAKE_OVER_HISTORY(new TakeOverHistoryDecoder(), ONLY_AS_COPY, OPERATOR),
 
     SET_LEASE(new SetLeaseDecoder(), COPIED, OPERATOR),

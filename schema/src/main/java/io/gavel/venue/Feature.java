@@ -72,6 +72,8 @@ public enum Feature
     MOVED_REQUESTS(16),
     /** Each shard has a share of the limits that count over all instruments. */
     SHARED_LIMITS(16),
+    /** Limits over all instruments of a quote asset. An order that pauses trading rests only within the day's. */
+    WORTH_LIMITS(20),
     /** Shards take turns with a small burst, and refuse an order whose limit needs news that is on its way. */
     STRICT_SHARES(17),
     /** Whatever ends many orders at once also ends those that wait for funds. */

@@ -58,6 +58,9 @@ public final class SchemaVersion
     /** The version that brings the parties of orders, and the LEIs of participants. */
     public static final int ORDER_PARTIES = 21;
 
+    /** The version that brings limits over all instruments of a quote asset. */
+    public static final int WORTH_LIMITS = 21;
+
     /** The version that brings the leases of shards. */
     public static final int LEASES = 19;
 

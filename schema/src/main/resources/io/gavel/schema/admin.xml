@@ -220,6 +220,15 @@
         <field name="limitType" id="7" type="LimitType"/>
         <field name="why" id="8" type="Why"/>
     </sbe:message>
+    <sbe:message name="SetWorthLimit" id="105" sinceVersion="21" description="Sets a limit of an account or a participant over all instruments of one quote asset">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="valueMinor" id="2" type="int64" description="0 to 2^62; -1 takes the limit away"/>
+        <field name="ownerId" id="3" type="int64" description="account or participant"/>
+        <field name="assetId" id="4" type="int32" description="the quote asset"/>
+        <field name="scope" id="5" type="Scope" description="ACCOUNT or PARTICIPANT"/>
+        <field name="worthType" id="6" type="WorthType"/>
+        <field name="why" id="7" type="Why"/>
+    </sbe:message>
 
     <sbe:message name="Kill" id="15" description="The kill switch: cancels every order in scope and refuses new ones until it is released">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>

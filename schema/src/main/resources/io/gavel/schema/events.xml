@@ -362,6 +362,30 @@
         <field name="scope" id="7" type="Scope"/>
         <field name="limitType" id="8" type="LimitType"/>
     </sbe:message>
+    <sbe:message name="WorthLimitSet" id="112" sinceVersion="21" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="valueMinor" id="3" type="int64" description="-1 where it was taken away"/>
+        <field name="ownerId" id="4" type="int64" description="account or participant"/>
+        <field name="assetId" id="5" type="int32" description="the quote asset"/>
+        <field name="scope" id="6" type="Scope" description="ACCOUNT or PARTICIPANT"/>
+        <field name="worthType" id="7" type="WorthType"/>
+    </sbe:message>
+    <sbe:message name="WorthLimitNear" id="113" sinceVersion="21" description="Private: 80 % of a limit are used, or of a shard&apos;s share of it; told once a day">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="valueMinor" id="3" type="int64" description="the whole limit"/>
+        <field name="shareMinor" id="4" type="int64" description="this shard&apos;s share; the whole limit without shards"/>
+        <field name="usedMinor" id="5" type="int64" description="of the share"/>
+        <field name="ownerId" id="6" type="int64" description="account or participant"/>
+        <field name="participantId" id="7" type="int32" description="the owner, or the participant of the account"/>
+        <field name="shardId" id="8" type="int32"/>
+        <field name="assetId" id="9" type="int32" description="the quote asset"/>
+        <field name="scope" id="10" type="Scope" description="ACCOUNT or PARTICIPANT"/>
+        <field name="worthType" id="11" type="WorthType"/>
+        <field name="decimals" id="12" type="uint8" description="of the asset"/>
+        <field name="symbol" id="13" type="Symbol" description="of the asset"/>
+    </sbe:message>
 
     <sbe:message name="KillSwitchSet" id="60" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>

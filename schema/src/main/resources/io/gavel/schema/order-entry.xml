@@ -197,6 +197,11 @@
         <field name="afterRow" id="3" type="int32" description="page cursor; 0 first"/>
         <field name="scope" id="4" type="Scope" description="ACCOUNT or PARTICIPANT"/>
     </sbe:message>
+    <sbe:message name="WorthLimitQuery" id="110" sinceVersion="21" description="Answered by WorthLimitReply; operators and risk officers see all, others their own">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="cursor" id="2" type="int64" description="from the last reply; 0 first"/>
+        <field name="participantId" id="3" type="int32" description="with its accounts; -1 for all that the asker sees"/>
+    </sbe:message>
 
     <sbe:message name="GroupQuery" id="19" description="Answered by GroupReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
@@ -440,6 +445,22 @@
             <field name="burst" id="5" type="int32" description="of ORDER_RATE; else 0"/>
             <field name="instrumentId" id="6" type="int32" description="0 for every instrument"/>
             <field name="limitType" id="7" type="LimitType"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="WorthLimitReply" id="111" sinceVersion="21" description="One page of worth limits, which may be empty although more follow">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="nextCursor" id="2" type="int64" description="0 at the end"/>
+        <field name="shardId" id="3" type="int32"/>
+        <field name="shardCount" id="4" type="int32" description="that share each limit; 1 without shards"/>
+        <group name="limits" id="5" dimensionType="groupSizeEncoding">
+            <field name="valueMinor" id="6" type="int64" description="the whole limit"/>
+            <field name="usedMinor" id="7" type="int64" description="on this shard"/>
+            <field name="ownerId" id="8" type="int64" description="account or participant"/>
+            <field name="participantId" id="9" type="int32"/>
+            <field name="assetId" id="10" type="int32" description="the quote asset"/>
+            <field name="scope" id="11" type="Scope" description="ACCOUNT or PARTICIPANT"/>
+            <field name="worthType" id="12" type="WorthType"/>
+            <field name="blocked" id="13" type="uint8" description="1 while the owner may be above a share on another shard"/>
         </group>
     </sbe:message>
 

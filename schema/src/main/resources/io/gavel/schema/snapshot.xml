@@ -308,6 +308,17 @@
             <field name="limitType" id="8" type="LimitType"/>
         </group>
     </sbe:message>
+    <sbe:message name="SnapshotWorthLimits" id="79" sinceVersion="21" description="Accounts before participants, by ascending owner, asset and type; their use follows from the orders and SnapshotDayTraded">
+        <field name="scope" id="1" type="Scope"/>
+        <group name="limits" id="2" dimensionType="groupSizeEncoding">
+            <field name="valueMinor" id="3" type="int64"/>
+            <field name="warnedDay" id="4" type="int64" description="stands for the day of the last WorthLimitNear; 0 for none"/>
+            <field name="excess" id="5" type="int64" description="as arrivalNs of MAX_OPEN_ORDERS in SnapshotLimits"/>
+            <field name="ownerId" id="6" type="int32"/>
+            <field name="assetId" id="7" type="int32"/>
+            <field name="worthType" id="8" type="WorthType"/>
+        </group>
+    </sbe:message>
 
     <sbe:message name="SnapshotKilled" id="24" description="Accounts before participants, by ascending owner">
         <field name="scope" id="1" type="Scope"/>
@@ -328,7 +339,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="SnapshotDayTraded" id="26" description="What was traded today: accounts before participants, by ascending owner and instrument">
+    <sbe:message name="SnapshotDayTraded" id="26" description="What was traded today: accounts before participants, by ascending owner and instrument. From version 21, an instrumentId plus 2^30 has the part that was taken over from a predecessor">
         <field name="scope" id="1" type="Scope"/>
         <group name="rows" id="2" dimensionType="groupSizeEncoding">
             <field name="lots" id="3" type="int64"/>

@@ -151,7 +151,7 @@
         <validValue name="FIND_BLIND_TRADER" description="only asks: the result is the next trader behind this id who has a client that sees one shard, or 0">9</validValue>
         <validValue name="CONFIRM_DEBTS" description="on shard 0, from version 15: the shard has this version of its debts; with 0, it waits until the shard lacks an announced debt">10</validValue>
         <validValue name="COUNT_DAY_ORDERS" description="from version 16, only asks: the result is the count of open orders for the day">15</validValue>
-        <validValue name="FIND_EXCESS" description="from version 17, only asks: the result is the first place from this one on whose owner has more open orders than his share, or 2^31 - 1">20</validValue>
+        <validValue name="FIND_EXCESS" description="from version 17, only asks: the result is the first place from this one on whose owner is above his share of a limit, or 2^31 - 1">20</validValue>
         <validValue name="TELL_EXCESS" description="from version 17: the shard has answered FIND_EXCESS for the upper half of the value with the lower half">21</validValue>
         <validValue name="CATCH_UP" description="from version 17: the result names the absence after which the shard is behind, or is 0; that value lets it trade; with 0, it waits until the shard is behind">25</validValue>
         <validValue name="RENEW_LEASE" description="from version 19: the shard has the stops that the shards up to shardId had at this log time; the result is the log time, or 0 without a lease; with 0, it waits until there is one">30</validValue>
@@ -227,6 +227,10 @@
         <validValue name="PARTICIPANT">2</validValue>
         <validValue name="MARKET">3</validValue>
     </enum>
+    <enum name="WorthType" encodingType="uint8">
+        <validValue name="MAX_DAY_WORTH" description="what was traded today, and what is open">1</validValue>
+        <validValue name="MAX_OPEN_WORTH" description="what is open">2</validValue>
+    </enum>
     <enum name="LimitType" encodingType="uint8">
         <validValue name="MAX_ORDER_LOTS">1</validValue>
         <validValue name="MAX_ORDER_NOTIONAL">2</validValue>
@@ -299,9 +303,9 @@
         <validValue name="ORDER_LOTS_LIMIT" description="The order exceeds the limit MAX_ORDER_LOTS.">88</validValue>
         <validValue name="ORDER_NOTIONAL_LIMIT" description="The order exceeds the limit MAX_ORDER_NOTIONAL.">89</validValue>
         <validValue name="DAY_LOTS_LIMIT" description="The order would exceed the limit MAX_DAY_LOTS.">90</validValue>
-        <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL.">91</validValue>
+        <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL or MAX_DAY_WORTH.">91</validValue>
         <validValue name="POSITION_LIMIT" description="The order would exceed the limit MAX_POSITION_LOTS.">92</validValue>
-        <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS.">93</validValue>
+        <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS or MAX_OPEN_WORTH.">93</validValue>
         <validValue name="INVALID_TIMEOUT" description="A grace (5 s to 1 h), a dead man's timer (1 s to 1 h) or an auction's length (up to a day) is neither 0 nor in its range.">94</validValue>
         <validValue name="CANCEL_UNDER_WAY" description="The participant has a mass cancel under way, or the venue has too many. Or the order was cancelled while it waited for funds.">95</validValue>
         <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 of A-Z, 0-9, '.', '-' and '/'. From behaviour 8 on, all but the first may also be one of $+=^#*!@%~, p, r, w, or a single space before a suffix. No digit may follow a tilde.">50</validValue>
@@ -324,7 +328,7 @@
         <validValue name="INVALID_GROUP" description="The group is not 0 to 255.">104</validValue>
         <validValue name="INVALID_PHASE" description="It is HALTED, VOLATILITY_AUCTION, or no phase.">105</validValue>
         <validValue name="INVALID_COLLAR" description="A band is not 0 to 9,999; a dynamic band has no pause; the pause is above a day; or the reference is no price.">106</validValue>
-        <validValue name="INVALID_LIMIT" description="The type is unknown; the value is below -1; a rate or burst is not 1 to 1,000,000 (a rate of 0 stops orders); a rate or a number of orders is for one instrument; or RESTRICTED is above 1.">107</validValue>
+        <validValue name="INVALID_LIMIT" description="The type is unknown; the value is below -1; a worth is above 2^62; a rate or burst is not 1 to 1,000,000 (a rate of 0 stops orders); a rate or a number of orders is for one instrument; or RESTRICTED is above 1.">107</validValue>
         <validValue name="INVALID_SCOPE" description="The scope is unknown. Or it is MARKET, for a limit or with an owner.">108</validValue>
         <validValue name="INVALID_FEES" description="A rate or a rebate is not 0 to 100,000; a maker has both; or the class is not 0 to 63.">109</validValue>
         <validValue name="NO_FEE_ACCOUNT" description="No account takes fees.">110</validValue>

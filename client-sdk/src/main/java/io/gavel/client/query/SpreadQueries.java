@@ -6,6 +6,7 @@ import io.gavel.client.InstrumentGroup;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingStates;
+import io.gavel.client.WorthUse;
 import io.gavel.schema.Scope;
 
 import java.util.List;
@@ -35,6 +36,12 @@ public interface SpreadQueries
 
     /** Shard 0 has those that name no instrument. */
     CompletableFuture<List<RiskLimit>> limits(int onBehalfOf, Scope scope, long ownerId);
+
+    /** The use on a shard that is out of reach stays unknown. */
+    default CompletableFuture<List<WorthUse>> worthLimits(final int onBehalfOf, final int participantId)
+    {
+        return ask(0, onBehalfOf, WorthQueries.of(participantId));
+    }
 
     /** A group without a calendar is known only to the shards of its instruments. */
     default CompletableFuture<List<InstrumentGroup>> groups(final int onBehalfOf)

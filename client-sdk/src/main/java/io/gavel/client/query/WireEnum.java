@@ -5,6 +5,7 @@ import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.WorthType;
 
 import java.util.List;
 import java.util.function.IntFunction;
@@ -32,6 +33,8 @@ public final class WireEnum<E>
         new WireEnum<>((raw) -> KeyRights.get((short)raw), KeyRights.NULL_VAL);
     static final WireEnum<LimitType> LIMIT_TYPE =
         new WireEnum<>((raw) -> LimitType.get((short)raw), LimitType.NULL_VAL);
+    static final WireEnum<WorthType> WORTH_TYPE =
+        new WireEnum<>((raw) -> WorthType.get((short)raw), WorthType.NULL_VAL);
     public static final WireEnum<Liquidity> LIQUIDITY =
         new WireEnum<>((raw) -> Liquidity.get((short)raw), Liquidity.NULL_VAL);
     public static final WireEnum<OrdStatus> ORD_STATUS =

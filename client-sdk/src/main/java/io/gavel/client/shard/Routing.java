@@ -39,6 +39,7 @@ public final class Routing
     // Until a shard has the copy of one of these, it takes orders that one engine would refuse, or count for a new day.
     private static final Set<AdminCommand> RESTRICTIONS = EnumSet.of(
         AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE, AdminCommand.SET_CALENDAR, AdminCommand.SET_DAY_ROLL,
+        AdminCommand.SET_WORTH_LIMIT,
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
         AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY,
@@ -50,7 +51,7 @@ public final class Routing
     private static final Set<AdminCommand> PASS_PAYMENTS = EnumSet.of(
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.CANCEL_ORDERS, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.REVOKE_API_KEY,
-        AdminCommand.SET_PHASE, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT,
+        AdminCommand.SET_PHASE, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT, AdminCommand.SET_WORTH_LIMIT,
         AdminCommand.ADD_PARTICIPANT, AdminCommand.ONBOARD_TRADER, AdminCommand.SET_LEASE, AdminCommand.LIFT_LEASE);
 
     Reach reach;
@@ -75,7 +76,7 @@ public final class Routing
     boolean mayPayOut;
     boolean settlesDebt;
     boolean restricts;
-    boolean limitsOpenOrders;
+    boolean setsSharedLimit;
     boolean closesDay;
     boolean haltsInstrument;
     boolean resumesInstrument;
@@ -176,7 +177,7 @@ public final class Routing
         requestKey = command == AdminCommand.CHANGE_SYMBOL ?
             read(new ChangeSymbolDecoder()).requestKey() : command.requestKey(message, body);
         restricts = reach == Reach.COPIED && RESTRICTIONS.contains(command);
-        limitsOpenOrders = command == AdminCommand.SET_LIMIT &&
+        setsSharedLimit = command == AdminCommand.SET_WORTH_LIMIT || command == AdminCommand.SET_LIMIT &&
             read(new SetLimitDecoder()).limitTypeRaw() == LimitType.MAX_OPEN_ORDERS.value();
         haltsInstrument = command == AdminCommand.HALT && instrumentId != 0;
         resumesInstrument = command == AdminCommand.RESUME_TRADING && instrumentId != 0;

@@ -11,11 +11,13 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
+import io.gavel.client.WorthUse;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.SpreadQueries;
+import io.gavel.client.query.WorthQueries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.Scope;
 import io.gavel.schema.ShardStepType;
@@ -161,10 +163,25 @@ record ShardReads(ShardCores<?> cores, SentIds sentIds) implements SpreadQueries
             parts.stream().skip(1).flatMap(List::stream).filter((each) -> each.symbol() != null)).toList());
     }
 
+    @Override
+    public CompletableFuture<List<WorthUse>> worthLimits(final int onBehalfOf, final int participantId)
+    {
+        return cores.fresh().thenCompose((placement) -> ask(0, onBehalfOf, WorthQueries.of(participantId))
+            .thenCombine(askThoseInReach(cores.filled().filter((id) -> id > 0), onBehalfOf,
+                () -> WorthQueries.of(participantId)), WorthQueries::merge));
+    }
+
     private <T> CompletableFuture<List<T>> askThoseInReach(final Supplier<Query<?, ?, T>> query)
     {
-        return Futures.all(IntStream.range(0, cores.count()).filter((id) -> id == 0 || cores.isConnected(id))
-            .mapToObj((id) -> unlessRefused(askUnlessAway(id, Message.ONESELF, query.get()))
+        return askThoseInReach(
+            IntStream.range(0, cores.count()).filter((id) -> id == 0 || cores.isConnected(id)), Message.ONESELF, query);
+    }
+
+    private <T> CompletableFuture<List<T>> askThoseInReach(
+        final IntStream shardIds, final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
+    {
+        return Futures.all(shardIds
+            .mapToObj((id) -> unlessRefused(askUnlessAway(id, onBehalfOf, query.get()))
             .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof OutOfReachException ?
             completedFuture(Optional.empty()) : failedFuture(failure))).toList())
             .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());

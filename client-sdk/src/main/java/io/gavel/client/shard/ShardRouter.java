@@ -259,11 +259,11 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     }
 
     /** Fails unless a restriction that shard 0 has taken comes to hold on each shard within reach. */
-    CompletableFuture<Void> confirm(final boolean limitsOpenOrders)
+    CompletableFuture<Void> confirm(final boolean setsSharedLimit)
     {
         // Who has locked himself out can ask no more.
         return copied.ask().exceptionally((failure) -> further().filter(cores::isConnected).boxed().toList())
-            .thenCompose((ids) -> ids.isEmpty() && limitsOpenOrders ? excessTold.ask() : completedFuture(ids))
+            .thenCompose((ids) -> ids.isEmpty() && setsSharedLimit ? excessTold.ask() : completedFuture(ids))
             .thenAccept((ids) ->
             {
                 if (!ids.isEmpty())

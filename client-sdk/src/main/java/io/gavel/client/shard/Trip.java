@@ -448,7 +448,7 @@ final class Trip<T extends Report> implements Lanes.Step
         {
             router.carried.ask();
 
-            return router.confirm(routing.limitsOpenOrders).thenCompose((done) -> placed(shardId, first))
+            return router.confirm(routing.setsSharedLimit).thenCompose((done) -> placed(shardId, first))
                 .thenApply((done) -> namingMissed(cores.filled().filter(this::isOutOfReach), done));
         }
 

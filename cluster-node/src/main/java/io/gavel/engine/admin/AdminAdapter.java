@@ -181,6 +181,7 @@ public final class AdminAdapter
             case ONBOARD_TRADER -> call(onboarding::onOnboard, new OnboardTraderDecoder());
             case REPORT_IDENTITY_CHECK -> call(onboarding::onIdentityCheck, new ReportIdentityCheckDecoder());
             case SET_LIMIT -> call(limits::onSetLimit, new SetLimitDecoder());
+            case SET_WORTH_LIMIT -> call(limits::onSetWorthLimit, new SetWorthLimitDecoder());
             case CANCEL_ORDERS -> call(switches::onCancelOrders, new CancelOrdersDecoder());
             case KILL -> call(switches::onKill, new KillDecoder());
             case RELEASE -> call(switches::onRelease, new ReleaseDecoder());

@@ -6,8 +6,13 @@ import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Excess;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.risk.WorthLimits;
+import io.gavel.engine.risk.WorthRow;
 import io.gavel.engine.shard.Filling;
 import io.gavel.schema.*;
+import io.gavel.schema.SetWorthLimitDecoder;
+import io.gavel.schema.WorthLimitSetEncoder;
+import io.gavel.schema.WorthType;
 import io.gavel.venue.Feature;
 
 import static io.gavel.engine.admin.ListingCommands.isListed;
@@ -68,6 +73,38 @@ final class LimitCommands
             }
             events.begin(new LimitSetEncoder()).value(value).ownerId(ownerId).instrumentId(instrumentId).burst(burst)
                 .scope(scope).limitType(type);
+        }
+    }
+
+    /** Emits AdminReport and WorthLimitSet. */
+    void onSetWorthLimit(final SetWorthLimitDecoder command)
+    {
+        final Scope scope = CommandContext.known(Scope.values(), command.scopeRaw());
+        final WorthType type = CommandContext.known(WorthType.values(), command.worthTypeRaw());
+        final LimitTable limits = venue.worthLimits(scope).table;
+        final int ownerId = (int)command.ownerId();
+        final int assetId = command.assetId();
+        final long value = command.valueMinor();
+        final RejectReason owner = Scope.MARKET == scope ? INVALID_SCOPE : checkOwner(venue, scope, command.ownerId());
+        final WorthRow old = NONE == owner ? limits.worth(ownerId, assetId, type) : null;
+        final boolean isNew = null == old && value >= 0;
+        final RejectReason reason = NONE != owner ? owner :
+            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
+            WorthType.NULL_VAL == type || value < LimitTable.NONE || value > WorthLimits.VALUE_MAX ? INVALID_LIMIT :
+            isNew && !(limits.canAddWorth(ownerId) && capacity.hasRoomForLimit(true)) ? TOO_MANY : NONE;
+        if (context.answer(0, reason))
+        {
+            final boolean isLower = isNew || value >= 0 && value < old.valueMinor;
+            final int rowsBefore = limits.rowCount();
+            new Filling(venue).beforeLimits(scope, ownerId);
+            venue.worthLimits(scope).set(ownerId, assetId, type, value);
+            context.reserve.countLimits(limits.rowCount() - rowsBefore);
+            if (isLower)
+            {
+                new Excess(venue).onLowered(limits, ownerId);
+            }
+            events.begin(new WorthLimitSetEncoder()).valueMinor(value).ownerId(ownerId).assetId(assetId).scope(scope)
+                .worthType(type);
         }
     }
 

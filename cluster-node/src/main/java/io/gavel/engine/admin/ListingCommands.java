@@ -18,10 +18,12 @@ import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.shard.Namesakes;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -237,6 +239,12 @@ final class ListingCommands implements ShardCommands.Listings
             old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
         venue.participantExposures().copyTraded(
             old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
+        if (venue.behaviour().has(Feature.WORTH_LIMITS))
+        {
+            final int inheritedId = next.instrumentId() | Exposures.INHERITED;
+            venue.accountExposures().copyTraded(old.instrumentId(), inheritedId, (lots) -> 0);
+            venue.participantExposures().copyTraded(old.instrumentId(), inheritedId, (lots) -> 0);
+        }
         open(next);
     }
 
@@ -352,6 +360,8 @@ final class ListingCommands implements ShardCommands.Listings
 
     private RejectReason check(final Instrument old, final long tick, final long lot)
     {
+        final int copies = venue.behaviour().has(Feature.WORTH_LIMITS) ? 2 : 1;
+
         return venue.corporateAction().freezes(old) ? RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0 ||
@@ -360,8 +370,8 @@ final class ListingCommands implements ShardCommands.Listings
                 INVALID_TICK_SIZE :
             tick == old.tickSize() && lot == old.lotSize() ? ALREADY_SO :
             !hasIdsFor(1) ||
-                !venue.accountExposures().canCopyTraded(old.instrumentId()) ||
-                !venue.participantExposures().canCopyTraded(old.instrumentId()) ? TOO_MANY : NONE;
+                !venue.accountExposures().canCopyTraded(old.instrumentId(), copies) ||
+                !venue.participantExposures().canCopyTraded(old.instrumentId(), copies) ? TOO_MANY : NONE;
     }
 
     private static boolean fits(final Instrument old, final long ticks, final long tickSize)

@@ -249,6 +249,11 @@ final class Matcher implements MatchListener
         {
             return stop;
         }
+        if (CancelReason.VOLATILITY_PAUSE == stop && !allowance.hasRoomFor(order.boundMinor) &&
+            venue.behaviour().has(Feature.WORTH_LIMITS))
+        {
+            return CancelReason.DAY_LIMIT;
+        }
         return !mayRest ?
             OrderFlags.isMarket(order.flags) ? CancelReason.MARKET_REMAINDER : CancelReason.IOC_REMAINDER :
             order.instrument.book().canRest(order.side(), order.priceTicks) ? CancelReason.NONE : CancelReason.NO_ROOM;

@@ -71,14 +71,14 @@ record Directory(Venue venue)
         });
     }
 
-    private IntArrayList participants(final int after, final IntUnaryOperator nextIndex)
+    IntArrayList participants(final int after, final IntUnaryOperator nextIndex)
     {
         final Ids ids = venue.participants().ids();
 
         return page(after, (id) -> ids.id(nextIndex.applyAsInt(ids.countUpTo(id))));
     }
 
-    private IntArrayList accounts(final long after, final IntUnaryOperator nextIndex)
+    IntArrayList accounts(final long after, final IntUnaryOperator nextIndex)
     {
         final Ids ids = venue.accounts().ids();
 

@@ -232,6 +232,7 @@ public final class Queries
             case OrderQueryDecoder.TEMPLATE_ID -> onOrderQuery(message.decode(new OrderQueryDecoder()));
             case OpenOrdersQueryDecoder.TEMPLATE_ID -> onOpenOrdersQuery(message.decode(new OpenOrdersQueryDecoder()));
             case FeeQueryDecoder.TEMPLATE_ID -> onFeeQuery();
+            case WorthLimitQueryDecoder.TEMPLATE_ID -> onWorthQuery(message.decode(new WorthLimitQueryDecoder()));
             default -> onLimitQuery(message.decode(new LimitQueryDecoder()));
         }
     }
@@ -689,8 +690,7 @@ public final class Queries
     {
         final RejectReason reason = Scope.ACCOUNT.value() == query.scopeRaw() ? checkAccount(query.ownerId()) :
             Scope.PARTICIPANT.value() != query.scopeRaw() ? RejectReason.INVALID_SCOPE :
-            !venue.participants().ids().has(query.ownerId()) ? RejectReason.UNKNOWN_PARTICIPANT :
-            seesAll || query.ownerId() == asker.seenParticipantId() ? RejectReason.NONE : RejectReason.NOT_PERMITTED;
+            checkParticipant(query.ownerId());
         if (RejectReason.NONE != reason)
         {
             reject(reason);
@@ -717,6 +717,25 @@ public final class Queries
         });
         rows.resetCountToIndex();
         send(reply.nextRow(limitRow > after + PAGE_ROWS ? (int)after + PAGE_ROWS : 0));
+    }
+
+    private void onWorthQuery(final WorthLimitQueryDecoder query)
+    {
+        final int id = query.participantId();
+        final RejectReason reason = WorthPages.EVERYBODY == id ? RejectReason.NONE : checkParticipant(id);
+        if (RejectReason.NONE != reason)
+        {
+            reject(reason);
+            return;
+        }
+        send(new WorthPages(venue, directory).page(
+            seesAll ? id : asker.seenParticipantId(), query.cursor(), begin(new WorthLimitReplyEncoder())));
+    }
+
+    private RejectReason checkParticipant(final long id)
+    {
+        return !venue.participants().ids().has(id) ? RejectReason.UNKNOWN_PARTICIPANT :
+            seesAll || id == asker.seenParticipantId() ? RejectReason.NONE : RejectReason.NOT_PERMITTED;
     }
 
     /** One open order, by the venue's id or the asker's; an operator sees every order by the venue's id. */

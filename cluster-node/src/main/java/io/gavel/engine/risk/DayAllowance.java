@@ -1,8 +1,10 @@
 package io.gavel.engine.risk;
 
 import io.gavel.engine.Venue;
+import io.gavel.schema.Scope;
+import io.gavel.schema.WorthType;
 
-/** What an order may still trade of the day's notional limits of its account and its participant. */
+/** What an order may still trade of the day's notional and worth limits of its account and its participant. */
 public final class DayAllowance
 {
     private static final long UNLIMITED = Long.MAX_VALUE;
@@ -35,6 +37,18 @@ public final class DayAllowance
             final long others = exposures.openNotionalMinor(row) - ownMinor;
             leftMinor = Math.min(leftMinor, Math.max(0, limitMinor - exposures.dayTradedNotionalMinor(row)) - others);
         }
+        if (exposures.isWatched(row))
+        {
+            boundByWorth(exposures, row, ownMinor);
+        }
+    }
+
+    private void boundByWorth(final Exposures exposures, final int row, final long ownMinor)
+    {
+        final WorthLimits limits =
+            venue.worthLimits(exposures == venue.accountExposures() ? Scope.ACCOUNT : Scope.PARTICIPANT);
+        final long roomMinor = limits.roomMinor(exposures.owner(row), limits.assetOf(row), WorthType.MAX_DAY_WORTH);
+        leftMinor = Math.min(leftMinor, Exposures.sum(roomMinor, ownMinor));
     }
 
     public boolean isLimited()

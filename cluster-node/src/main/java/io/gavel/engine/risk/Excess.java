@@ -2,10 +2,11 @@ package io.gavel.engine.risk;
 
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
+import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
 
 /**
- * An owner's open orders may be above a shard's share once that has shrunk. The other shards then take no new order of
+ * An owner may be above a shard's share of a limit once that has shrunk. The other shards then take no new order of
  * his, or the sum could pass the limit. Owners have the same places on all shards: first participants, then accounts.
  */
 public record Excess(Venue venue)
@@ -15,10 +16,10 @@ public record Excess(Venue venue)
     /** The first place from one on whose owner is above his share here; else the highest int. */
     public int find(final int from)
     {
-        final int participant =
-            venue.participantLimits().nextExcess(from, (id) -> venue.participants().get(id).openOrders());
-        final int account =
-            venue.accountLimits().nextExcess(Math.max(0, from - FIRST_ACCOUNT), venue.accounts()::openOrders);
+        final int participant = venue.participantLimits().nextExcess(from,
+            (id) -> venue.participants().get(id).openOrders(), venue.worthLimits(Scope.PARTICIPANT)::isAboveShare);
+        final int account = venue.accountLimits().nextExcess(Math.max(0, from - FIRST_ACCOUNT),
+            venue.accounts()::openOrders, venue.worthLimits(Scope.ACCOUNT)::isAboveShare);
 
         return participant >= 0 ? participant : account >= 0 ? FIRST_ACCOUNT + account : Integer.MAX_VALUE;
     }

@@ -17,12 +17,18 @@ import java.util.function.LongUnaryOperator;
  */
 public final class Exposures extends RowTable
 {
+    /**
+     * Added to an instrument's id, it names the row with the part of the day's worth that the instrument has taken over
+     * from its predecessor. A sum over instruments subtracts that, as it counts where it was traded.
+     */
+    public static final int INHERITED = 1 << 30;
     private static final int OPEN_BUY = 1;
     private static final int OPEN_SELL = 2;
     private static final int OPEN_NOTIONAL = 3;
     private static final int DAY = 4;
     private static final int DAY_LOTS = 5;
     private static final int DAY_NOTIONAL = 6;
+    // Its sign says whether the row is watched.
     private static final int BALANCES = 7;
     // A row is as long as a line of the cache.
     private static final int ROW_SHIFT = 3;
@@ -33,6 +39,7 @@ public final class Exposures extends RowTable
     // Below this, idle rows are not worth the search.
     private static final int ROWS_KEPT = 1 << 16;
 
+    Watcher watcher;
     private int day;
     // Rows with open orders; those and the rows that have traded today; and the most of the latter that there were.
     private int openRows;
@@ -42,6 +49,15 @@ public final class Exposures extends RowTable
     private int hand;
     private long[][] copied = {};
     private int copiedRows;
+
+    /** Follows the worth in the rows that it wants. It is not told of {@link #beginDay}. */
+    interface Watcher
+    {
+        boolean wants(int row);
+
+        /** @param mayWarn whether an order or a trade has added something. */
+        void onChange(int row, long openMinor, long tradedMinor, boolean mayWarn);
+    }
 
     public Exposures()
     {
@@ -121,6 +137,29 @@ public final class Exposures extends RowTable
     protected boolean hasManyIdleRows()
     {
         return rowCount() >= ROWS_KEPT && liveRows < rowCount() / 4 * 3;
+    }
+
+    @Override
+    protected void onRow(final int row)
+    {
+        watchIfWanted(row);
+    }
+
+    boolean watchIfWanted(final int row)
+    {
+        set(row, BALANCES, balances(row) | (null != watcher && watcher.wants(row) ? Long.MIN_VALUE : 0));
+
+        return isWatched(row);
+    }
+
+    boolean isWatched(final int row)
+    {
+        return get(row, BALANCES) < 0;
+    }
+
+    int day()
+    {
+        return day;
     }
 
     /** Whether a row has no figures, or is not there: the two are the same to all that is decided. */
@@ -212,11 +251,9 @@ public final class Exposures extends RowTable
             for (int at = 0; at < cells.length; at += 1 << ROW_SHIFT)
             {
                 if (day == cells[at + DAY] && 0 != (cells[at + DAY_LOTS] | cells[at + DAY_NOTIONAL]) &&
-                    isOfInstrument.test((int)cells[at]))
+                    isOfInstrument.test((int)cells[at] & ~INHERITED))
                 {
-                    cells[at + DAY_LOTS] = 0;
-                    cells[at + DAY_NOTIONAL] = 0;
-                    liveRows -= 0 == (cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | cells[at + OPEN_NOTIONAL]) ? 1 : 0;
+                    restoreDay(first + (at >> ROW_SHIFT), 0, 0);
                 }
             }
         }
@@ -225,10 +262,16 @@ public final class Exposures extends RowTable
     /** Whether {@link #copyTraded} has room. Rows without figures do not count, as no snapshot has them. */
     public boolean canCopyTraded(final int instrumentId)
     {
+        return canCopyTraded(instrumentId, 1);
+    }
+
+    /** The same where each row that has traded makes so many more. */
+    public boolean canCopyTraded(final int instrumentId, final int copies)
+    {
         int needed = 0;
         for (int row = 0; row < rowCount(); row++)
         {
-            needed += isIdle(row) ? -1 : instrumentId == item(row) && hasTraded(row) ? 1 : 0;
+            needed += isIdle(row) ? -1 : instrumentId == item(row) && hasTraded(row) ? copies : 0;
         }
         return roomFor(needed);
     }
@@ -275,6 +318,10 @@ public final class Exposures extends RowTable
         }
         cells[at + OPEN_NOTIONAL] = minorAfter;
         cells[at + OPEN_BUY + isSell] = lotsAfter;
+        if (cells[at + BALANCES] < 0)
+        {
+            watcher.onChange(row, notionalMinor, 0, notionalMinor > 0);
+        }
         if (0 == Math.min(minorBefore, minorAfter))
         {
             final long otherLots = cells[at + OPEN_SELL - isSell];
@@ -293,14 +340,14 @@ public final class Exposures extends RowTable
         requirePositive(row, lots, notionalMinor);
         final int at = at(row);
         final long[] cells = cells(row);
-        if (day == cells[at + DAY] && 0 != cells[at + DAY_LOTS])
+        if (day == cells[at + DAY] && 0 != cells[at + DAY_LOTS] && cells[at + BALANCES] >= 0)
         {
             // It is not idle, before or after.
             cells[at + DAY_LOTS] = sum(cells[at + DAY_LOTS], lots);
             cells[at + DAY_NOTIONAL] = sum(cells[at + DAY_NOTIONAL], notionalMinor);
             return;
         }
-        restoreDay(row, sum(dayTradedLots(row), lots), sum(dayTradedNotionalMinor(row), notionalMinor));
+        setDay(row, sum(dayTradedLots(row), lots), sum(dayTradedNotionalMinor(row), notionalMinor), true);
     }
 
     /** Takes a busted trade of today out again, but never below zero. */
@@ -314,7 +361,16 @@ public final class Exposures extends RowTable
     /** Sets what was traded on this day, which must have been begun before. */
     public void restoreDay(final int row, final long lots, final long notionalMinor)
     {
+        setDay(row, lots, notionalMinor, false);
+    }
+
+    private void setDay(final int row, final long lots, final long notionalMinor, final boolean isTrade)
+    {
         requirePositive(row, lots, notionalMinor);
+        if (isWatched(row))
+        {
+            watcher.onChange(row, 0, notionalMinor - dayTradedNotionalMinor(row), isTrade);
+        }
         final int before = isIdle(row) ? 0 : 1;
         set(row, DAY, day);
         set(row, DAY_LOTS, lots);
@@ -325,12 +381,12 @@ public final class Exposures extends RowTable
     /** Where an account's balances of the instrument are, the base asset's row above that of the quote asset; or 0. */
     public long balances(final int row)
     {
-        return get(row, BALANCES);
+        return get(row, BALANCES) & Long.MAX_VALUE;
     }
 
     void balances(final int row, final long rows)
     {
-        set(row, BALANCES, rows);
+        set(row, BALANCES, rows | get(row, BALANCES) & Long.MIN_VALUE);
     }
 
     public long openBuyLots(final int row)

@@ -7,14 +7,18 @@ import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.MarkedRows;
 import io.gavel.engine.row.PagedRows;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.SnapshotWorthLimitsDecoder;
+import io.gavel.schema.WorthType;
 import io.gavel.venue.LimitShare;
 import io.gavel.venue.ShardMap;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -40,6 +44,11 @@ public final class LimitTable
     static final int MAX_OPEN_ORDERS = LimitType.MAX_OPEN_ORDERS.value();
     private static final int ORDER_RATE = LimitType.ORDER_RATE.value();
 
+    // No type has this place. Among the limits that bind, it is above 0 if the owner has worth limits.
+    static final int HAS_WORTH = 0;
+    // With its sums, a worth limit takes the memory of so many others.
+    private static final int ROWS_PER_WORTH = 2;
+    private static final WorthRow[] NO_WORTH = {};
     private static final int OWNERS_COPIED_AT_ONCE = 4_096;
     private static final long NS_PER_SECOND = 1_000_000_000L;
     private static final LimitType[] TYPES = LimitType.values();
@@ -73,6 +82,8 @@ public final class LimitTable
         // Those of instrument 0 as they bind on this shard.
         private long[] each;
         private List<long[]> limits;
+        // By ascending asset and type.
+        private WorthRow[] worth = NO_WORTH;
         // Whether it ever had a limit of a single instrument, as few have.
         private boolean hasOwn;
         private int burst;
@@ -80,9 +91,9 @@ public final class LimitTable
         private long intervalNs;
         private long toleranceNs;
         private long arrivalNs;
-        // A bit for each other shard where it may have more open orders than its share.
+        // A bit for each other shard where it may be above its share of a limit.
         private int excessShards;
-        // The change that last lowered its MAX_OPEN_ORDERS. What a shard has found before that clears no bit.
+        // The change that last lowered such a limit. What a shard has found before that clears no bit.
         private long loweredAtCopy;
         private int count;
         // How often the table had been frozen when it was made. After another time, only a copy may change.
@@ -100,6 +111,8 @@ public final class LimitTable
             instruments = frozen.instruments;
             each = frozen.each;
             limits = frozen.limits;
+            worth = 0 == frozen.worth.length ? NO_WORTH : new WorthRow[frozen.worth.length];
+            Arrays.setAll(worth, (i) -> new WorthRow(frozen.worth[i]));
             hasOwn = frozen.hasOwn;
             burst = frozen.burst;
             intervalNs = frozen.intervalNs;
@@ -156,6 +169,18 @@ public final class LimitTable
         void onLimit(int ownerId, int instrumentId, LimitType type, long value, int burst, long arrivalNs);
     }
 
+    /** The same for a worth limit, with what is known of its owner's {@link Excess}. */
+    @FunctionalInterface
+    public interface WorthVisitor
+    {
+        void onLimit(int ownerId, WorthRow row, long excess);
+    }
+
+    /** The limits at one time, for any thread to read. */
+    public record Frozen(Consumer<Visitor> limits, Consumer<WorthVisitor> worth)
+    {
+    }
+
     public LimitTable(final Ids ownerIds)
     {
         this(ownerIds, () -> false);
@@ -197,20 +222,84 @@ public final class LimitTable
         {
             return;
         }
-        if (index >= owners.length)
-        {
-            owners = Arrays.copyOf(owners, Math.max(index + 1, owners.length * 2));
-        }
-        final Owner owner = null == owners[index] ? put(index, new Owner()) : writable(index);
-        final int delta = NONE == value ? -1 : NONE == before ? 1 : 0;
-        rowCount += delta;
-        owner.count += delta;
+        final Owner owner = obtain(index);
         owner.set(instrumentId, type, value);
         if (isRate)
         {
             owner.burst = burst;
             owner.arrivalNs = 0;
         }
+        onSet(index, owner, NONE == value ? -1 : NONE == before ? 1 : 0);
+    }
+
+    public boolean canAddWorth(final int ownerId)
+    {
+        return rowCount + ROWS_PER_WORTH <= rowsMax && worth(ownerId).length < WorthLimits.PER_OWNER_MAX;
+    }
+
+    /** Gives the limit's row, or null if it is taken away. A new row has no use yet. */
+    WorthRow setWorth(final int ownerId, final int assetId, final WorthType type, final long valueMinor)
+    {
+        final Owner owner = obtain(ownerIds.index(ownerId));
+        final WorthRow old = worth(ownerId, assetId, type);
+        final WorthRow row = NONE == valueMinor ? null : null == old ? new WorthRow(assetId, type) : old;
+        final List<WorthRow> rows = new ArrayList<>(List.of(owner.worth));
+        rows.remove(old);
+        if (null != row)
+        {
+            row.warnedDay = valueMinor == row.valueMinor ? row.warnedDay : 0;
+            row.valueMinor = valueMinor;
+            rows.add(row);
+            rows.sort(Comparator.<WorthRow>comparingInt((each) -> each.assetId).thenComparing((each) -> each.type));
+        }
+        final int more = rows.size() - owner.worth.length;
+        owner.worth = rows.toArray(NO_WORTH);
+        onSet(ownerIds.index(ownerId), owner, more * ROWS_PER_WORTH);
+
+        return row;
+    }
+
+    /** An owner's worth limits, to read only. */
+    public WorthRow[] worth(final int ownerId)
+    {
+        final Owner owner = owner(ownerId);
+
+        return null == owner ? NO_WORTH : owner.worth;
+    }
+
+    /** One of them; else null. */
+    public WorthRow worth(final int ownerId, final int assetId, final WorthType type)
+    {
+        for (final WorthRow row : worth(ownerId))
+        {
+            if (assetId == row.assetId && type == row.type)
+            {
+                return row;
+            }
+        }
+
+        return null;
+    }
+
+    WorthRow[] writableWorth(final int ownerId)
+    {
+        return hasLimits(ownerId) ? writable(ownerIds.index(ownerId)).worth : NO_WORTH;
+    }
+
+    private Owner obtain(final int index)
+    {
+        if (index >= owners.length)
+        {
+            owners = Arrays.copyOf(owners, Math.max(index + 1, owners.length * 2));
+        }
+
+        return null == owners[index] ? put(index, new Owner()) : writable(index);
+    }
+
+    private void onSet(final int index, final Owner owner, final int moreRows)
+    {
+        rowCount += moreRows;
+        owner.count += moreRows;
         bind(index, owner);
         if (0 == owner.count)
         {
@@ -258,34 +347,48 @@ public final class LimitTable
     {
         final long[] whole = owner.get(0);
         final boolean limitsOpen = NONE != whole[MAX_OPEN_ORDERS];
+        final boolean mayExceed = limitsOpen || owner.worth.length > 0;
         final long rate = whole[ORDER_RATE];
         owner.intervalNs = rate > 0 ? NS_PER_SECOND / rate * share.shardCount() : 0;
         owner.toleranceNs = (share.ofBurst(owner.burst) - 1) * owner.intervalNs;
-        owner.excessShards = limitsOpen ? owner.excessShards : 0;
-        owner.loweredAtCopy = limitsOpen ? owner.loweredAtCopy : 0;
+        owner.excessShards = mayExceed ? owner.excessShards : 0;
+        owner.loweredAtCopy = mayExceed ? owner.loweredAtCopy : 0;
         owner.each = whole;
         if (share.shardCount() > 1 && limitsOpen)
         {
             owner.each = whole.clone();
             owner.each[MAX_OPEN_ORDERS] = 0 == owner.excessShards ? share.of(whole[MAX_OPEN_ORDERS]) : 0;
         }
-        uncounted.set(index, limitsOpen);
+        for (final WorthRow row : owner.worth)
+        {
+            row.shareMinor = share.of(row.valueMinor);
+            owner.each = whole == owner.each ? whole.clone() : owner.each;
+            owner.each[HAS_WORTH] = 1;
+        }
+        uncounted.set(index, mayExceed);
         held.set(index, 0 != owner.excessShards);
     }
 
-    /** The first index from one on whose owner has more open orders than his share; else -1. */
-    int nextExcess(final int from, final IntUnaryOperator openOrders)
+    /** The first index from one on whose owner is above his share of open orders or of a worth; else -1. */
+    int nextExcess(final int from, final IntUnaryOperator openOrders, final IntPredicate isAboveWorth)
     {
         for (int index = uncounted.next(from); MarkedRows.END != index; index = uncounted.next(index))
         {
             final long limit = null == owners[index] ? NONE : owners[index].get(0)[MAX_OPEN_ORDERS];
-            if (NONE != limit && openOrders.applyAsInt(ownerIds.id(index)) > share.of(limit))
+            if (NONE != limit && openOrders.applyAsInt(ownerIds.id(index)) > share.of(limit) ||
+                isAboveWorth.test(ownerIds.id(index)))
             {
                 return index;
             }
             uncounted.set(index, false);
         }
         return -1;
+    }
+
+    /** Has {@link #nextExcess} look at an owner again, as after a correction of his trade. */
+    void suspectExcess(final int ownerId)
+    {
+        uncounted.set(ownerIds.index(ownerId), true);
     }
 
     /** Takes an owner to be above his share on some shards, until each has this change and says otherwise. */
@@ -297,7 +400,8 @@ public final class LimitTable
         bind(ownerIds.index(ownerId), owner);
     }
 
-    boolean isHeld(final int ownerId)
+    /** Whether an owner may be above a share on another shard. */
+    public boolean isHeld(final int ownerId)
     {
         return hasLimits(ownerId) && 0 != owner(ownerId).excessShards;
     }
@@ -448,6 +552,11 @@ public final class LimitTable
     /** The same for another thread and a later time, with the limits as they are now. */
     public Consumer<Visitor> freeze()
     {
+        return freezeAll().limits();
+    }
+
+    public Frozen freezeAll()
+    {
         final PagedRows<Owner> frozen = pagedOwners.freeze();
         final Ids ids = new Ids(0);
         ownerIds.copyTo(ids);
@@ -459,13 +568,22 @@ public final class LimitTable
             index = nextOwner(index + 1);
         }
 
-        return (visitor) ->
+        return new Frozen((visitor) ->
         {
             for (int index = 0; index < frozen.size(); index++)
             {
                 tell(ids.id(index), frozen.get(index), visitor);
             }
-        };
+        }, (visitor) ->
+        {
+            for (int index = 0; index < frozen.size(); index++)
+            {
+                for (final WorthRow row : null == frozen.get(index) ? NO_WORTH : frozen.get(index).worth)
+                {
+                    visitor.onLimit(ids.id(index), row, frozen.get(index).excessState());
+                }
+            }
+        });
     }
 
     /** Tells of each limit of an owner, by ascending instrument and type. */
@@ -510,7 +628,25 @@ public final class LimitTable
         }
         else if (0 != arrivalNs)
         {
-            presumeExcess(ownerId, (int)(arrivalNs % (1 << ShardMap.SHARDS_MAX)), arrivalNs >> ShardMap.SHARDS_MAX);
+            restoreExcess(ownerId, arrivalNs);
         }
+    }
+
+    /** The same for a worth limit. {@link WorthLimits#endRestore} counts its use. */
+    public void restoreWorth(final SnapshotWorthLimitsDecoder.LimitsDecoder row)
+    {
+        final int ownerId = row.ownerId();
+        if (!ownerIds.has(ownerId) || row.valueMinor() < 0 || null != worth(ownerId, row.assetId(), row.worthType()))
+        {
+            throw new InvariantViolation("snapshot: limit " + row.worthType() + " of owner " + ownerId +
+                " in asset " + row.assetId() + ", value " + row.valueMinor() + ", is there already or no limit");
+        }
+        setWorth(ownerId, row.assetId(), row.worthType(), row.valueMinor()).warnedDay = row.warnedDay();
+        restoreExcess(ownerId, row.excess());
+    }
+
+    private void restoreExcess(final int ownerId, final long state)
+    {
+        presumeExcess(ownerId, (int)(state % (1 << ShardMap.SHARDS_MAX)), state >> ShardMap.SHARDS_MAX);
     }
 }

@@ -9,6 +9,7 @@ import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.schema.WorthType;
 import io.gavel.venue.Feature;
 import io.gavel.venue.PartyWords;
 import io.gavel.venue.Roles;
@@ -148,6 +149,23 @@ public final class PreTradeRisk
             mostPositionMinor(isOfAccount, rows, lots) > product(limits[MAX_POSITION_LOTS], rows.instrument.lotSize()) ?
             RejectReason.POSITION_LIMIT :
             exceeds(openOrders(isOfAccount, rows) + 1L, limits[MAX_OPEN_ORDERS]) && isNew ?
+            RejectReason.OPEN_ORDERS_LIMIT :
+            limits[LimitTable.HAS_WORTH] > 0 ? checkWorth(isOfAccount, rows, notionalMinor, isNew) : RejectReason.NONE;
+    }
+
+    // These limits have no reasons of their own, as released event readers fail on a reason that they don't know.
+    private RejectReason checkWorth(
+        final boolean isOfAccount, final OrderRows rows, final long addedMinor, final boolean isNew)
+    {
+        final WorthLimits limits = venue.worthLimits(isOfAccount ? Scope.ACCOUNT : Scope.PARTICIPANT);
+        final int ownerId = isOfAccount ? rows.accountId : rows.participantId;
+        final int assetId = rows.instrument.quoteAssetId();
+        final long roomMinor = limits.roomMinor(ownerId, assetId, WorthType.MAX_DAY_WORTH);
+        final boolean isBeyondDay = addedMinor > roomMinor || isNew && 0 == roomMinor;
+        isWithinDayNotional &= !isBeyondDay;
+
+        return isBeyondDay && (addedMinor > 0 || isNew) ? RejectReason.DAY_NOTIONAL_LIMIT :
+            addedMinor > Math.max(0, limits.roomMinor(ownerId, assetId, WorthType.MAX_OPEN_WORTH)) ?
             RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
     }
 
@@ -203,7 +221,8 @@ public final class PreTradeRisk
     /** Whether a limit has refused an order for want of news from another shard. */
     public boolean lacksNews(final RejectReason reason, final OrderRows rows)
     {
-        if (RejectReason.OPEN_ORDERS_LIMIT == reason && venue.behaviour().has(Feature.STRICT_SHARES))
+        if (RejectReason.OPEN_ORDERS_LIMIT == reason && venue.behaviour().has(Feature.STRICT_SHARES) ||
+            RejectReason.DAY_NOTIONAL_LIMIT == reason && venue.behaviour().has(Feature.WORTH_LIMITS))
         {
             return venue.shards().isAnySilent(venue.timeNs()) &&
                 (venue.accountLimits().isHeld(rows.accountId) || venue.participantLimits().isHeld(rows.participantId));

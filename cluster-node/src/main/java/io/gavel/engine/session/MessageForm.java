@@ -34,6 +34,7 @@ final class MessageForm
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new WorthLimitQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new ApiKeyLookupDecoder(), new DirectoryQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,

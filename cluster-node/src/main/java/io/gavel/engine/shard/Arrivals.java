@@ -82,16 +82,23 @@ public record Arrivals(CommandContext context, Venue venue)
     {
         final boolean isOfAccount = Scope.ACCOUNT.value() == traded.scopeRaw();
         final Exposures used = isOfAccount ? venue.accountExposures() : venue.participantExposures();
+        final boolean notesInherited = venue.behaviour().has(Feature.WORTH_LIMITS);
+        final boolean hasRows = notesInherited ? used.liveRows() + 2 <= used.rowsMax() : used.hasRoom();
         final RejectReason reason =
             !(isOfAccount ? venue.accounts().ids() : venue.participants().ids()).has(traded.ownerId()) ?
                 SHARD_NOT_READY :
             !isArriving(venue.instruments().get(traded.instrumentId())) ||
                 traded.lots() < 0 || traded.notionalMinor() < 0 ? MALFORMED_COMMAND :
-            used.hasRoom() && context.hasRoomFor(Table.EXPOSURES, Table.EXPOSURE_BYTES) ? NONE : TOO_MANY;
+            hasRows && context.hasRoomFor(Table.EXPOSURES, Table.EXPOSURE_BYTES) ? NONE : TOO_MANY;
         if (context.answer(0, reason) && isSameDay())
         {
             used.restoreDay(
                 used.obtain(traded.ownerId(), traded.instrumentId()), traded.lots(), traded.notionalMinor());
+            if (notesInherited)
+            {
+                final int row = used.obtain(traded.ownerId(), traded.instrumentId() | Exposures.INHERITED);
+                used.restoreDay(row, 0, traded.notionalMinor());
+            }
         }
     }
 

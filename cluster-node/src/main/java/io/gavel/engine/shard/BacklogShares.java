@@ -66,7 +66,7 @@ record BacklogShares(CommandContext context)
                 AccountStatus.VERIFIED.value() != message.decode(new SetAccountStatusDecoder()).statusRaw();
             case SET_LIMIT, REVOKE_API_KEY, REPORT_IDENTITY_CHECK, DISABLE_PARTICIPANT, SET_ROLE, SET_PASSWORD,
                 DELIST_INSTRUMENT, SET_TICK_AND_LOT, SET_PHASE, SET_CALENDAR, SET_DAY_ROLL, CLOSE_DAY, SET_LEASE,
-                SET_FUNDING_TERMS, SET_REQUIRED_TERMS, ADD_SHARD -> true;
+                SET_FUNDING_TERMS, SET_REQUIRED_TERMS, SET_WORTH_LIMIT, ADD_SHARD -> true;
             default -> false;
         };
     }

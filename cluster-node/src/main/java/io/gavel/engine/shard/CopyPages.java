@@ -22,6 +22,7 @@ import io.gavel.engine.participant.MovedIds;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.risk.WorthRow;
 import io.gavel.engine.shard.Filling.Part;
 import io.gavel.schema.AddAccountEncoder;
 import io.gavel.schema.AddApiKeyEncoder;
@@ -53,6 +54,7 @@ import io.gavel.schema.SetPhaseEncoder;
 import io.gavel.schema.SetRequiredTermsEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetSwitchEncoder;
+import io.gavel.schema.SetWorthLimitEncoder;
 import io.gavel.schema.SkipIdsEncoder;
 import io.gavel.schema.TakeOverHistoryEncoder;
 import io.gavel.schema.TakeOverIdsEncoder;
@@ -627,6 +629,11 @@ final class CopyPages
     private void owner(final Scope scope, final int ownerId)
     {
         limits(scope, ownerId, 0, 0);
+        for (final WorthRow row : venue.worthLimits(scope).table.worth(ownerId))
+        {
+            begin(new SetWorthLimitEncoder()).scope(scope).ownerId(ownerId).assetId(row.assetId).worthType(row.type)
+                .valueMinor(row.valueMinor);
+        }
         killSwitch(scope, ownerId);
     }
 

@@ -23,6 +23,7 @@ import io.gavel.schema.SnapshotKilledEncoder;
 import io.gavel.schema.SnapshotLimitsEncoder;
 import io.gavel.schema.SnapshotParticipantEncoder;
 import io.gavel.schema.SnapshotParticipantTermsEncoder;
+import io.gavel.schema.SnapshotWorthLimitsEncoder;
 
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -44,8 +45,8 @@ final class OwnerWriter
     private final PagedRows<Terms> terms;
     private final IdTable movedIds;
     private final PagedRows<RequestKeys> requestKeys;
-    private final Consumer<LimitTable.Visitor> accountLimits;
-    private final Consumer<LimitTable.Visitor> participantLimits;
+    private final LimitTable.Frozen accountLimits;
+    private final LimitTable.Frozen participantLimits;
     private final Consumer<KillSwitches.Visitor> killed;
     private final FeeSchedule fees;
     private final IdentityChecks.Frozen checks;
@@ -58,8 +59,8 @@ final class OwnerWriter
         usedIds = venue.participants().dayIds().freeze(blocks);
         movedIds = venue.participants().movedIds().table().in(blocks);
         requestKeys = venue.participants().freezeRequestKeys();
-        accountLimits = venue.accountLimits().freeze();
-        participantLimits = venue.participantLimits().freeze();
+        accountLimits = venue.accountLimits().freezeAll();
+        participantLimits = venue.participantLimits().freezeAll();
         killed = venue.killSwitches().freeze();
         fees = venue.fees().freezeRates();
         checks = venue.accounts().identityChecks().freeze();
@@ -136,8 +137,8 @@ final class OwnerWriter
 
     void writeLimits()
     {
-        writeLimits(Scope.ACCOUNT, accountLimits);
-        writeLimits(Scope.PARTICIPANT, participantLimits);
+        writeLimits(Scope.ACCOUNT, accountLimits.limits());
+        writeLimits(Scope.PARTICIPANT, participantLimits.limits());
     }
 
     private void writeLimits(final Scope scope, final Consumer<LimitTable.Visitor> limits)
@@ -147,6 +148,22 @@ final class OwnerWriter
             writer.new Rows<>(record, ROWS_MAX, () -> writer.begin(record).scope(scope).limitsCount(ROWS_MAX));
         limits.accept((ownerId, instrumentId, type, value, burst, arrivalNs) -> rows.group().next().value(value)
             .arrivalNs(arrivalNs).ownerId(ownerId).instrumentId(instrumentId).burst(burst).limitType(type));
+        rows.end();
+    }
+
+    void writeWorthLimits()
+    {
+        writeWorthLimits(Scope.ACCOUNT, accountLimits.worth());
+        writeWorthLimits(Scope.PARTICIPANT, participantLimits.worth());
+    }
+
+    private void writeWorthLimits(final Scope scope, final Consumer<LimitTable.WorthVisitor> limits)
+    {
+        final SnapshotWorthLimitsEncoder record = new SnapshotWorthLimitsEncoder();
+        final RecordWriter.Rows<SnapshotWorthLimitsEncoder.LimitsEncoder> rows =
+            writer.new Rows<>(record, ROWS_MAX, () -> writer.begin(record).scope(scope).limitsCount(ROWS_MAX));
+        limits.accept((ownerId, row, excess) -> rows.group().next().valueMinor(row.valueMinor)
+            .warnedDay(row.warnedDay).excess(excess).ownerId(ownerId).assetId(row.assetId).worthType(row.type));
         rows.end();
     }
 

@@ -193,6 +193,7 @@ public final class SnapshotLoader
                 (row) -> phases.indicatives().add(venue.instruments().get(row.instrumentId())));
             case SnapshotMassCancelsDecoder.TEMPLATE_ID -> loadMassCancels();
             case SnapshotLimitsDecoder.TEMPLATE_ID -> loadLimits();
+            case SnapshotWorthLimitsDecoder.TEMPLATE_ID -> loadWorthLimits();
             case SnapshotKilledDecoder.TEMPLATE_ID -> loadKilled();
             case SnapshotFeesDecoder.TEMPLATE_ID -> loadFees();
             case SnapshotDayTradedDecoder.TEMPLATE_ID -> loadTraded();
@@ -586,6 +587,12 @@ public final class SnapshotLoader
         }
     }
 
+    private void loadWorthLimits()
+    {
+        final SnapshotWorthLimitsDecoder from = read(new SnapshotWorthLimitsDecoder());
+        from.limits().forEach(venue.worthLimits(from.scope()).table::restoreWorth);
+    }
+
     private void loadKilled()
     {
         final SnapshotKilledDecoder from = read(new SnapshotKilledDecoder());
@@ -677,6 +684,8 @@ public final class SnapshotLoader
         require(0 == missing, "whole windows of outcomes and reports", missing);
         venue.pool().endRestore();
         venue.fees().tiers().rankAll();
+        venue.worthLimits(Scope.ACCOUNT).endRestore();
+        venue.worthLimits(Scope.PARTICIPANT).endRestore();
         checkHeld();
         venue.capacity().recount(venue);
         for (final int id : venue.instruments().ids().all())

@@ -155,6 +155,8 @@ public final class SnapshotWriter extends RecordWriter
         sections.accept(() -> tables.writeBrackets());
         sections.accept(tables::writeParties);
         sections.accept(tables.owners::writeTerms);
+        // After all that makes exposures, which are then counted once.
+        sections.accept(tables.owners::writeWorthLimits);
         if (0 != venue.corporateAction().actionId)
         {
             send(venue.corporateAction().write(begin(new SnapshotCorporateActionEncoder())));
