@@ -220,6 +220,17 @@ tests:
           - {labels: '{alertname="GavelNotifierDatabaseAway", venue="a"}', value: 2}
           - {labels: '{alertname="GavelAlertsUnwatched", venue="a"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 70m, exp_samples: []}
+  - name: somebody uses the emergency logon
+    interval: 1m
+    input_series:
+      - {series: 'gavel_emergency_logon{venue="a", instance="a1"}', values: 0 0 1 1}
+      - {series: 'gavel_emergency_logon{venue="a", instance="a2"}', values: 0 0 1 1}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1m, exp_samples: []}
+      - expr: count by (alertname, venue) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GavelEmergencyLogon", venue="a"}', value: 1}
   - name: nobody takes or approves the withdrawals of venue a; a taken one has a day, and that of venue b ends
     interval: 1m
     input_series:

@@ -281,6 +281,13 @@ groups:
           summary: The standby region of venue {{ $labels.venue }} is behind or silent.
           action: Run gavel members list, and start its nodes or mend the link.
 
+      - alert: GavelEmergencyLogon
+        expr: max by (venue) (gavel_emergency_logon) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The emergency logon of venue {{ $labels.venue }} was used.
+          action: Find out who used it, read the audit trail, and change its password.
+
       - alert: GavelWithdrawalStuck
         expr: max by (venue, status) (gavel_withdrawal_wait_seconds{status="requested"}) > 3600 or max by (venue, status) (gavel_withdrawal_wait_seconds) > 86400
         for: 5m

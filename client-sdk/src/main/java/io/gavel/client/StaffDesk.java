@@ -73,7 +73,7 @@ public final class StaffDesk
 
     /**
      * Demands a pass of every PERSON, or stops that. The report says LAST_OPERATOR where the venue lacks an emergency
-     * logon or a console, and INVALID_ROLE where the first operator is a PERSON with the nodes' configured password.
+     * logon or a console, and INVALID_ROLE where the first operator is a PERSON without a second factor.
      */
     public CompletableFuture<AdminReport> demand(final boolean isDemanded)
     {

@@ -149,7 +149,8 @@ final class MatchingService implements NodeService
         {
             final int participantId = VenueAuthenticator.participantId(session.encodedPrincipal());
             sessions.onOpened(session.id(), participantId);
-            exchange.onSessionOpened(session.id(), participantId, timestamp);
+            exchange.onSessionOpened(
+                session.id(), participantId, VenueAuthenticator.passId(session.encodedPrincipal()), timestamp);
             applied();
         }
         catch (final RuntimeException | Error e)
@@ -421,6 +422,7 @@ final class MatchingService implements NodeService
             figures.capacity().look(exchange.venue());
             figures.shards().look(exchange.venue());
             figures.funding().look(exchange.venue());
+            figures.emergency().look(exchange.venue());
             snapshots.poll(exchange.venue());
             room.poll(exchange.venue(), System.nanoTime());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);

@@ -89,6 +89,8 @@ record NodeMonitor(
         figures.tables().register(meters);
         figures.capacity().register(meters);
         figures.shards().register(meters);
+        meters.gauge("gavel_emergency_logon", "1 while an emergency logon has a session, and for an hour after.",
+            () -> figures.emergency().isInUse(figures.logClock().timeNs()) ? 1 : 0);
         figures.funding().register(meters, () -> figures.logClock().timeNs());
         figures.commandTimes().register(meters);
         meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);

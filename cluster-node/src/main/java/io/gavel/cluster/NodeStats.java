@@ -5,6 +5,7 @@ import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.metrics.CapacityUse;
 import io.gavel.cluster.metrics.CommandCounts;
 import io.gavel.cluster.metrics.CommandTimes;
+import io.gavel.cluster.metrics.EmergencyFigures;
 import io.gavel.cluster.metrics.FundingFigures;
 import io.gavel.cluster.metrics.Hops;
 import io.gavel.cluster.metrics.ShardFigures;
@@ -42,6 +43,7 @@ final class NodeStats
     private final CapacityUse capacity = new CapacityUse();
     private final ShardFigures shards = new ShardFigures();
     private final FundingFigures funding = new FundingFigures();
+    private final EmergencyFigures emergency = new EmergencyFigures();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
     private final AtomicLong eventSeq = new AtomicLong();
@@ -134,6 +136,11 @@ final class NodeStats
     FundingFigures funding()
     {
         return funding;
+    }
+
+    EmergencyFigures emergency()
+    {
+        return emergency;
     }
 
     ShardFigures shards()

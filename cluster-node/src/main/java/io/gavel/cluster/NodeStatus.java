@@ -185,6 +185,7 @@ final class NodeStatus implements AutoCloseable
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
         figures.shards().appendTo(json);
+        json.put("emergencyLogon", figures.emergency().isInUse(figures.logClock().timeNs()));
         figures.funding().appendTo(json);
         json.put("withdrawalWaitSeconds", figures.funding().waitSeconds(figures.logClock().timeNs()));
         return json

@@ -7,16 +7,16 @@ import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.Participants;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.Role;
 import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** Carries out what the exchange decided. Events must get through; messages to sessions may not. */
 final class ServiceOutput implements EngineOutput
@@ -26,15 +26,16 @@ final class ServiceOutput implements EngineOutput
     private final List<ParticipantCredential> early = new ArrayList<>();
     private final CredentialDirectory directory;
     private final NodeStats figures;
-    private final IntFunction<Role> roles;
+    private final Supplier<Participants> participants;
     private Cluster cluster;
     private EventPublisher events;
     private Egress egress;
     private LongConsumer hashing;
 
-    ServiceOutput(final CredentialDirectory directory, final NodeStats figures, final IntFunction<Role> roles)
+    ServiceOutput(
+        final CredentialDirectory directory, final NodeStats figures, final Supplier<Participants> participants)
     {
-        this.roles = roles;
+        this.participants = participants;
         this.directory = directory;
         this.figures = figures;
     }
@@ -47,6 +48,9 @@ final class ServiceOutput implements EngineOutput
         events = publisher;
         egress = new Egress(service, figures);
         early.forEach(this::learn);
+        // Who was a customer once may have passes, but no password.
+        final Participants all = participants.get();
+        all.staff().passes.forEach((pass) -> learn(all.get(pass.participantId()).credential()));
         early.clear();
     }
 
@@ -139,7 +143,7 @@ final class ServiceOutput implements EngineOutput
 
     private void learn(final ParticipantCredential credential)
     {
-        directory.put(credential, roles.apply(credential.participantId()));
+        directory.learn(credential, participants.get());
     }
 
     @Override

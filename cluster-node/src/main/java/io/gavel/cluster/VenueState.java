@@ -4,11 +4,10 @@ import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.capacity.Capacity;
-import io.gavel.engine.participant.Participants;
-import io.gavel.schema.Role;
+import org.agrona.DirectBuffer;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
 
 /**
  * A node's exchange with what carries its effects out. As a consumer of a snapshot it is loaded while the node checks
@@ -36,14 +35,8 @@ final class VenueState implements SnapshotConsumer
      */
     VenueState(final CredentialDirectory directory, final NodeStats figures, final int behaviourVersionMax)
     {
-        output = new ServiceOutput(directory, figures, this::roleOf);
+        output = new ServiceOutput(directory, figures, () -> exchange().venue().participants());
         exchange = new Exchange(output, behaviourVersionMax);
-    }
-
-    private Role roleOf(final int participantId)
-    {
-        final Participants participants = exchange.venue().participants();
-        return participants.isLockedOut(participantId) ? null : participants.get(participantId).role();
     }
 
     ServiceOutput output()

@@ -54,7 +54,7 @@ public interface EngineOutput
     {
     }
 
-    /** A participant's verifier: when it is added or loaded, and whenever its password, role or lock-out changes. */
+    /** A participant's verifier: when it is added or loaded, and whenever its role or its ways to log on change. */
     default void onCredential(ParticipantCredential credential)
     {
     }

@@ -13,6 +13,7 @@ import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.Trading;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.query.Queries;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.CommandBatch;
@@ -25,7 +26,6 @@ import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
-import io.gavel.schema.WorthLimitNearEncoder;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
@@ -105,14 +105,28 @@ public final class Exchange
 
     public void onSessionOpened(final long sessionId, final int participantId, final long nowNs)
     {
+        onSessionOpened(sessionId, participantId, StaffLogons.BY_PASSWORD, nowNs);
+    }
+
+    /** A client has logged on with a pass, or {@link StaffLogons#BY_PASSWORD}. Emits EmergencyLogon if it is one. */
+    public void onSessionOpened(final long sessionId, final int participantId, final long passId, final long nowNs)
+    {
         onSessionClosed(sessionId, nowNs);
-        if (venue.participants().isLockedOut(participantId))
+        final StaffLogons staff = venue.participants().staff();
+        if (venue.participants().isLockedOut(participantId) ||
+            !staff.admits(venue.participants().get(participantId), passId))
         {
-            // Its logon was checked just before it was disabled.
+            // Its logon was checked just before it lost the right to it.
             output.onSessionRefused(sessionId);
             return;
         }
-        venue.sessions().open(sessionId, participantId);
+        venue.sessions().open(sessionId, participantId).passId = passId;
+        if (staff.isEmergency(participantId))
+        {
+            staff.emergencyNs = venue.timeNs();
+            events.begin(new EmergencyLogonEncoder()).participantId(participantId);
+            events.flush();
+        }
     }
 
     /** A client session is gone. */
@@ -244,6 +258,7 @@ public final class Exchange
             case Timers.GROUP_STEPS -> calendars.onStepTimer();
             case Timers.INDICATIVES -> phases.onIndicativeTimer();
             case Timers.CORPORATE_ACTION -> admin.onActionTimer();
+            case Timers.PASS -> admin.onPassTimer(timerId);
             // The pulse, or one that an earlier timer has overtaken.
             default -> absence.onTimer(timerId);
         }

@@ -16,6 +16,8 @@ public final class Timers
     public static final int GROUP_STEPS = 6;
     public static final int INDICATIVES = 7;
     public static final int CORPORATE_ACTION = 8;
+    /** Ends a pass, which keeps the id itself: a logon must not change the business hash. */
+    public static final int PASS = 14;
     /** Only leaves an entry in the log. It is not kept here, as it would change the business hash. */
     public static final int PULSE = 15;
     public static final int COUNT = 16;
@@ -51,7 +53,7 @@ public final class Timers
         final int kind = (int)timerId & COUNT - 1;
         if (0 == deadlinesNs[kind] || timerId != ids[kind])
         {
-            return 0;
+            return PASS == kind ? PASS : 0;
         }
         deadlinesNs[kind] = 0;
         return kind;

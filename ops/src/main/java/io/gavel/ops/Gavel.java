@@ -75,11 +75,12 @@ import io.gavel.ops.trading.InstantConverter;
 import io.gavel.ops.trading.InstrumentCommand;
 import io.gavel.ops.trading.OrderCommand;
 import io.gavel.ops.trading.ParticipantCommand;
+import io.gavel.ops.trading.StaffCommand;
 import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.upgrade.StrictCommand;
-import io.gavel.ops.venue.CertificateCommand;
 import io.gavel.ops.venue.AlertsCommand;
+import io.gavel.ops.venue.CertificateCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
 import io.gavel.ops.venue.KitCommand;
@@ -175,6 +176,7 @@ import java.util.function.Function;
         FundingCommand.class,
         AssetCommand.class,
         ParticipantCommand.class,
+        StaffCommand.class,
         KeyCommand.class,
         InstrumentCommand.class,
         CorporateActionCommand.class,

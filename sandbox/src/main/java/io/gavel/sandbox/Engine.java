@@ -54,11 +54,12 @@ final class Engine
         return Math.max(CAPACITY_BYTES_MIN, Math.min(CAPACITY_BYTES_MAX, (heapBytes - BASE_BYTES) / 2) / shardCount);
     }
 
-    synchronized long open(final Shard shard, final int participantId, final Consumer<byte[]> receiver)
+    synchronized long open(
+        final Shard shard, final int participantId, final long passId, final Consumer<byte[]> receiver)
     {
         final long sessionId = ++lastSessionId;
         shard.sessions.put(sessionId, receiver);
-        enter(shard, () -> shard.exchange.onSessionOpened(sessionId, participantId, nowNs));
+        enter(shard, () -> shard.exchange.onSessionOpened(sessionId, participantId, passId, nowNs));
         return sessionId;
     }
 

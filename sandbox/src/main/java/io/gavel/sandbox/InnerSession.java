@@ -3,6 +3,7 @@ package io.gavel.sandbox;
 import io.gavel.client.transport.Message;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.participant.OutcomeWindow;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ReceiveFundsEncoder;
 import io.gavel.schema.RejectReason;
@@ -84,7 +85,7 @@ final class InnerSession
     {
         if (!shard.isOpen(sessionIds[shard.id]))
         {
-            sessionIds[shard.id] = engine.open(shard, participantId, (message) -> {});
+            sessionIds[shard.id] = engine.open(shard, participantId, StaffLogons.BY_PASSWORD, (message) -> {});
             engine.execute(shard, sessionIds[shard.id],
                 Message.bytes(message(new ResumeEncoder()).correlationId(1).connectionId(CONNECTION_ID)));
         }

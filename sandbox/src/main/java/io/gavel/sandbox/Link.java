@@ -6,7 +6,6 @@ import io.gavel.client.IdleMode;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.transport.Transport;
 import io.gavel.client.transport.TransportListener;
-import io.gavel.engine.ParticipantCredential;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -74,16 +73,16 @@ final class Link implements Transport
 
     private void logOn(final TransportListener listener)
     {
-        final ParticipantCredential credential = shard.logons.check(settings.participant(), settings.password());
-        if (credential == null)
+        final Logons.Logon logon = shard.logons.check(settings.participant(), settings.password());
+        if (logon == null)
         {
             listener.onLogonRefused(new IllegalArgumentException("the sandbox knows no such name and password"));
             return;
         }
         synchronized (engine)
         {
-            participantId = credential.participantId();
-            sessionId = engine.open(shard, participantId, this::receive);
+            participantId = logon.participantId();
+            sessionId = engine.open(shard, participantId, logon.passId(), this::receive);
         }
         listener.onSessionOpened(0);
     }

@@ -2,7 +2,7 @@ package io.gavel.sandbox;
 
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.engine.ParticipantCredential;
-import io.gavel.schema.Role;
+import io.gavel.engine.participant.Participants;
 import io.gavel.venue.ScramSha256;
 
 import java.security.MessageDigest;
@@ -18,23 +18,28 @@ final class Logons
 
     private final CredentialDirectory directory = new CredentialDirectory(USUAL);
 
+    record Logon(int participantId, long passId)
+    {
+    }
+
     static ScramSha256.Verifier verifier(final char[] password)
     {
         return Arrays.equals(password, Sandbox.PASSWORD.toCharArray()) ? USUAL :
             ScramSha256.verifier(password, USUAL.salt(), USUAL.iterations());
     }
 
-    /** The role is null for who is locked out. */
-    void put(final ParticipantCredential credential, final Role role)
+    void learn(final ParticipantCredential credential, final Participants participants)
     {
-        directory.put(credential, role);
+        directory.learn(credential, participants);
     }
 
     /** Null where name or password is wrong. */
-    ParticipantCredential check(final String name, final char[] password)
+    Logon check(final String name, final char[] password)
     {
         final ParticipantCredential credential = directory.find(name);
-        return credential != null && MessageDigest.isEqual(credential.storedKey(), verifier(password).storedKey()) ?
-            credential : null;
+        final byte[] given = verifier(password).storedKey();
+        final CredentialDirectory.Secret secret = credential == null ? null :
+            directory.secret(credential.participantId(), (key) -> MessageDigest.isEqual(key, given));
+        return secret == null ? null : new Logon(credential.participantId(), secret.passId());
     }
 }

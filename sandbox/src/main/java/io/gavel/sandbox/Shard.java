@@ -7,7 +7,7 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.OutcomeWindow;
-import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.session.Session;
 import org.agrona.DirectBuffer;
 
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One state machine of the {@link Engine}, whose monitor guards it. Most sandboxes have only one. */
 final class Shard implements EngineOutput
@@ -56,7 +57,7 @@ final class Shard implements EngineOutput
     /** When its next timer is due; the end of time where there is none. */
     long nextTimerNs()
     {
-        long nextNs = Long.MAX_VALUE;
+        long nextNs = passes().mapToLong(StaffLogons.Pass::expireTimeNs).min().orElse(Long.MAX_VALUE);
         for (int kind = 1; kind < Timers.COUNT; kind++)
         {
             final long deadlineNs = venue().timers().deadlineNs(kind);
@@ -68,6 +69,8 @@ final class Shard implements EngineOutput
     // Work in slices pauses for a millisecond, which a held clock never gives it. So those timers come early.
     boolean fireTimers(final long nowNs)
     {
+        passes().filter((pass) -> pass.expireTimeNs() <= nowNs).toList()
+            .forEach((pass) -> exchange.onTimer(pass.timerId(), nowNs));
         final Timers timers = venue().timers();
         boolean isWorkLeft = false;
         for (int kind = 1; kind < Timers.COUNT; kind++)
@@ -82,6 +85,11 @@ final class Shard implements EngineOutput
             }
         }
         return isWorkLeft;
+    }
+
+    private Stream<StaffLogons.Pass> passes()
+    {
+        return venue().participants().staff().passes.stream();
     }
 
     private static boolean isOnlyForSlices(final int kind)
@@ -110,9 +118,7 @@ final class Shard implements EngineOutput
     @Override
     public void onCredential(final ParticipantCredential credential)
     {
-        final Participants participants = venue().participants();
-        final int participantId = credential.participantId();
-        logons.put(credential, participants.isLockedOut(participantId) ? null : participants.get(participantId).role());
+        logons.learn(credential, venue().participants());
     }
 
     @Override

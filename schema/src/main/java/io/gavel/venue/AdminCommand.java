@@ -112,6 +112,12 @@ public enum AdminCommand
     SET_WORTH_LIMIT(new SetWorthLimitDecoder(), COPIED, OPERATOR, RISK_OFFICER),
     TAKE_OVER_HISTORY(new TakeOverHistoryDecoder(), ONLY_AS_COPY, OPERATOR),
 
+    SET_LOGON(new SetLogonDecoder(), COPIED, OPERATOR),
+    SET_STAFF_DEMAND(new SetStaffDemandDecoder(), COPIED, OPERATOR),
+    // The handlers of these three take no market data reader but a console.
+    SET_FACTOR(new SetFactorDecoder(), COPIED, OPERATOR, Role.MARKET_DATA_READER),
+    ADMIT_STAFF(new AdmitStaffDecoder(), COPIED, Role.MARKET_DATA_READER),
+    GRANT_PASS(new GrantPassDecoder(), LOCAL, Role.MARKET_DATA_READER),
     SET_LEASE(new SetLeaseDecoder(), COPIED, OPERATOR),
     LIFT_LEASE(new LiftLeaseDecoder(), LOCAL, OPERATOR);
 

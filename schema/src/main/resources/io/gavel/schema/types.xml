@@ -306,7 +306,7 @@
         <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL or MAX_DAY_WORTH.">91</validValue>
         <validValue name="POSITION_LIMIT" description="The order would exceed the limit MAX_POSITION_LOTS.">92</validValue>
         <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS or MAX_OPEN_WORTH.">93</validValue>
-        <validValue name="INVALID_TIMEOUT" description="A grace (5 s to 1 h), a dead man's timer (1 s to 1 h) or an auction's length (up to a day) is neither 0 nor in its range.">94</validValue>
+        <validValue name="INVALID_TIMEOUT" description="A grace (5 s to 1 h), a dead man's timer (1 s to 1 h), a pass (up to 1 h) or an auction's length (up to a day) is neither 0 nor in its range.">94</validValue>
         <validValue name="CANCEL_UNDER_WAY" description="The participant has a mass cancel under way, or the venue has too many. Or the order was cancelled while it waited for funds.">95</validValue>
         <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 of A-Z, 0-9, '.', '-' and '/'. From behaviour 8 on, all but the first may also be one of $+=^#*!@%~, p, r, w, or a single space before a suffix. No digit may follow a tilde.">50</validValue>
         <validValue name="DUPLICATE_SYMBOL" description="The symbol is taken. That of a delisted instrument which has traded is free only for the same two assets.">51</validValue>
@@ -315,8 +315,8 @@
         <validValue name="INVALID_LOT_SIZE" description="The lot size is not 1 to 2^62.">54</validValue>
         <validValue name="INVALID_NAME" description="The name is not 1 to 32 of a-z, A-Z, 0-9, '.', '_' and '-'.">55</validValue>
         <validValue name="DUPLICATE_NAME" description="The name or the key's id is taken. Participants' names must differ by more than capitals.">56</validValue>
-        <validValue name="INVALID_CREDENTIAL" description="A password's iterations are not 4,096 to 10,000,000. Or an API key's kind or rights are not values of the schema.">57</validValue>
-        <validValue name="INVALID_ROLE" description="The role is not a value of the schema; an API key is for somebody whose role has none; the right to withdraw is for somebody who is no TRADER; or funding terms name somebody who is no CUSTODIAN.">58</validValue>
+        <validValue name="INVALID_CREDENTIAL" description="A password's iterations are not 4,096 to 10,000,000. Or an API key's kind or rights are not values of the schema. Or a person has changed since a console checked him.">57</validValue>
+        <validValue name="INVALID_ROLE" description="The role is not a value of the schema; an API key is for somebody whose role has none; the right to withdraw is for somebody who is no TRADER; or funding terms name somebody who is no CUSTODIAN. Or a kind of logon, a second factor, a pass or the demand on staff does not fit a participant.">58</validValue>
         <validValue name="INVALID_AMOUNT" description="An adjustment is 0; a payment is not 1 to 2^62; a transfer is not above 0, or goes to its own account; a request key is below 0; a dividend or a price for fractions is out of range; or an order's amount is below 0, above 2^62, or not on a MARKET order.">59</validValue>
         <validValue name="BALANCE_OVERFLOW" description="All balances of the asset together would exceed 2^62 minor units.">60</validValue>
         <validValue name="TOO_MANY" description="A table of the venue is at its bound: assets, instruments, participants, accounts, limits, balances, positions, API keys, corporate actions, payments or destinations.">61</validValue>
@@ -341,7 +341,7 @@
         <validValue name="BEHAVIOUR_NOT_NEXT" description="Versions are activated one after the other.">117</validValue>
         <validValue name="BEHAVIOUR_NOT_KNOWN" description="The leader's build, or another node's as the command says, can't execute this version.">118</validValue>
         <validValue name="PARTICIPANT_DISABLED" description="An API key is to be added for a participant who is disabled.">119</validValue>
-        <validValue name="LAST_OPERATOR" description="No other operator is enabled and not killed.">120</validValue>
+        <validValue name="LAST_OPERATOR" description="No other operator is enabled, not killed, and able to log on without a console. Or a demand on staff lacks an emergency logon or a console.">120</validValue>
         <validValue name="DEADLINE_PASSED" description="The log's time is after the command's deadline.">121</validValue>
         <validValue name="ORDER_MISMATCH" description="The order that a cancel names is not as the cancel describes it.">122</validValue>
         <validValue name="DISK_FULL" description="The leader's disk is nearly full. Cancels and reductions still work.">123</validValue>

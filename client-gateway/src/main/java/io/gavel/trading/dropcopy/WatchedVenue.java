@@ -17,7 +17,9 @@ import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.EpochBeganDecoder;
+import io.gavel.schema.LogonSetDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
+import io.gavel.schema.PassSetDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.ShardsChangedDecoder;
@@ -59,6 +61,8 @@ final class WatchedVenue implements EventSource, ShardSources
         .on(new SnapshotEpochDecoder(), restore -> onEpoch(restore.epoch(), restore.afterSeq()))
         .on(new EpochBeganDecoder(), began -> onEpoch(began.epoch(), began.eventSeq() - 1))
         .on(new PasswordSetDecoder(), set -> onChange(changedIds, set.participantId(), set.eventSeq()))
+        .on(new LogonSetDecoder(), set -> onChange(changedIds, set.participantId(), set.eventSeq()))
+        .on(new PassSetDecoder(), this::onPass)
         .on(new RoleSetDecoder(), set -> onChange(changedIds, set.participantId(), set.eventSeq()))
         .on(new ParticipantDisabledDecoder(), set -> onChange(disabledIds, set.participantId(), set.eventSeq()));
 
@@ -146,6 +150,15 @@ final class WatchedVenue implements EventSource, ShardSources
         return changedIds.getOrDefault(logon.participantId(), 0L) > logonId ||
             disabledIds.getOrDefault(logon.participantId(), 0L) > logonId ||
             disabledIds.getOrDefault(logon.ofParticipantId(), 0L) > logonId;
+    }
+
+    // Which pass a reader has shown is not known here. One with another pass logs on again.
+    private void onPass(final PassSetDecoder set)
+    {
+        if (0 == set.expireTimeNs())
+        {
+            onChange(changedIds, set.participantId(), set.eventSeq());
+        }
     }
 
     private void onChange(final Map<Integer, Long> newestIds, final int participantId, final long eventSeq)

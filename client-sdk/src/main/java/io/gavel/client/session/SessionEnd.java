@@ -43,7 +43,8 @@ public final class SessionEnd
     {
         return new LogonRefusedException("the venue refused the logon: check the participant's name and password, " +
             "that it is not disabled, and that it has not too many sessions. The venue may also have no place " +
-            "for another session", cause);
+            "for another session. Staff with a second factor or single sign-on need a pass from the console in " +
+            "place of their password", cause);
     }
 
     /** The venue does not resume the connection. */

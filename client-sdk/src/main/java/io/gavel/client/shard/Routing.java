@@ -42,6 +42,7 @@ public final class Routing
         AdminCommand.SET_WORTH_LIMIT,
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
+        AdminCommand.SET_LOGON, AdminCommand.SET_STAFF_DEMAND, AdminCommand.SET_FACTOR,
         AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY,
         AdminCommand.SET_LEASE);
 

@@ -341,7 +341,7 @@ public final class NodeContexts
         return (protocolId, actionId, type, encodedPrincipal) ->
             MessageHeaderDecoder.SCHEMA_ID == protocolId && BackupQueryDecoder.TEMPLATE_ID == actionId &&
             (VenueAuthenticator.isNode(encodedPrincipal) ||
-            Role.OPERATOR == credentials.roleOf(VenueAuthenticator.participantId(encodedPrincipal)));
+            Role.OPERATOR == credentials.unloggedRoleOf(VenueAuthenticator.participantId(encodedPrincipal)));
     }
 
     // A request without a type does nothing but get an answer. IngressGuard lets it through with a right proof only.

@@ -12,11 +12,11 @@ import io.gavel.venue.ScramSha256;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Finds out who calls a node's archive, by the other half of {@link ArchiveCredentials}, and says what a caller may do
@@ -45,6 +45,7 @@ final class ArchiveAuthenticator implements Authenticator
     private final CredentialDirectory directory;
     private final Strictness strictness;
     private Image connecting;
+    private long tendedMs;
 
     ArchiveAuthenticator(
         final ScramSha256.Verifier verifier, final CredentialDirectory directory, final Strictness strictness)
@@ -83,17 +84,19 @@ final class ArchiveAuthenticator implements Authenticator
         {
             case NODE -> Access.ALL;
             case FOLLOWER -> Access.FOLLOW;
-            case PARTICIPANT -> access(caller.credential);
+            case PARTICIPANT -> accessOfParticipant(caller);
             case OLD -> strictness.isStrict() ? Access.NONE : Access.ALL;
             case STRANGER -> Access.NONE;
         };
     }
 
-    private Access access(final ParticipantCredential proved)
+    private Access accessOfParticipant(final ArchiveCaller caller)
     {
-        final ParticipantCredential current = directory.find(proved.participantId());
-        final Role role = directory.roleOf(proved.participantId());
-        if (null == current || !Arrays.equals(current.storedKey(), proved.storedKey()))
+        final int participantId = caller.credential.participantId();
+        final CredentialDirectory.Secret current = directory.refreshed(participantId, caller.secret);
+        final Role role = directory.unloggedRoleOf(participantId);
+        // Without a leader, no timer ends a pass.
+        if (null == current || current.expireTimeNs() < TimeUnit.MILLISECONDS.toNanos(tendedMs))
         {
             return Access.NONE;
         }
@@ -107,6 +110,7 @@ final class ArchiveAuthenticator implements Authenticator
     /** Forgets the callers that are gone, unless their replays go on, and notes the old ones that stay. */
     void tend(final Set<Long> replayingSessionIds, final long nowMs)
     {
+        tendedMs = nowMs;
         callers.entrySet().removeIf(
             (entry) -> isGone(entry.getValue(), nowMs) && !replayingSessionIds.contains(entry.getKey()));
         callers.values().forEach(this::noteIfOld);
@@ -222,9 +226,12 @@ final class ArchiveAuthenticator implements Authenticator
     {
         if (!keys.containsKey(caller.first))
         {
-            final boolean isRight = null != caller.credential && ScramSha256.verify(caller.credential.storedKey(),
-                caller.first, caller.challenge, new String(response, StandardCharsets.UTF_8));
-            return isRight && Access.NONE != access(caller.credential) ? Kind.PARTICIPANT : Kind.STRANGER;
+            final String answer = new String(response, StandardCharsets.UTF_8);
+            caller.secret = null == caller.credential ? null : directory.secret(caller.credential.participantId(),
+                (key) -> ScramSha256.verify(key, caller.first, caller.challenge, answer));
+            final boolean isRight = null != caller.secret;
+
+            return isRight && Access.NONE != accessOfParticipant(caller) ? Kind.PARTICIPANT : Kind.STRANGER;
         }
         final byte[] challenge = caller.challenge.getBytes(StandardCharsets.UTF_8);
         final boolean isRight = keys.get(caller.first).stream()

@@ -27,6 +27,8 @@ final class ArchiveCaller
     String challenge;
     /** Of the name that it gave; null where that is nobody's. */
     ParticipantCredential credential;
+    /** The password or pass that it has proved; else null. */
+    CredentialDirectory.Secret secret;
     /** Null until it has answered the challenge. */
     Kind proved;
     long answerMs;

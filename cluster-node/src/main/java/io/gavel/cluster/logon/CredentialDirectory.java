@@ -2,11 +2,19 @@ package io.gavel.cluster.logon;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Who may log on, and by what each is checked. The service writes as its state learns of participants, the consensus
@@ -22,7 +30,12 @@ public final class CredentialDirectory
     private final ArchiveCredentials nodeKey;
     private volatile boolean isComplete;
 
-    private record Entry(ParticipantCredential credential, Role role)
+    private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, boolean isEmergency)
+    {
+    }
+
+    /** The stored key of a password or a pass. A password has {@link StaffLogons#BY_PASSWORD}, and never expires. */
+    public record Secret(byte[] storedKey, long passId, long expireTimeNs)
     {
     }
 
@@ -54,15 +67,70 @@ public final class CredentialDirectory
      */
     public void put(final ParticipantCredential credential, final Role role)
     {
-        if (null == role || !credential.hasPassword())
+        put(new Entry(current(credential), role, password(credential), false));
+    }
+
+    /** The same, with the role, the passes and the right to a password that the venue's state gives him. */
+    public void learn(final ParticipantCredential credential, final Participants participants)
+    {
+        final int id = credential.participantId();
+        final Participant participant = participants.get(id);
+        final StaffLogons staff = participants.staff();
+        final List<Secret> secrets = new ArrayList<>(staff.needsPass(participant) ? List.of() : password(credential));
+        staff.passesOf(id).forEach((pass) -> secrets.add(new Secret(pass.storedKey(), pass.id(), pass.expireTimeNs())));
+        put(new Entry(current(credential), participants.isLockedOut(id) ? null : participant.role(),
+            List.copyOf(secrets), staff.isEmergency(id)));
+    }
+
+    private ParticipantCredential current(final ParticipantCredential credential)
+    {
+        return 0 == credential.iterations() ? operator : credential;
+    }
+
+    private List<Secret> password(final ParticipantCredential credential)
+    {
+        return !credential.hasPassword() ? List.of() :
+            List.of(new Secret(current(credential).storedKey(), StaffLogons.BY_PASSWORD, Long.MAX_VALUE));
+    }
+
+    private void put(final Entry entry)
+    {
+        final ParticipantCredential credential = entry.credential;
+        if (null == entry.role || !credential.hasPassword() && entry.secrets.isEmpty())
         {
             byName.remove(credential.name());
             byId.remove(credential.participantId());
             return;
         }
-        final ParticipantCredential current = 0 == credential.iterations() ? operator : credential;
-        byId.put(current.participantId(), new Entry(current, role));
-        byName.put(current.name(), current);
+        byId.put(credential.participantId(), entry);
+        byName.put(credential.name(), credential);
+    }
+
+    /** The password or pass that lets a participant log on now, and whose stored key passes a test; else null. */
+    public Secret secret(final int participantId, final Predicate<byte[]> isProved)
+    {
+        final Entry entry = byId.get(participantId);
+        for (final Secret each : null == entry ? List.<Secret>of() : entry.secrets)
+        {
+            if (isProved.test(each.storedKey))
+            {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /** A secret as it is now; null where it no longer holds. */
+    Secret refreshed(final int participantId, final Secret proved)
+    {
+        return secret(participantId, (key) -> Arrays.equals(key, proved.storedKey));
+    }
+
+    /** The role for calls that leave nothing in the log. Null for an emergency logon, as they would raise no alert. */
+    public Role unloggedRoleOf(final int participantId)
+    {
+        final Entry entry = byId.get(participantId);
+        return null == entry || entry.isEmergency ? null : entry.role;
     }
 
     /** The service has caught up with the venue. */

@@ -301,7 +301,7 @@ public final class IngressGuard implements ControlledFragmentHandler
         final byte[] proof = new byte[PROOF_LENGTH];
         copy.getBytes(PROOF_OFFSET, proof);
         final String authMessage = SessionKeys.authMessage(sessionId, termId);
-        final byte[] clientKey = ScramSha256.provedKey(credential.storedKey(), authMessage, proof);
+        final byte[] clientKey = logons.provedKey(credential.participantId(), authMessage, proof);
         if (null == clientKey)
         {
             return refuse();

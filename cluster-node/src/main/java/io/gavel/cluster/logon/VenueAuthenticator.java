@@ -3,9 +3,11 @@ package io.gavel.cluster.logon;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.proof.SessionKeys;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;
@@ -34,6 +36,7 @@ public final class VenueAuthenticator implements Authenticator
     private static final int LOGON_BYTES_MAX = 1_024;
     private static final int NONCE_BYTES = 18;
     private static final int KEY_BYTES = 32;
+    private static final int PASS_PRINCIPAL_BYTES = Integer.BYTES + Long.BYTES;
     private static final byte[] NODE_PRINCIPAL = {'n'};
     private static final Pattern RELAY_KEY = Pattern.compile(SessionKeys.RELAY_MARK + "([A-Za-z0-9+/]{43}=)$");
 
@@ -64,6 +67,7 @@ public final class VenueAuthenticator implements Authenticator
         private final long leadershipTermId;
         private String serverFirst;
         private ParticipantCredential credential;
+        private CredentialDirectory.Secret secret;
         private byte[] principal;
         // Null where the client sends no envelopes.
         private byte[] sessionKey;
@@ -243,17 +247,18 @@ public final class VenueAuthenticator implements Authenticator
         logon.lastMs = nowMs;
         logon.answerMs = nowMs + Math.min(timeoutMs / 2, failedLogons.delayMs(logon.slot, nowMs));
         final String clientFinal = text(encodedCredentials);
-        final byte[] clientKey = null == clientFinal || logon.isOfNode() ? null :
-            ScramSha256.provedKey(logon.credential.storedKey(), logon.clientFirst, logon.serverFirst, clientFinal);
+        logon.secret = null == clientFinal || logon.isOfNode() ? null :
+            directory.secret(logon.credential.participantId(),
+                (key) -> ScramSha256.verify(key, logon.clientFirst, logon.serverFirst, clientFinal));
         if (logon.isOfNode() && MessageDigest.isEqual(
             directory.nodeKey().onChallenge(logon.serverFirst.getBytes(StandardCharsets.UTF_8)), encodedCredentials))
         {
             logon.principal = NODE_PRINCIPAL;
         }
-        else if (null != clientKey && logon.credential.participantId() >= 0)
+        else if (null != logon.secret)
         {
-            takeSessionKey(logon, clientKey, clientFinal);
-            logon.principal = principal(logon.credential.participantId());
+            takeSessionKey(logon, clientFinal);
+            logon.principal = principal(logon.credential.participantId(), logon.secret.passId());
         }
         else
         {
@@ -262,8 +267,10 @@ public final class VenueAuthenticator implements Authenticator
         }
     }
 
-    private static void takeSessionKey(final Logon logon, final byte[] clientKey, final String clientFinal)
+    private static void takeSessionKey(final Logon logon, final String clientFinal)
     {
+        final byte[] clientKey =
+            ScramSha256.provedKey(logon.secret.storedKey(), logon.clientFirst, logon.serverFirst, clientFinal);
         final Matcher relayed = RELAY_KEY.matcher(clientFinal);
         if (logon.clientFirst.endsWith(SessionKeys.CLIENT_MARK))
         {
@@ -306,7 +313,8 @@ public final class VenueAuthenticator implements Authenticator
             onOldSession(participantId);
         }
         // The password may have changed, or its owner been disabled, since the challenge.
-        if (null == logon.principal || !isCurrent(logon.credential) || isOld && strictness.isStrict())
+        if (null == logon.principal || null == directory.refreshed(participantId, logon.secret) ||
+            isOld && strictness.isStrict())
         {
             reject(sessionProxy, participantId >= 0 ? logon.credential.name() : null);
         }
@@ -332,10 +340,13 @@ public final class VenueAuthenticator implements Authenticator
         }
     }
 
-    private boolean isCurrent(final ParticipantCredential credential)
+    /** The ClientKey in a proof of a participant's password or pass; null where the proof is wrong. */
+    byte[] provedKey(final int participantId, final String authMessage, final byte[] proof)
     {
-        final ParticipantCredential current = directory.find(credential.participantId());
-        return null != current && Arrays.equals(current.storedKey(), credential.storedKey());
+        final CredentialDirectory.Secret secret =
+            directory.secret(participantId, (key) -> null != ScramSha256.provedKey(key, authMessage, proof));
+
+        return null == secret ? null : ScramSha256.provedKey(secret.storedKey(), authMessage, proof);
     }
 
     private void reject(final SessionProxy sessionProxy, final String name)
@@ -369,6 +380,20 @@ public final class VenueAuthenticator implements Authenticator
         return ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(participantId).array();
     }
 
+    // The id of a pass follows as an int64.
+    private static byte[] principal(final int participantId, final long passId)
+    {
+        return StaffLogons.BY_PASSWORD == passId ? principal(participantId) : ByteBuffer.allocate(PASS_PRINCIPAL_BYTES)
+            .order(ByteOrder.LITTLE_ENDIAN).putInt(participantId).putLong(passId).array();
+    }
+
+    /** The pass that the log names, or {@link StaffLogons#BY_PASSWORD}. */
+    public static long passId(final byte[] principal)
+    {
+        return null == principal || principal.length != PASS_PRINCIPAL_BYTES ? StaffLogons.BY_PASSWORD :
+            ByteBuffer.wrap(principal).order(ByteOrder.LITTLE_ENDIAN).getLong(Integer.BYTES);
+    }
+
     /** Whether the caller has proved that it has the nodes' key. */
     public static boolean isNode(final byte[] principal)
     {
@@ -378,7 +403,7 @@ public final class VenueAuthenticator implements Authenticator
     /** The participant that the log names: -1 where it is none of ours. */
     public static int participantId(final byte[] principal)
     {
-        return null == principal || principal.length != Integer.BYTES ?
+        return null == principal || principal.length != Integer.BYTES && principal.length != PASS_PRINCIPAL_BYTES ?
             -1 : ByteBuffer.wrap(principal).order(ByteOrder.LITTLE_ENDIAN).getInt();
     }
 }

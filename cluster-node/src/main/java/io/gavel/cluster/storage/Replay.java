@@ -77,7 +77,8 @@ public final class Replay implements LogConsumer, SnapshotConsumer
     {
         position = at;
         sessions.add(sessionId);
-        exchange.onSessionOpened(sessionId, VenueAuthenticator.participantId(principal), timestampNs);
+        exchange.onSessionOpened(
+            sessionId, VenueAuthenticator.participantId(principal), VenueAuthenticator.passId(principal), timestampNs);
     }
 
     @Override

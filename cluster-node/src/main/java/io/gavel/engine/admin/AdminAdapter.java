@@ -50,6 +50,7 @@ public final class AdminAdapter
     private final ActionCommands actions;
     private final PhaseCommands phases;
     private final ParticipantCommands participants;
+    private final StaffCommands staff;
     private final KeyCommands keys;
     private final AccountCommands accounts;
     private final OnboardingCommands onboarding;
@@ -84,6 +85,7 @@ public final class AdminAdapter
         fees = new FeeCommands(context);
         keys = new KeyCommands(context);
         participants = new ParticipantCommands(context, output, connections, keys, massCancels);
+        staff = new StaffCommands(context, output, connections, participants);
         accounts = new AccountCommands(context, massCancels);
         onboarding = new OnboardingCommands(context, participants, keys, accounts);
         limits = new LimitCommands(context, capacity);
@@ -133,6 +135,12 @@ public final class AdminAdapter
         actionSlices.step();
     }
 
+    /** A pass has run out, unless it was renewed. */
+    public void onPassTimer(final long timerId)
+    {
+        participants.passes.onTimer(timerId);
+    }
+
     /** Pays debts with what the last command or timer has freed. */
     public void collectDebts()
     {
@@ -171,6 +179,11 @@ public final class AdminAdapter
             case DISABLE_PARTICIPANT -> call(participants::onDisable, new DisableParticipantDecoder());
             case ENABLE_PARTICIPANT -> call(participants::onEnable, new EnableParticipantDecoder());
             case SET_ROLE -> call(participants::onSetRole, new SetRoleDecoder());
+            case SET_LOGON -> call(staff::onSetLogon, new SetLogonDecoder());
+            case SET_FACTOR -> call(staff::onSetFactor, new SetFactorDecoder());
+            case ADMIT_STAFF -> call(staff::onAdmit, new AdmitStaffDecoder());
+            case SET_STAFF_DEMAND -> call(staff::onDemand, new SetStaffDemandDecoder());
+            case GRANT_PASS -> call(participants.passes::onGrant, new GrantPassDecoder());
             case ADD_API_KEY -> call(keys::onAddApiKey, new AddApiKeyDecoder());
             case REVOKE_API_KEY -> call(keys::onRevokeApiKey, new RevokeApiKeyDecoder());
             case RESEAL_API_KEY -> call(keys::onResealApiKey, new ResealApiKeyDecoder());

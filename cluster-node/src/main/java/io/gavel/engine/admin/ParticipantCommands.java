@@ -22,8 +22,10 @@ import static io.gavel.schema.RejectReason.*;
 final class ParticipantCommands
 {
     // Iterations of PBKDF2: the least by RFC 7677, the most because a client has to do them at each logon.
-    private static final int ITERATIONS_MIN = 4_096;
+    static final int ITERATIONS_MIN = 4_096;
     private static final int ITERATIONS_MAX = 10_000_000;
+
+    final Passes passes;
 
     private final CommandContext context;
     private final NewIds newIds;
@@ -45,6 +47,7 @@ final class ParticipantCommands
         venue = context.venue;
         participants = venue.participants();
         newIds = new NewIds(context);
+        passes = new Passes(context, output, connections);
     }
 
     /** Emits AdminReport and ParticipantAdded, and hands the credential out. */
@@ -53,8 +56,7 @@ final class ParticipantCommands
         final String name = command.name();
         final Role role = role(command.roleRaw());
         final RejectReason reason =
-            !context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) &&
-                !context.reserve.coversNewStaff(role) ? TOO_MANY :
+            !hasRoomFor(role) ? TOO_MANY :
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
             participants.hasName(name) || hasAccessControl() && !context.isCopy() && participants.hasNameLike(name) ?
@@ -68,6 +70,12 @@ final class ParticipantCommands
             add(credential(participantId, name, command.iterations(), command.buffer(),
                 command.offset() + AddParticipantDecoder.saltEncodingOffset()), role, command.ofParticipantId());
         }
+    }
+
+    boolean hasRoomFor(final Role role)
+    {
+        return context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_BYTES) ||
+            context.reserve.coversNewStaff(role);
     }
 
     /** Emits ParticipantAdded, and hands the credential out. */
@@ -125,6 +133,7 @@ final class ParticipantCommands
             context.events.begin(new ParticipantDisabledEncoder()).participantId(participant.participantId());
             setDisabled(participant, true);
             connections.endSessions((id) -> participants.isLockedOut(id), context.sessionId(), false);
+            passes.endAllOf(participant.participantId());
             keys.revokeAllOf(participant.participantId());
             cancelOrders(participant);
         }
@@ -154,17 +163,22 @@ final class ParticipantCommands
             isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
         if (context.answer(0, reason))
         {
-            new Filling(venue).beforeAccess(participant.participantId());
-            participant.access(participant.access().withRole(role, ofParticipantId));
-            context.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
-                .role(Roles.forOldDecoders(role)).ofParticipantId(ofParticipantId).exactRole(role);
-            endOtherSessions(participant);
-            // A key of the old role must not get the rights of the new one.
-            keys.revokeAllOf(participant.participantId());
-            if (!Roles.mayTrade(role))
-            {
-                cancelOrders(participant);
-            }
+            setRole(participant, role, ofParticipantId);
+        }
+    }
+
+    void setRole(final Participant participant, final Role role, final int ofParticipantId)
+    {
+        new Filling(venue).beforeAccess(participant.participantId());
+        participant.access(participant.access().withRole(role, ofParticipantId));
+        context.events.begin(new RoleSetEncoder()).participantId(participant.participantId())
+            .role(Roles.forOldDecoders(role)).ofParticipantId(ofParticipantId).exactRole(role);
+        endOtherSessions(participant);
+        // A key of the old role must not get the rights of the new one.
+        keys.revokeAllOf(participant.participantId());
+        if (!Roles.mayTrade(role))
+        {
+            cancelOrders(participant);
         }
     }
 
@@ -183,7 +197,7 @@ final class ParticipantCommands
             (Role.OPERATOR != sender.role() || hasActingOperatorBeside(sender.participantId()));
     }
 
-    /** Whether the participant is an enabled operator, and no other one could act in its place. */
+    /** Whether the participant is an enabled operator, and no other one could act in its place without a console. */
     boolean isLastOperator(final int participantId)
     {
         return hasAccessControl() && !context.isCopy() && isEnabledOperator(participantId) &&
@@ -194,12 +208,18 @@ final class ParticipantCommands
     {
         for (final int id : participants.staffIds())
         {
-            if (id != participantId && isEnabledOperator(id) && !isKilled(id))
+            if (id != participantId && isActingOperator(id) &&
+                participants.staff().isFallback(participants.staff().rule(id)))
             {
                 return true;
             }
         }
         return false;
+    }
+
+    boolean isActingOperator(final int participantId)
+    {
+        return isEnabledOperator(participantId) && !isKilled(participantId);
     }
 
     private boolean isEnabledOperator(final int participantId)
@@ -238,6 +258,7 @@ final class ParticipantCommands
         output.onCredential(participant.credential());
         connections.endSessions((id) -> id == participant.participantId(), context.sessionId(),
             !participants.isLockedOut(participant.participantId()));
+        passes.endAllOf(participant.participantId());
     }
 
     // Nobody would watch them. What a gateway has entered stays: those orders are its traders'.

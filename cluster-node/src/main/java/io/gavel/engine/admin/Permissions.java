@@ -1,6 +1,7 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Roles;
@@ -41,7 +42,7 @@ public final class Permissions
     /** Whether a role sees every account, order and participant. */
     public static boolean seesAll(final Role role)
     {
-        return Role.OPERATOR == role || Role.RISK_OFFICER == role;
+        return StaffLogons.isStaff(role);
     }
 
     /** Whether a role sees accounts and orders at all. */

@@ -231,6 +231,12 @@ public final class WithdrawalCommands
             // The trader was made staff since the request.
             context.answer(0, RejectReason.NOT_PERMITTED);
         }
+        else if (1 == command.approved() &&
+            !context.venue.participants().staff().rule(context.participantId()).isPersonal())
+        {
+            // Whoever has asked for it may know a shared password.
+            context.answer(0, RejectReason.NOT_PERMITTED);
+        }
         else if (command.approved() > 1)
         {
             context.answer(0, RejectReason.INVALID_STATUS);

@@ -50,6 +50,7 @@ public final class Participants
     private Participant[] participants = new Participant[16];
     private int count;
     private final ApiKeys apiKeys = new ApiKeys(ids);
+    private final StaffLogons staff = new StaffLogons();
     private final IdBlocks idBlocks = new IdBlocks();
     private final DayIds dayIds = new DayIds(idBlocks);
     private final MovedIds movedIds = new MovedIds(idBlocks, new IdTable(idBlocks, 2));
@@ -267,6 +268,11 @@ public final class Participants
     public IdBlocks idBlocks()
     {
         return idBlocks;
+    }
+
+    public StaffLogons staff()
+    {
+        return staff;
     }
 
     public ApiKeys apiKeys()

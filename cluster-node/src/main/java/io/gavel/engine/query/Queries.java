@@ -168,6 +168,7 @@ public final class Queries
         switch (message.templateId())
         {
             case SelfQueryDecoder.TEMPLATE_ID -> onSelfQuery();
+            case StaffQueryDecoder.TEMPLATE_ID -> onStaffQuery(message.decode(new StaffQueryDecoder()));
             case EpochQueryDecoder.TEMPLATE_ID -> onEpochQuery();
             case InstrumentQueryDecoder.TEMPLATE_ID -> onInstrumentQuery(message.decode(new InstrumentQueryDecoder()));
             case AssetQueryDecoder.TEMPLATE_ID -> onAssetQuery(message.decode(new AssetQueryDecoder()));
@@ -191,6 +192,17 @@ public final class Queries
                 onDestinationQuery(message.decode(new DestinationQueryDecoder()).participantId());
             default -> onQueryOfAccounts(message.templateId());
         }
+    }
+
+    private void onStaffQuery(final StaffQueryDecoder query)
+    {
+        final boolean isOfConsole = venue.participants().staff().isConsole(asker);
+        if (!seesAll && !isOfConsole)
+        {
+            reject(RejectReason.NOT_PERMITTED);
+            return;
+        }
+        send(new StaffPage(venue.participants(), isOfConsole).write(query, begin(new StaffReplyEncoder())));
     }
 
     private void onPaymentQuery(final PaymentQueryDecoder query)

@@ -15,12 +15,14 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Participants;
 import io.gavel.schema.*;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.ShardMap;
 
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Which session owns a connection, and what becomes of its orders when none does. A session owns it by Resume: the
@@ -180,6 +182,10 @@ public final class Connections implements ExpiryQueue.Terms
     public void onSessionClosed(final long sessionId)
     {
         final Session session = venue.sessions().close(sessionId);
+        if (null != session && venue.participants().staff().isEmergency(session.participantId()))
+        {
+            venue.participants().staff().emergencyNs = venue.timeNs();
+        }
         if (null != session && null != session.connection() && !session.isFenced())
         {
             final Connection connection = session.connection();
@@ -198,11 +204,23 @@ public final class Connections implements ExpiryQueue.Terms
      */
     public void endSessions(final IntPredicate isEnded, final long answeredId, final boolean isAnsweredKept)
     {
+        end((session) -> isEnded.test(session.participantId()), answeredId, isAnsweredKept);
+    }
+
+    /** Ends the sessions whose pass has ended, or whose password is no longer enough. */
+    public void endUnadmitted(final long answeredId)
+    {
+        final Participants all = venue.participants();
+        end((session) -> !all.staff().admits(all.get(session.participantId()), session.passId), answeredId, false);
+    }
+
+    private void end(final Predicate<Session> isEnded, final long answeredId, final boolean isAnsweredKept)
+    {
         for (int i = venue.sessions().count() - 1; i >= 0; i--)
         {
             final Session session = venue.sessions().at(i);
             final boolean isAnswered = answeredId == session.sessionId();
-            if (isEnded.test(session.participantId()) && !(isAnswered && isAnsweredKept))
+            if (isEnded.test(session) && !(isAnswered && isAnsweredKept))
             {
                 onSessionClosed(session.sessionId());
                 if (!isAnswered)

@@ -29,6 +29,9 @@ public final class Session
     /** On a shard: until this log time its commands may be ones that have waited while the client was cut off. */
     public long backlogUntilNs;
 
+    /** Of the pass that opened it; 0 for a password. */
+    public long passId;
+
     Session(final long sessionId, final int participantId)
     {
         this.sessionId = sessionId;

@@ -20,6 +20,7 @@ import io.gavel.engine.market.Markets;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.MovedIds;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.WorthRow;
@@ -48,11 +49,13 @@ import io.gavel.schema.SetLastPriceEncoder;
 import io.gavel.schema.SetLeaseEncoder;
 import io.gavel.schema.SetLeiEncoder;
 import io.gavel.schema.SetLimitEncoder;
+import io.gavel.schema.SetLogonEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
 import io.gavel.schema.SetPasswordEncoder;
 import io.gavel.schema.SetPhaseEncoder;
 import io.gavel.schema.SetRequiredTermsEncoder;
 import io.gavel.schema.SetRoleEncoder;
+import io.gavel.schema.SetStaffDemandEncoder;
 import io.gavel.schema.SetSwitchEncoder;
 import io.gavel.schema.SetWorthLimitEncoder;
 import io.gavel.schema.SkipIdsEncoder;
@@ -525,6 +528,16 @@ final class CopyPages
                 .putSalt(credential.salt(), 0, credential.salt().length)
                 .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
                 .putServerKey(credential.serverKey(), 0, credential.serverKey().length);
+        }
+        final StaffLogons.Rule rule = venue.participants().staff().rule(id);
+        if (!rule.isUsual())
+        {
+            begin(new SetLogonEncoder()).participantId(id).kind(rule.kind()).factorId(rule.factorId())
+                .subject(rule.subject());
+        }
+        if (Limits.FIRST_OPERATOR_ID == id && venue.participants().staff().isDemanded)
+        {
+            begin(new SetStaffDemandEncoder()).demanded((short)1);
         }
         if (participant.isDisabled())
         {

@@ -36,6 +36,7 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotCapacityDecoder.TEMPLATE_ID, SnapshotShardsDecoder.TEMPLATE_ID,
                 SnapshotShardDecoder.TEMPLATE_ID, SnapshotPeerDebtsDecoder.TEMPLATE_ID,
                 SnapshotRunsDecoder.TEMPLATE_ID, SnapshotTradeEpochsDecoder.TEMPLATE_ID,
+                SnapshotPassDecoder.TEMPLATE_ID, SnapshotEmergencyDecoder.TEMPLATE_ID,
                 SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }

@@ -67,6 +67,7 @@ public final class SnapshotLoader
     private final SnapshotOrdersDecoder ordersRecord = new SnapshotOrdersDecoder();
     private final OrderRows orderRows;
     private final TierRecords tiers;
+    private final StaffRecords staff;
     private final FundingRecords funding;
     private final ShardRecords shards;
     private final UsedIdsLoader usedIds;
@@ -92,6 +93,7 @@ public final class SnapshotLoader
         usedIds = new UsedIdsLoader(venue.participants());
         orderRows = new OrderRows(venue);
         tiers = new TierRecords(venue);
+        staff = new StaffRecords(venue.participants().staff());
         funding = new FundingRecords(venue);
         shards = new ShardRecords(venue);
     }
@@ -173,6 +175,10 @@ public final class SnapshotLoader
             case SnapshotOutcomesDecoder.TEMPLATE_ID -> loadOutcomes();
             case SnapshotReportsDecoder.TEMPLATE_ID -> loadReports();
             case SnapshotSessionDecoder.TEMPLATE_ID -> loadSession();
+            case SnapshotLogonDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotLogonDecoder()));
+            case SnapshotStaffDemandDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotStaffDemandDecoder()));
+            case SnapshotPassDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotPassDecoder()));
+            case SnapshotEmergencyDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotEmergencyDecoder()));
             case SnapshotAccountsDecoder.TEMPLATE_ID -> loadAccounts();
             case SnapshotBalancesDecoder.TEMPLATE_ID -> loadBalances();
             case SnapshotInstrumentDecoder.TEMPLATE_ID -> loadInstrument();
@@ -385,6 +391,7 @@ public final class SnapshotLoader
         session.malformed = from.malformed();
         session.resumesDoneNs = from.resumesDoneNs();
         session.backlogUntilNs = Math.max(0, from.backlogUntilNs());
+        session.passId = Math.max(0, from.passId());
         if (Session.NO_CONNECTION != from.connectionId())
         {
             session.resume(venue.participants().get(from.participantId()).connection(from.connectionId()));

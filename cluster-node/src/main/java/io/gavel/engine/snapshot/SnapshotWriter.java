@@ -123,6 +123,7 @@ public final class SnapshotWriter extends RecordWriter
         writeClOrdIds();
         writeConnections();
         writeSessions();
+        new StaffRecords(venue.participants().staff()).write(this);
         sections.accept(() -> tables.writeAccounts());
         sections.accept(() -> tables.writeBalances());
         sections.accept(() -> tables.writeFunds());
@@ -274,7 +275,7 @@ public final class SnapshotWriter extends RecordWriter
             final Session session = venue.sessions().at(i);
             send(begin(record).sessionId(session.sessionId()).participantId(session.participantId())
                 .connectionId(session.connectionId()).fenced(flag(session.isFenced())).malformed(session.malformed)
-                .resumesDoneNs(session.resumesDoneNs).backlogUntilNs(session.backlogUntilNs));
+                .resumesDoneNs(session.resumesDoneNs).backlogUntilNs(session.backlogUntilNs).passId(session.passId));
         }
     }
 

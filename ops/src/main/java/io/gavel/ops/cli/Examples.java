@@ -165,6 +165,11 @@ public final class Examples
         participant disable ops2 --why "left the firm"
         participant enable bob --why "dues are paid"
         participant role rita RISK_OFFICER --why "moved to risk"
+        staff list
+        staff logon operator SERVICE --why "courier and backup"
+        staff logon sealed EMERGENCY --why "password is in the safe"
+        staff demand on --why "security policy"
+        staff reset-factor rita --why "lost her phone"
         key new
         key new --for bob --rights read --address 10.1.0.0/16 --expires 2030-12-31T21:00:00Z
         key new --withdraw

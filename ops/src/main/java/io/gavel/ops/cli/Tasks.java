@@ -14,7 +14,7 @@ public final class Tasks
     private static final String GROUPS = """
         Start a venue: demo sandbox plan init up
         Set up the market: apply export asset instrument calendar day-roll collar fees corporate-action
-        Let people in: participant account funding limit key credential certificate kit
+        Let people in: participant staff account funding limit key credential certificate kit
         Trade: order why book trades itch fix broker maker
         Run the day: phase halt resume kill release bust correct close-day
         After the trade: report

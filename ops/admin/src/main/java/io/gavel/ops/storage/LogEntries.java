@@ -2,6 +2,7 @@ package io.gavel.ops.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.storage.LogConsumer;
 import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.engine.session.CommandBatch;
@@ -10,7 +11,6 @@ import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
 import org.agrona.SemanticVersion;
 
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -166,8 +166,7 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
 
     private static int participantId(final byte[] principal)
     {
-        return principal.length != Integer.BYTES ?
-            -1 : ByteBuffer.wrap(principal).order(ByteOrder.LITTLE_ENDIAN).getInt();
+        return VenueAuthenticator.participantId(principal);
     }
 
     /** Whether it only asks something: a query, or the Resume that an idle client repeats. */

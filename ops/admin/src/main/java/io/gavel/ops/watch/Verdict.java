@@ -96,7 +96,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         final List<Verdict> findings = Stream.of(
             NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
             leadership(sample),
-            CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
+            CapacityFindings.refusals(sample), emergency(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
@@ -172,6 +172,15 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             areAllThere ? "Give the election a few seconds. If it goes on, check the network between the nodes." :
             "Start " + dead(sample) + " now. After gavel.power.cut.wait the others begin a new epoch, " +
             "without what only the absent have. If one of them is blank or rebuilt, they may wait for good.");
+    }
+
+    private static Stream<Verdict> emergency(final Sample sample)
+    {
+        return reachable(sample).filter(node -> node.status().document().path("emergencyLogon").asBoolean()).limit(1)
+            .map(node -> warning("The emergency logon was used.",
+                "An emergency logon has a session, or had one in the last hour.",
+                "Find out who used it, and change its password. " +
+                "See docs/operating/runbooks.md#the-emergency-logon-was-used."));
     }
 
     private static Stream<Verdict> deadNodes(final Sample sample)

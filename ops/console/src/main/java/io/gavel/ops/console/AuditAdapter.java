@@ -9,11 +9,14 @@ import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CommandReportDecoder;
+import io.gavel.schema.EmergencyLogonDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.EventsMergedDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FundsReceivedDecoder;
 import io.gavel.schema.FundsSentDecoder;
+import io.gavel.schema.GrantPassDecoder;
+import io.gavel.schema.LogonSetDecoder;
 import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
@@ -156,12 +159,21 @@ final class AuditAdapter
         {
             names.learn(templateId, events.read(buffer, offset, length));
         }
-        if (templateId == AdminReportDecoder.TEMPLATE_ID)
+        if (templateId == LogonSetDecoder.TEMPLATE_ID)
+        {
+            onLogonSet(events.read(buffer, offset, length));
+        }
+        if (templateId == EmergencyLogonDecoder.TEMPLATE_ID)
+        {
+            onEmergency(events.read(buffer, offset, length));
+        }
+        else if (templateId == AdminReportDecoder.TEMPLATE_ID)
         {
             open = new Answered();
             open.report = events.read(buffer, offset, length);
             // The same command follows once its funds have come from another shard.
-            if (!RejectReason.NEEDS_FUNDS.name().equals(open.report.path("rejectReason").asText()))
+            if (!RejectReason.NEEDS_FUNDS.name().equals(open.report.path("rejectReason").asText()) &&
+                !isRenewal(open.report))
             {
                 commands.add(open);
             }
@@ -170,6 +182,28 @@ final class AuditAdapter
         {
             onEffect(templateId, buffer, offset, length);
         }
+    }
+
+    private static boolean isRenewal(final ObjectNode report)
+    {
+        return report.path("commandTemplateId").asInt() == GrantPassDecoder.TEMPLATE_ID &&
+            RejectReason.NONE.name().equals(report.path("rejectReason").asText()) &&
+            report.path("resultId").asLong() == 0;
+    }
+
+    // One command may concern many people.
+    private void onLogonSet(final ObjectNode set)
+    {
+        onAccessChanged.accept(
+            names.participant(set.path("participantId")), TimeUnit.NANOSECONDS.toMillis(set.path("timeNs").asLong()));
+    }
+
+    private void onEmergency(final ObjectNode logon)
+    {
+        final long eventSeq = logon.path("eventSeq").asLong();
+        audit.add(shardId, List.of(new AuditTrail.Entry(logon.path("timeNs").asLong(),
+            names.participant(logon.path("participantId")), from("events"), "Emergency logon", "", "", Outcome.DONE,
+            "Event " + eventSeq, eventSeq)), audit.reached(shardId));
     }
 
     private void onRestore(final ObjectNode began)

@@ -1,0 +1,104 @@
+package io.gavel.ops.trading;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.Staff;
+import io.gavel.client.StaffLogon;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
+import io.gavel.ops.action.StaffChanges;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.Table;
+import io.gavel.schema.LogonKind;
+import io.gavel.venue.EnumNames;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** How operators and risk officers log on. */
+@Command(
+    name = "staff",
+    description = "Demand a second factor or single sign-on of staff, and say who is exempt.",
+    subcommands = {
+        StaffCommand.ListAll.class, StaffCommand.Logon.class, StaffCommand.Demand.class, StaffCommand.ResetFactor.class,
+    })
+public final class StaffCommand extends CommandGroup
+{
+    enum KindName
+    {
+        PERSON, PROVIDER, SERVICE, EMERGENCY, CONSOLE
+    }
+
+    enum Position
+    {
+        ON, OFF
+    }
+
+    @Command(name = "list", description = "List how operators, risk officers and consoles log on.")
+    static final class ListAll extends QueryCommand
+    {
+        @Override
+        protected void run(final GavelClient client) throws InterruptedException
+        {
+            final Staff staff = StaffChanges.list(client);
+            final Table table = new Table(">ID", "NAME", "ROLE", "KIND", "LOGS ON BY", ">PASSES");
+            final ObjectNode document = Output.object().put("demanded", staff.isDemanded());
+            final ArrayNode rows = document.putArray("staff");
+            for (final StaffLogon each : staff.logons())
+            {
+                table.row(each.participantId(), each.name(), each.role(), each.kind(), way(each), each.passes());
+                rows.addObject().put("participantId", each.participantId()).put("name", each.name())
+                    .put("role", EnumNames.of(each.role())).put("kind", EnumNames.of(each.kind()))
+                    .put("disabled", each.isDisabled()).put("needsPass", each.needsPass())
+                    .put("hasFactor", each.factorId() != 0).put("passes", each.passes());
+            }
+            output.print(document, "the demand is " + (staff.isDemanded() ? "on" : "off") + "\n" + table);
+        }
+
+        private static String way(final StaffLogon logon)
+        {
+            return logon.isDisabled() ? "nothing: disabled" :
+                !logon.needsPass() ? "password alone" :
+                logon.kind() == LogonKind.PROVIDER ? "single sign-on" :
+                logon.factorId() != 0 ? "second factor" : "nothing: must enrol";
+        }
+    }
+
+    @Command(name = "logon", description = "Say how a participant logs on.")
+    static final class Logon extends ParticipantCommand.OnParticipant
+    {
+        @Parameters(index = "1", paramLabel = "KIND", description = "One of ${COMPLETION-CANDIDATES}.")
+        private KindName kind;
+
+        @Override
+        protected Change change()
+        {
+            return StaffChanges.kind(who(), LogonKind.valueOf(kind.name()));
+        }
+    }
+
+    @Command(name = "demand", description = "Demand a second factor or single sign-on of all staff, or stop that.")
+    static final class Demand extends ChangeCommand
+    {
+        @Parameters(index = "0", paramLabel = "on|off", description = "On exempts only SERVICE and EMERGENCY logons.")
+        private Position position;
+
+        @Override
+        protected Change change()
+        {
+            return position == Position.ON ? StaffChanges.demand() : StaffChanges.endDemand();
+        }
+    }
+
+    @Command(name = "reset-factor", description = "Let somebody who has lost a second factor enrol anew.")
+    static final class ResetFactor extends ParticipantCommand.OnParticipant
+    {
+        @Override
+        protected Change change()
+        {
+            return StaffChanges.resetFactor(who());
+        }
+    }
+}
