@@ -89,6 +89,9 @@ public final class GoldenScript implements EngineOutput
             {
             }
             case "open" -> exchange.onSessionOpened(Long.parseLong(words[1]), Integer.parseInt(words[2]), nowNs);
+            // The pass whose stored key is all zeros has the id 1.
+            case "open-by-pass" ->
+                exchange.onSessionOpened(Long.parseLong(words[1]), Integer.parseInt(words[2]), 1, nowNs);
             case "close" -> exchange.onSessionClosed(Long.parseLong(words[1]), nowNs);
             case "timer" -> exchange.onTimer(Long.parseLong(words[1]), nowNs);
             case "time" -> nowNs = GoldenTime.number(words[1]);

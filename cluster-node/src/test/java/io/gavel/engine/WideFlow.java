@@ -23,6 +23,7 @@ import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.schema.SetTickAndLotEncoder;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -120,6 +121,10 @@ final class WideFlow
             encoder.nextActionId = venue.corporateAction().actionId + 1 - dice(3);
             flow.send(trader, encoder.withDeadline(flow.orders.next(trader)));
             encoder.nextActionId = 0;
+        }
+        else if (dice >= 848 && dice < 850 && venue.behaviour().has(Feature.STAFF_LOGONS))
+        {
+            new StaffFlow(flow).run();
         }
         else if (dice >= 850)
         {

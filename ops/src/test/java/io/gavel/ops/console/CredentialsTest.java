@@ -5,9 +5,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.client.Participant;
+import io.gavel.client.StaffDesk;
+import io.gavel.client.StaffLogon;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
 import io.gavel.ops.watch.OldCallers;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.trading.SigningClient;
@@ -96,6 +99,27 @@ class CredentialsTest
             assertEquals(List.of(), session.openOrders(trader.accountId()).join());
         }
         assertTrue(olga.audited("left").contains("olga|Disable participant|Done"), olga.audited("left")::toString);
+    }
+
+    @Test
+    void shouldAuditAnEmergencyLogonAndAPassButNoRenewal() throws Exception
+    {
+        final StaffDesk staff = venue.operator().staff();
+        done(venue.operator().addParticipant("sealed", PASSWORD.toCharArray(), Role.OPERATOR));
+        done(staff.setKind(staff.find("sealed").join().orElseThrow().participantId(), LogonKind.EMERGENCY));
+        GavelClient.connect(venue.context("sealed")).close();
+        done(venue.operator().addParticipant("voucher", PASSWORD.toCharArray(), Role.MARKET_DATA_READER));
+        try (GavelClient voucher = GavelClient.connect(venue.context("voucher")))
+        {
+            done(staff.setKind(voucher.participantId(), LogonKind.CONSOLE));
+            final StaffDesk desk = voucher.operator().because("vouched").staff();
+            final StaffLogon person = desk.find("olga").join().orElseThrow();
+            done(desk.grantPass(person, "x".repeat(20).toCharArray(), LONG));
+            done(desk.grantPass(person, "x".repeat(20).toCharArray(), LONG));
+        }
+
+        await().atMost(LONG).until(() -> olga.audited("vouched"), List.of("voucher|Grant pass|Done")::equals);
+        assertTrue(olga.audited("sealed").contains("sealed|Emergency logon|Done"), olga.audited("sealed")::toString);
     }
 
     @Test
