@@ -56,6 +56,10 @@
     <nassau.version>1.0.0</nassau.version>
     <juncture.version>1.0.0</juncture.version>
     <jackson.version>2.23.1</jackson.version>
+    <!-- Only for webauthn4j. Its packages differ from those of Jackson 2. -->
+    <jackson3.version>3.3.0</jackson3.version>
+    <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
+    <zxing.version>3.5.4</zxing.version>
     <javalin.version>7.3.0</javalin.version>
     <!-- The one that Javalin brings. -->
     <jetty.version>12.1.15</jetty.version>
@@ -344,6 +348,23 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson3.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.webauthn4j</groupId>
+        <artifactId>webauthn4j-core</artifactId>
+        <version>${webauthn4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.zxing</groupId>
+        <artifactId>core</artifactId>
+        <version>${zxing.version}</version>
       </dependency>
       <dependency>
         <groupId>io.javalin</groupId>

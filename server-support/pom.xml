@@ -54,6 +54,17 @@
       <artifactId>javalin</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only for second factors: passkeys, and the QR code for an authenticator app. -->
+    <dependency>
+      <groupId>com.webauthn4j</groupId>
+      <artifactId>webauthn4j-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Only for SqliteDatabase. -->
     <dependency>
       <groupId>org.xerial</groupId>

@@ -1,0 +1,23 @@
+package io.gavel.factor;
+
+/** Keeps one row for each person. All instances of a server share it. For any thread. */
+public interface FactorStore
+{
+    /**
+     * A person's factors.
+     *
+     * @param version   rises with each write. A row is never deleted, so no version comes twice.
+     * @param enrolment a random id that lasts from his first factor until he has none; 0 while he has none.
+     * @param state     holds nothing from which a code or a signature could be made.
+     */
+    record Row(long version, long enrolment, String state)
+    {
+        public static final Row NONE = new Row(0, 0, "");
+    }
+
+    /** {@link Row#NONE} where he has no row. */
+    Row read(String owner);
+
+    /** Commits the row if the stored version is the one before it, and else returns false. */
+    boolean replace(String owner, Row next);
+}
