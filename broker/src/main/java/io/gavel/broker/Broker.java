@@ -75,7 +75,10 @@ public final class Broker implements AutoCloseable
         return request(requests -> requests.move(Entry.Kind.DEPOSIT, customerId, key, asset, amount));
     }
 
-    /** Debits what a customer without debts has available. The staff's keys are apart from the customer's own. */
+    /**
+     * Debits what a customer without debts has available. One who has a second factor must have allowed it. The staff's
+     * keys are apart from the customer's own.
+     */
     public CompletableFuture<Entry> withdraw(
         final long customerId, final String key, final String asset, final BigDecimal amount)
     {

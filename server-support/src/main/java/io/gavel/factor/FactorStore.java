@@ -20,4 +20,12 @@ public interface FactorStore
 
     /** Commits the row if the stored version is the one before it, and else returns false. */
     boolean replace(String owner, Row next);
+
+    /** The SQL that does so in a table {@code factors}. Its columns and parameters are the key and then the row. */
+    static String upsert(final String keyColumn)
+    {
+        return "INSERT INTO factors VALUES (?, ?, ?, ?) ON CONFLICT (" + keyColumn + ") DO UPDATE " +
+            "SET version = excluded.version, enrolment = excluded.enrolment, state = excluded.state " +
+            "WHERE factors.version = excluded.version - 1";
+    }
 }

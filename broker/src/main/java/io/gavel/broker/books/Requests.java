@@ -72,6 +72,7 @@ public final class Requests
             {
                 books.ledger.requireNoDebt(customerId);
                 books.ledger.requireAvailable(customerId, named.assetId(), amount);
+                Consents.use(books, customerId, named, amount);
             }
             books.notify(customerId, isDeposit ? Notification.Kind.DEPOSIT : Notification.Kind.WITHDRAWAL, 0,
                 (isDeposit ? "Deposited " : "Withdrew ") + what);

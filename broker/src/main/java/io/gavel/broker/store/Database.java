@@ -139,7 +139,7 @@ public final class Database implements AutoCloseable
     /** The version of the tables. A database of an earlier one is migrated, and one of a later one is refused. */
     public static int format()
     {
-        return 5;
+        return 6;
     }
 
     /** Eight random characters that tell this database from others. */

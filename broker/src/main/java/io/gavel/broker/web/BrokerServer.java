@@ -47,6 +47,10 @@ public final class BrokerServer implements AutoCloseable
         {
             throw new IllegalArgumentException("the staff's secret is missing");
         }
+        if (settings.isFactorRequired && settings.factors == null)
+        {
+            throw new IllegalArgumentException("second factors are required, but their settings are missing");
+        }
         final BrokerServer server = new BrokerServer();
         try
         {
@@ -66,8 +70,9 @@ public final class BrokerServer implements AutoCloseable
         port = Port.bind(settings);
         notifier = settings.notifier == null ? null : Notifier.open(settings.notifier);
         router = settings.marketData.isEmpty() ? null : new SmartRouter(settings.marketData, System::nanoTime);
-        broker = Broker.start(new BrokerSettings(
-            settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock));
+        final BrokerSettings ofBooks = new BrokerSettings(
+            settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock);
+        broker = Broker.start(ofBooks);
         if (notifier != null)
         {
             notifier.api().offer(NotificationRelay.topics());
@@ -76,9 +81,10 @@ public final class BrokerServer implements AutoCloseable
         logons = new Logons(broker, settings);
         reconciler = new Reconciler(broker, settings);
         routes = Stream.of(
-            new PublicRoutes(broker, settings.marketData.get(settings.venues.get(0).name()), notifier != null).routes(),
+            new PublicRoutes(broker, settings).routes(),
             notifier == null ? List.<Route>of() : new NotifierRoutes(notifier.api(), settings).routes(),
             new CustomerRoutes(broker, logons).routes(),
+            new FactorRoutes(broker, ofBooks, logons, settings).routes(),
             new StaffRoutes(broker, logons, reconciler).routes()).flatMap(List::stream).toList();
         web = new WebServer(settings, port, logons, routes);
         if (notifier != null)
@@ -126,7 +132,7 @@ public final class BrokerServer implements AutoCloseable
         return logons.hash(password).thenCompose(hash -> broker.openCustomer(key, name, hash));
     }
 
-    /** A token for a customer whom the firm has identified in its own way. */
+    /** A token for a customer whom the firm has identified in its own way. It stands for his password only. */
     public CompletableFuture<String> token(final Customer customer)
     {
         return logons.issue(customer).thenApply(Logons.Token::token);

@@ -2,6 +2,7 @@ package io.gavel.broker.web;
 
 import static io.gavel.broker.web.Route.Caller.ANYBODY;
 import static io.gavel.broker.web.Route.Caller.CUSTOMER;
+import static io.gavel.broker.web.Route.Caller.UNPROVED_CUSTOMER;
 import static io.javalin.http.HandlerType.DELETE;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
@@ -32,7 +33,7 @@ final class CustomerRoutes
     {
         return List.of(
             new Route(ANYBODY, POST, "/v1/session", this::logOn),
-            new Route(CUSTOMER, DELETE, "/v1/session", call -> logons.logOff(Call.bearer(call.context()))),
+            new Route(UNPROVED_CUSTOMER, DELETE, "/v1/session", call -> logons.logOff(Call.bearer(call.context()))),
             new Route(CUSTOMER, PUT, "/v1/password", this::changePassword),
             new Route(CUSTOMER, GET, "/v1/balances", this::balances),
             new Route(CUSTOMER, POST, "/v1/orders", this::place),
@@ -52,6 +53,7 @@ final class CustomerRoutes
     private Object changePassword(final Call call)
     {
         final Body body = call.body("password", "newPassword");
+        logons.requireFresh(Call.bearer(call.context()));
         return logons.changePassword(
             call.customerId(), body.text("password"), body.text("newPassword"), call.address());
     }

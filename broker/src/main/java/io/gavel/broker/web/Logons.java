@@ -2,6 +2,7 @@ package io.gavel.broker.web;
 
 import io.gavel.broker.Broker;
 import io.gavel.broker.Customer;
+import io.gavel.broker.books.Consents;
 import io.gavel.broker.store.Sql;
 import java.time.Clock;
 import java.time.Duration;
@@ -101,22 +102,56 @@ final class Logons implements AutoCloseable
         final long id = customer.customerId();
         return broker.database().write(sql ->
         {
-            sql.update("DELETE FROM tokens WHERE customer_id = ? AND hash NOT IN " +
-                "(SELECT hash FROM tokens WHERE customer_id = ? ORDER BY expires_at DESC LIMIT ?)",
-                id, id, TOKENS_MAX - 1);
-            return sql.update("INSERT INTO tokens SELECT ?, customer_id, ? FROM customers " +
+            // Logons by password alone must not push out the tokens that have shown a factor.
+            sql.update("DELETE FROM tokens WHERE customer_id = ? AND hash NOT IN (SELECT hash FROM tokens " +
+                "WHERE customer_id = ? ORDER BY (enrolment <> 0 AND expires_at > ?) DESC, expires_at DESC LIMIT ?)",
+                id, id, clock.instant(), TOKENS_MAX - 1);
+            return sql.update("INSERT INTO tokens SELECT ?, customer_id, ?, 0, 0 FROM customers " +
                 "WHERE customer_id = ? AND password_hash = ?",
                 stored(token.token()), token.expiresAt(), id, customer.passwordHash());
         }).thenApply(count -> Optional.of(token).filter(each -> count == 1).orElseThrow(Logons::wrongPassword));
     }
 
     /** Refuses a token that is unknown, ended or expired. */
-    long customerOf(final String token)
+    Standing standing(final String token)
     {
-        return broker.database().read(sql -> sql.first(Long.class,
-            "SELECT customer_id FROM tokens WHERE hash = ? AND expires_at > ?", stored(token), clock.instant()))
+        return broker.database().read(sql -> standing(sql, token));
+    }
+
+    Standing standing(final Sql sql, final String token)
+    {
+        return sql.first(Standing.class, """
+            SELECT customer_id, COALESCE(factors.enrolment, 0), tokens.enrolment, proved_at
+            FROM tokens LEFT JOIN factors USING (customer_id) WHERE hash = ? AND expires_at > ?""",
+            stored(token), clock.instant())
             .orElseThrow(() -> new Problem(401, "UNAUTHORIZED",
                 "expected the header Authorization: Bearer, and a current token of POST /v1/session"));
+    }
+
+    /** Refuses a customer who has a second factor, unless he has just shown it. */
+    void requireFresh(final String token)
+    {
+        standing(token).requireFresh(clock.instant());
+    }
+
+    CompletableFuture<?> prove(final String token, final long enrolment)
+    {
+        return broker.database().write(sql ->
+            sql.update("UPDATE tokens SET enrolment = ?, proved_at = ? WHERE hash = ?",
+            enrolment, clock.instant(), stored(token)));
+    }
+
+    /** Also revokes the withdrawal that one of them may have allowed. Returns how many ended. */
+    static int endTokens(final Sql sql, final long customerId, final String keptToken)
+    {
+        Consents.revoke(sql, customerId);
+        return sql.update("DELETE FROM tokens WHERE customer_id = ? AND hash <> ?", customerId, stored(keptToken));
+    }
+
+    String nameOf(final long customerId)
+    {
+        return broker.database()
+            .read(sql -> sql.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", customerId)).get(0);
     }
 
     CompletableFuture<?> logOff(final String token)
@@ -128,8 +163,7 @@ final class Logons implements AutoCloseable
     CompletableFuture<?> changePassword(
         final long customerId, final String password, final String newPassword, final String address)
     {
-        final String name = broker.database()
-            .read(sql -> sql.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", customerId)).get(0);
+        final String name = nameOf(customerId);
         // The staff may set another meanwhile, which whoever knows the old one must not undo.
         return check(name, password, address).thenCompose(customer -> hash(newPassword).thenCompose(hash ->
             broker.database().write(sql -> sql.first(Long.class,
@@ -147,7 +181,7 @@ final class Logons implements AutoCloseable
     private static Map<?, ?> replace(final Sql sql, final long customerId, final String hash)
     {
         sql.update("UPDATE customers SET password_hash = ? WHERE customer_id = ?", hash, customerId);
-        sql.update("DELETE FROM tokens WHERE customer_id = ?", customerId);
+        endTokens(sql, customerId, "");
         return Map.of();
     }
 

@@ -58,9 +58,9 @@ final class Problem extends RuntimeException
         {
             return new Problem(status(refused.code()), refused.code().name(), refused.getMessage());
         }
-        if (failure instanceof ApiException ofNotifier)
+        if (failure instanceof ApiException shared)
         {
-            return new Problem(ofNotifier.httpStatus(), ofNotifier.code(), ofNotifier.getMessage());
+            return new Problem(shared.httpStatus(), shared.code(), shared.getMessage());
         }
         if (failure instanceof HttpResponseException http)
         {

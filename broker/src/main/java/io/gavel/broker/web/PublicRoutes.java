@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -31,18 +32,18 @@ final class PublicRoutes
     private final Map<String, CompletableFuture<Price>> prices = new ConcurrentHashMap<>();
     private final Broker broker;
     private final URI marketData;
-    private final boolean hasNotifier;
+    private final ServerSettings settings;
 
     /** The best bid and ask over all venues, as the home consolidates them. An empty side is null. */
     record Price(String symbol, String bid, String bidVenue, String ask, String askVenue)
     {
     }
 
-    PublicRoutes(final Broker broker, final URI marketData, final boolean hasNotifier)
+    PublicRoutes(final Broker broker, final ServerSettings settings)
     {
         this.broker = broker;
-        this.marketData = marketData;
-        this.hasNotifier = hasNotifier;
+        this.settings = settings;
+        marketData = settings.marketData.get(settings.venues.get(0).name());
     }
 
     List<Route> routes()
@@ -62,8 +63,11 @@ final class PublicRoutes
         {
             throw Problem.unavailable("the broker waits for its database, or for its first answer of a venue");
         }
-        return hasNotifier ?
-            Map.of("leader", broker.isLeader(), "notifier", true) : Map.of("leader", broker.isLeader());
+        final Map<String, Boolean> health =
+            new TreeMap<>(Map.of("notifier", settings.notifier != null, "factors", settings.factors != null));
+        health.values().removeIf(isThere -> !isThere);
+        health.put("leader", broker.isLeader());
+        return health;
     }
 
     private CompletableFuture<Price> price(final String symbol)

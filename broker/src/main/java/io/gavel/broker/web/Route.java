@@ -13,6 +13,10 @@ record Route(Caller caller, HandlerType method, String path, Function<Call, Obje
 {
     enum Caller
     {
-        ANYBODY, CUSTOMER, STAFF
+        ANYBODY,
+        /** Has a token, and may have yet to show or to add a second factor. */
+        UNPROVED_CUSTOMER,
+        CUSTOMER,
+        STAFF
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.broker.web;
 
 import io.gavel.broker.BrokerSettings;
+import io.gavel.factor.FactorSettings;
 import io.gavel.notifier.NotifierSettings;
 
 import java.net.URI;
@@ -27,6 +28,10 @@ public final class ServerSettings
 
     /** Tells customers by e-mail, push and webhooks; null for none. It needs a database of its own. */
     public NotifierSettings notifier;
+    /** Lets customers add second factors; null for none. Those who have one then can't log on here. */
+    public FactorSettings factors;
+    /** Whether a customer without a second factor can do nothing but add one. */
+    public boolean isFactorRequired;
     public String host = "127.0.0.1";
     /** 0 for any that is free. */
     public int port;

@@ -2,6 +2,7 @@ package io.gavel.broker.web;
 
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.GavelClient;
+import io.gavel.factor.FactorSettings;
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.ServedCertificate;
 import io.gavel.notifier.NotifierSettings;
@@ -37,7 +38,7 @@ public final class SettingsFile
     private final Settings reader;
     private final Set<String> known = new TreeSet<>(List.of("database", "host", "port", "proxies",
         "password.iterations", "requests.per.second", "staff.secret.file", "tls.keystore", "tls.password.file",
-        "connections.per.address", "notifier", "venues"));
+        "connections.per.address", "factor.key.file", "factor.origin", "factor.required", "notifier", "venues"));
 
     private SettingsFile(final Path file) throws IOException
     {
@@ -66,6 +67,9 @@ public final class SettingsFile
         final String database = has("database") ? text("database") : "broker.db";
         settings.database = database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + file.resolveSibling(database);
         settings.notifier = has("notifier") ? notifier(settings.database) : null;
+        settings.isFactorRequired = reader.bool("factor.required", "false");
+        settings.factors =
+            settings.isFactorRequired || has("factor.key.file") || has("factor.origin") ? factors() : null;
         settings.host = has("host") ? text("host") : settings.host;
         settings.port = reader.number("port", PORT_DEFAULT, 0, PORT_MAX);
         settings.proxies = has("proxies") ? addresses("proxies") : Set.of();
@@ -151,6 +155,14 @@ public final class SettingsFile
             throw wrong("notifier", "its database is the broker's: expected a file or a schema of its own");
         }
         return notifier;
+    }
+
+    private FactorSettings factors() throws IOException
+    {
+        final String key = TextFile.strip(secret("factor.key.file"));
+        final URI origin = has("factor.origin") ? url("factor.origin") : null;
+        final String atFault = key.length() < FactorSettings.KEY_LENGTH_MIN ? "factor.key.file" : "factor.origin";
+        return Settings.parsed(() -> new FactorSettings(key, origin), e -> wrong(atFault, e.getMessage()));
     }
 
     private SSLContext tls() throws IOException

@@ -22,7 +22,7 @@ import static io.javalin.http.HandlerType.PUT;
 /** What the firm's staff does, with the staff's secret. */
 final class StaffRoutes
 {
-    private static final String CUSTOMER_PATH = "/v1/staff/customers/{name}";
+    static final String CUSTOMER_PATH = "/v1/staff/customers/{name}";
 
     private final Broker broker;
     private final Logons logons;
@@ -130,6 +130,12 @@ final class StaffRoutes
     }
 
     private Customer customer(final Call call)
+    {
+        return customer(broker, call);
+    }
+
+    /** The one whom the path names. */
+    static Customer customer(final Broker broker, final Call call)
     {
         return broker.customer(call.context().pathParam("name"))
             .orElseThrow(() -> Problem.notFound("no customer has this name"));

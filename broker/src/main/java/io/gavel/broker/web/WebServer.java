@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 import static io.gavel.broker.web.Route.Caller.CUSTOMER;
 import static io.gavel.broker.web.Route.Caller.STAFF;
+import static io.gavel.broker.web.Route.Caller.UNPROVED_CUSTOMER;
 
 /** Serves the routes and the page. It checks who calls before a route sees the request. */
 final class WebServer implements AutoCloseable
@@ -56,6 +57,8 @@ final class WebServer implements AutoCloseable
             addFile(config, "/", "index.html", "text/html; charset=utf-8");
             addFile(config, "/page.css", "page.css", "text/css");
             addFile(config, "/page.js", "page.js", "text/javascript");
+            addFile(config, "/factors.css", "/io/gavel/factor/factors.css", "text/css");
+            addFile(config, "/factors.js", "/io/gavel/factor/factors.js", "text/javascript");
             addFile(config, "/manifest.json", "manifest.json", JSON);
             addFile(config, "/v1/openapi.json", "openapi.json", JSON);
             ApiPageRoutes.add(config.routes, new ApiPage("/docs/broker", "/v1/openapi.json"));
@@ -100,11 +103,16 @@ final class WebServer implements AutoCloseable
     /** Gives the customer's id on a customer's route, and else one that no account has. */
     private long admit(final Route.Caller caller, final Context context)
     {
-        if (caller == CUSTOMER)
+        if (caller == CUSTOMER || caller == UNPROVED_CUSTOMER)
         {
-            final long customerId = logons.customerOf(Call.bearer(context));
-            requests.take(Long.toString(customerId));
-            return customerId;
+            final Standing standing = logons.standing(Call.bearer(context));
+            // Whoever has only the password must not use up the customer's requests.
+            requests.take(standing.customerId() + " " + standing.proved());
+            if (caller == CUSTOMER)
+            {
+                standing.requireProved(settings.isFactorRequired);
+            }
+            return standing.customerId();
         }
         if (caller == STAFF && !Secrets.areEqual(settings.staffSecret, Call.bearer(context)))
         {

@@ -4,13 +4,17 @@ const REFRESH_MS = 1000;
 const TIMEOUT_MS = 30_000;
 const ROWS = 10;
 const PANEL = '/v1/notifier/panel.js';
+const FACTORS = './factors.js';
+const CONSENT = 'withdrawal-consent';
 
 /** The `before` of each list that shows older rows. @type {Map<string, number>} */
 const cursors = new Map();
 /** What each list shows. An unchanged one is not rebuilt under a finger. @type {Map<string, string>} */
 const shown = new Map();
-/** Whether the broker has a notifier; undefined until it has said so. @type {boolean | undefined} */
-let hasNotifier;
+/** What the broker offers; undefined until it has said so. @type {{notifier?: true, factors?: true} | undefined} */
+let offers;
+/** The dialog for which all requests wait until the token has a second factor. @type {Promise<void> | undefined} */
+let entering;
 
 /** The broker's answer that it did not do something. Any other error leaves the outcome open. */
 class Refusal extends Error {}
@@ -45,8 +49,27 @@ async function api(method, path, { body, key } = {}) {
   if (token !== sessionStorage.getItem('token')) throw new Refusal('you have logged off');
   if (response.ok) return answer;
   if (response.status === 401 && token) forgetCustomer('Your session has ended. Log on again.');
+  if (answer.code === 'FACTOR_NEEDED' || answer.code === 'PROVE_AGAIN') {
+    await (answer.code === 'FACTOR_NEEDED' ? entering ??= enter() : factorDialog('prove'));
+    return api(method, path, { body, key });
+  }
   // A 429 says nothing of an earlier try with the same key.
   throw response.status < 500 && response.status !== 429 ? new Refusal(answer.detail) : new Error(answer.detail);
+}
+
+/** @param {'prove' | 'manage'} name @returns {Promise<void>} */
+async function factorDialog(name) {
+  return (await import(FACTORS))[name]((step, body) => api('POST', `factors/${step}`, { body: JSON.stringify(body) }));
+}
+
+async function enter() {
+  try {
+    await factorDialog('prove');
+    entering = undefined;
+  } catch (error) {
+    forgetCustomer(reason(error));
+    throw error;
+  }
 }
 
 /** Starts the page anew, so that nothing of this customer stays in it. @param {string} why */
@@ -74,6 +97,8 @@ const lists = {
     each.held === '0' ? '' : `${each.held} held for orders`),
   notifications: (each) => row(each.text, local(each.time)),
   ledger: (each) => row(`${each.amount} ${each.asset}, ${words(each.kind)}`, `${local(each.time)}, balance ${each.balance}`),
+  [CONSENT]: (each) => row(`${each.amount} ${each.asset} may be paid out`, `until ${local(each.expiresAt)}`,
+    Object.assign(button('Revoke', () => consent('DELETE')), { type: 'button' })),
   orders: (order) => row(
     `${order.side} ${order.quantity} ${order.symbol} at ${order.type === 'MARKET' ? 'market' : order.price}`,
     [`Order ${order.orderId}: ${words(order.status)}`, words(order.reason), `${order.filled} filled`].filter(Boolean).join(', '),
@@ -82,8 +107,9 @@ const lists = {
 
 /** @param {string} name of a list, and of its route */
 async function refreshList(name) {
+  if (name === CONSENT && !offers?.factors) return;
   const before = cursors.get(name);
-  const page = await api('GET', name === 'balances' ? name : `${name}?limit=${ROWS}${before ? `&before=${before}` : ''}`);
+  const page = await api('GET', ['balances', CONSENT].includes(name) ? name : `${name}?limit=${ROWS}${before ? `&before=${before}` : ''}`);
   const content = JSON.stringify([page, before]);
   if (before !== cursors.get(name) || shown.get(name) === content) return;
   shown.set(name, content);
@@ -120,10 +146,11 @@ async function refreshPrice() {
   }
 }
 
-/** Shows the notifier's panel, where the broker has one. The panel then refreshes itself. */
-async function offerNotifier() {
-  hasNotifier ??= Boolean((await api('GET', 'health')).notifier);
-  if (!hasNotifier) return;
+/** Shows the parts that not every broker has. The notifier's panel then refreshes itself. */
+async function showOffers() {
+  offers ??= await api('GET', 'health');
+  element('factors').hidden = element('consent').hidden = !offers?.factors;
+  if (!offers?.notifier) return;
   const { mountNotifier } = await import(PANEL);
   if (!element('channels').hidden) return;
   element('channels').hidden = false;
@@ -132,7 +159,7 @@ async function offerNotifier() {
 
 async function refresh() {
   try {
-    await Promise.all([refreshPrice(), offerNotifier(), ...Object.keys(lists).map(refreshList)]);
+    await Promise.all([refreshPrice(), showOffers(), ...Object.keys(lists).map(refreshList)]);
     element('trouble').textContent = '';
   } catch (error) {
     element('trouble').textContent = `This page is not up to date: ${reason(error)}`;
@@ -178,6 +205,12 @@ async function cancel(orderId) {
   }
 }
 
+/** @param {string} method @param {string} [body] */
+async function consent(method, body) {
+  element('consent-result').textContent = await api(method, CONSENT, { body }).then(() => '', reason);
+  await refresh();
+}
+
 async function logOn() {
   element('logon-result').textContent = 'Logging on…';
   field('log-on').disabled = true;
@@ -202,6 +235,8 @@ function onSubmit(id, action) {
 
 onSubmit('logon', logOn);
 onSubmit('ticket', place);
+onSubmit('consent', () => consent('PUT', JSON.stringify(values('consent'))));
+element('factors').addEventListener('click', () => factorDialog('manage').catch((error) => alert(reason(error))));
 element('type').addEventListener('change', () => {
   const isLimit = field('type').value === 'LIMIT';
   element('price-label').textContent = isLimit ? 'Limit price' : 'Worst price';

@@ -81,7 +81,8 @@ class BrokerRestTest
         }));
 
         assertEquals(described, broker.server.routes().stream()
-            .map(route -> route.caller() + " " + name(route) + " " + List.of(route.parameters()))
+            .map(route -> route.caller().name().replace("UNPROVED_", "") + " " + name(route) + " " +
+            List.of(route.parameters()))
             .collect(Collectors.toCollection(TreeSet::new)));
     }
 
@@ -106,6 +107,16 @@ class BrokerRestTest
             Map.entry("PUT /v1/password",
                 new Attempt("{'password':'" + PASSWORD + "','newPassword':'another password'}", 200)),
             Map.entry("GET /v1/assets", new Attempt("", 200)),
+            Map.entry("POST /v1/factors/status", new Attempt("", 404)),
+            Map.entry("POST /v1/factors/challenge", new Attempt("", 404)),
+            Map.entry("POST /v1/factors/prove", new Attempt("", 404)),
+            Map.entry("POST /v1/factors/offer", new Attempt("", 404)),
+            Map.entry("POST /v1/factors/add", new Attempt("", 404)),
+            Map.entry("POST /v1/factors/remove", new Attempt("", 404)),
+            Map.entry("POST /v1/factors/recovery-codes", new Attempt("", 404)),
+            Map.entry("PUT /v1/withdrawal-consent", new Attempt("{'asset':'USD','amount':'0'}", 400)),
+            Map.entry("GET /v1/withdrawal-consent", new Attempt("", 200)),
+            Map.entry("DELETE /v1/withdrawal-consent", new Attempt("", 200)),
             Map.entry("GET /v1/balances", new Attempt("", 200)),
             Map.entry("POST /v1/orders", new Attempt(buy(77, "277.77"), 422)),
             Map.entry("GET /v1/orders", new Attempt("", 200)),

@@ -91,6 +91,12 @@ final class ServedBroker implements AutoCloseable
         settings.passwordIterations = 1;
         settings.reconciliationPatience = Duration.ZERO;
         settings.clock = sandbox.clock().withZone(ZoneOffset.UTC);
+        restart(change);
+    }
+
+    void restart(final Consumer<ServerSettings> change) throws IOException
+    {
+        CloseHelper.close(server);
         change.accept(settings);
         server = BrokerServer.start(settings);
         eventually(server.broker()::isReady);

@@ -89,6 +89,9 @@ class SettingsFileTest
         connections.per.address=0       | connections.per.address: expected a whole number from 1
         HOME.password.file=none         | HOME.password.file: can't read
         staff.secret.file=short         | staff.secret.file: expected a file with 32
+        factor.required=yes             | factor.required: expected true or false
+        factor.required=true            | factor.key.file: a value is missing
+        factor.key.file=short           | factor.key.file: expected a key of 32
         notifier=none                   | notifier: can't read
         notifier=short                  | notifier:
         notifier=same                   | notifier: its database is the broker's
@@ -99,6 +102,19 @@ class SettingsFileTest
         final String refusal = assertThrows(IllegalArgumentException.class, () -> read(SETTINGS + line)).getMessage();
 
         assertTrue(refusal.contains("broker.properties: " + message), refusal);
+    }
+
+    @Test
+    void shouldTakeOnlyAnOriginAtWhichPasskeysWork() throws IOException
+    {
+        final String factors = SETTINGS + "factor.key.file=secret\r\nfactor.required=TRUE \r\nfactor.origin=";
+
+        assertTrue(read(factors + "https://Broker.example.com/ ").isFactorRequired);
+        for (final String origin : List.of("https://127.0.0.1", "http://broker.example.com"))
+        {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> read(factors + origin)).getMessage()
+                .contains("factor.origin: passkeys need https://NAME"));
+        }
     }
 
     @Test
