@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,6 +82,19 @@ class AllocationTest
         assertEquals(3, exchange.venue().participantLimits().rowCount() + exchange.venue().accountLimits().rowCount());
         assertTrue(exchange.venue().fees().isSet(-1, 0));
         assertEquals(ROUNDS, exchange.venue().participants().get(1).usedIds().generation(1).count());
+    }
+
+    @Test
+    void shouldAllocateNothingForOrdersWithRequiredParties()
+    {
+        exchange.onNewLeadershipTerm(++nowNs, NodeBuild.newestBehaviour());
+        setUp();
+        send(1, new AdminEncoder(encoder).setLimit(8, Scope.PARTICIPANT, 1, 0, LimitType.CL_ORD_ID_WINDOW, ROUNDS, 0));
+        send(1, SchemaMessage.named("SetRequiredTerms")
+            .encode(encoder, 9, Map.of("participantId", "1", "requiredTerms", "15")));
+        encoder.parties = SomeParties.ALL;
+        assertRoundsAllocateNothing();
+        assertTrue(exchange.venue().participants().get(1).isRestricted() && exchange.venue().matchId() > ROUNDS);
     }
 
     private void assertRoundsAllocateNothing()

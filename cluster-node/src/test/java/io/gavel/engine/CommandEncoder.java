@@ -35,6 +35,7 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryEncoder;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -52,6 +53,8 @@ public final class CommandEncoder
     Conditions conditions;
     // Of the next new orders; 0 for none.
     long nextActionId;
+    // Of the next orders and replaces; null to write a version that has none.
+    OrderParties parties;
     private final OrderSpec plain = new OrderSpec();
     private final StringBuilder origClOrdId = new StringBuilder();
     private final StringBuilder clOrdId = new StringBuilder();
@@ -102,8 +105,18 @@ public final class CommandEncoder
             header.blockLength(newOrder.encodedLength());
         }
         newOrder.clOrdId(order.clOrdId);
+        if (null != parties)
+        {
+            return endWithParties(newOrder, NewOrderSingleEncoder.clientCodeEncodingOffset());
+        }
         return 0 == nextActionId ? end(newOrder) : SchemaVersion.under(Behaviour.EIGHTH).rewrite(
             buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + newOrder.encodedLength());
+    }
+
+    private int endWithParties(final MessageEncoderFlyweight message, final int fieldOffset)
+    {
+        parties.write(buffer, message.offset() + fieldOffset);
+        return SchemaVersion.of(SchemaVersion.ORDER_PARTIES).rewrite(buffer, 0, message.limit());
     }
 
     private OrdType type(final OrderSpec order)
@@ -172,7 +185,8 @@ public final class CommandEncoder
             .selfTradePrevention((short)given().prevention()).selfTradeScope((short)given().scope())
             .endsIfFilled(flag(given().endsIfFilled())).stopMustWait(flag(given().mustStopWait()))
             .origClOrdId(origId).clOrdId(id);
-        return end(replace);
+        return null == parties ? end(replace) :
+            endWithParties(replace.instrumentId(0), OrderCancelReplaceRequestEncoder.clientCodeEncodingOffset());
     }
 
     /** What a replace changes besides, for the message that was encoded last. */

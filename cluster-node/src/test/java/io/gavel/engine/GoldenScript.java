@@ -239,6 +239,7 @@ public final class GoldenScript implements EngineOutput
         encoder.why = named.getOrDefault("why", "test").replace('_', ' ').strip();
         named.replaceAll((name, value) -> !value.startsWith("#") ? value :
             "" + venue().custody().payments().at(Integer.parseInt(value.substring(1)) - 1).paymentId());
+        encoder.parties = "new".equals(word) || "replace".equals(word) ? SomeParties.of(named) : null;
         encoder.requestKey = number(named, "key", 0);
         encoder.nextActionId = number(named, "known", -1) + 1;
         encoder.conditions = venue().behaviour().version() < Conditions.BEHAVIOUR ? null : Conditions.of(named);

@@ -27,6 +27,7 @@ import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.SessionFencedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.StateHashedDecoder;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.Roles;
 import java.util.HashMap;
 import java.util.Map;
@@ -172,6 +173,10 @@ public final class MessageText
         }
         text.append(" i").append(r.instrumentId()).append(' ').append(r.side()).append(' ').append(r.orderQtyLots())
             .append('@').append(r.priceTicks()).append(' ').append(r.ordType()).append(' ').append(r.timeInForce());
+        if (!OrderParties.of(r).isEmpty())
+        {
+            text.append(" [").append(OrderParties.of(r)).append(']');
+        }
         if (r.lastQtyLots() != 0 || r.lastPxTicks() != 0)
         {
             text.append(" last=").append(r.lastQtyLots()).append('@').append(r.lastPxTicks());

@@ -17,6 +17,7 @@ import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.OrderParties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,7 @@ class OrderPairsTest
     private long traded;
     private long exitLots;
     private String end;
+    private OrderParties parties;
 
     @BeforeEach
     void setUp()
@@ -135,8 +137,12 @@ class OrderPairsTest
         final long stop = promise.price(LAST_STEP + (promise.has(Term.STOP_REACHED) ? 0 : isIfTouched ? -2 : 2));
         small.encoder.conditions = new Conditions(0, isIfTouched, 0, promise.has(Term.BEFORE_FEE),
             promise.has(Term.FUNDS_REQUIRED), promise.has(Term.MUST_WAIT), 0, 0, 0, 0, 0, 0, false);
+        parties = promise.has(Term.SHORT_SALE) ? SomeParties.ALL.withShortSale(OrderParties.ShortSale.SHORT) :
+            promise.has(Term.PARTIES) ? SomeParties.ALL : OrderParties.NONE;
+        small.encoder.parties = parties.isEmpty() ? null : parties;
         final RejectReason reason = small.enter(trader, order(promise, stop));
         small.encoder.conditions = null;
+        small.encoder.parties = null;
         if (promise.isForAuction() || promise.waitsForPrice() && !promise.has(Term.STOP_REACHED))
         {
             assertEquals(0, traded, promise::toString);
@@ -205,6 +211,11 @@ class OrderPairsTest
             traded = report.cumQtyLots();
             end = report.leavesQtyLots() > 0 ? null :
                 OrdStatus.FILLED == report.ordStatus() ? "FILLED" : report.cancelReason().name();
+        }
+        if (0 != report.orderId())
+        {
+            assertEquals(trader != report.accountId() ? OrderParties.NONE :
+                orderId == report.orderId() ? parties : parties.withShortSale(null), OrderParties.of(report));
         }
     }
 

@@ -32,7 +32,8 @@ record OrderPromise(Side side, Type type, Set<Term> terms, List<Offer> book, lon
         CANCEL_RESTING("self"), CANCEL_AGGRESSOR("self"), CANCEL_BOTH("self"), DECREMENT_AND_CANCEL("self"),
         REJECT("post"), REPRICE("post"), TRAIL_TICKS("trail"), TRAIL_BPS("trail"), ICEBERG("peak"), MINIMUM("min"),
         TAKE_PROFIT("profit"), STOP_LOSS("loss"), NEAR_STOP_LOSS("loss"), STOP_LOSS_WITH_LIMIT("loss"),
-        BEFORE_FEE("fee"), FUNDS_REQUIRED("funds"), MUST_WAIT("wait"), STOP_REACHED("stop");
+        BEFORE_FEE("fee"), FUNDS_REQUIRED("funds"), MUST_WAIT("wait"), STOP_REACHED("stop"),
+        PARTIES("parties"), SHORT_SALE("parties");
 
         // Terms of one field exclude each other.
         final String field;
@@ -147,6 +148,7 @@ record OrderPromise(Side side, Type type, Set<Term> terms, List<Offer> book, lon
             isPostedAgainstOffer() && has(Term.REJECT, Term.NEAR_STOP_LOSS),
             has(Term.MUST_WAIT) && has(Term.STOP_REACHED) && waitsForPrice(),
             has(Term.FUNDS_REQUIRED) && Side.BUY == side && waitsForPrice() && !tradesWithLimit(),
+            has(Term.SHORT_SALE) && Side.BUY == side,
             0 == wantedLots()).contains(true);
     }
 

@@ -8,6 +8,7 @@ import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
+import io.gavel.venue.OrderParties;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.Set;
@@ -37,6 +38,7 @@ final class OrderTally
         private long ordered;
         private long filled;
         private long taken;
+        private OrderParties parties;
         private boolean isOpen = true;
 
         private long leaves()
@@ -103,6 +105,7 @@ final class OrderTally
             assertTrue(order.isOpen, "nothing happens to an order that is done");
         }
         add(order, report);
+        checkParties(order, report);
         if (report.orderId() == byAmountId)
         {
             checkLots(report, order.filled);
@@ -114,6 +117,22 @@ final class OrderTally
             order.isOpen = false;
             open--;
         }
+    }
+
+    private void checkParties(final Order order, final ExecutionReportDecoder report)
+    {
+        final OrderParties parties = OrderParties.of(report);
+        if (ExecType.NEW == report.execType() && 0 == report.clientSeq())
+        {
+            final Order entry = orders.get(Long.parseLong(report.sbeRewind().clOrdId().replace("exitOf:", "")));
+            report.sbeRewind();
+            assertEquals(entry.parties.withShortSale(null), parties, "an exit has its entry's parties");
+        }
+        else if (ExecType.NEW != report.execType() && ExecType.REPLACED != report.execType())
+        {
+            assertEquals(order.parties, parties, "only a replace changes the parties");
+        }
+        order.parties = parties;
     }
 
     private void add(final Order order, final ExecutionReportDecoder report)

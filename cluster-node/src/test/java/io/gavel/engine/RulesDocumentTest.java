@@ -32,7 +32,7 @@ class RulesDocumentTest
 {
     private static final Path CONCEPTS = Path.of("../docs/concepts");
     private static final List<String> NAMES =
-        List.of("orders.md", "trading-day.md", "balances.md", "risk.md", "commands.md");
+        List.of("orders.md", "parties.md", "trading-day.md", "balances.md", "risk.md", "commands.md");
     private static final Path SCRIPTS = Path.of("src/test/resources/golden");
 
     // They need more orders, levels, rows or shards than a script can have; BoundsTest and its like show them.

@@ -20,10 +20,13 @@ import io.gavel.schema.Role;
 import io.gavel.schema.Selection;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetDayRollEncoder;
+import io.gavel.schema.SetLeiEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
+import io.gavel.schema.SetRequiredTermsEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.schema.SetTickAndLotEncoder;
 import io.gavel.venue.Feature;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -77,6 +80,7 @@ final class WideFlow
 
     void step()
     {
+        stepParties();
         flow.step();
         final int dice = dice(1_000);
         encoder.why = "test";
@@ -129,6 +133,26 @@ final class WideFlow
         else if (dice >= 850)
         {
             funding.step();
+        }
+    }
+
+    // They stay for the next orders and replaces, whoever sends them. Most requirements end soon, so trading goes on.
+    private void stepParties()
+    {
+        if (!venue.behaviour().has(Feature.ORDER_PARTIES))
+        {
+            return;
+        }
+        encoder.parties = 0 == dice(2) ? null : SomeParties.any(this::dice)
+            .withShortSale(0 == dice(10) ? OrderParties.ShortSale.values()[dice(3)] : null);
+        if (0 == dice(100))
+        {
+            final int id = dice(RandomFlow.TRADERS + 2);
+            flow.send(OPERATOR, end(0 == dice(3) ?
+                begin(new SetLeiEncoder()).clientSeq(flow.seq(OPERATOR)).participantId(id).why("test")
+                    .lei(List.of("", "X", SomeParties.LEI).get(dice(3))) :
+                begin(new SetRequiredTermsEncoder()).clientSeq(flow.seq(OPERATOR)).participantId(id).why("test")
+                    .requiredTerms((short)(0 == dice(6) ? dice(20) : 0))));
         }
     }
 

@@ -52,8 +52,6 @@ public enum AdminCommand
     ADD_API_KEY(new AddApiKeyDecoder(), COPIED, OPERATOR, TRADER),
     REVOKE_API_KEY(new RevokeApiKeyDecoder(), COPIED, OPERATOR, TRADER),
     RESEAL_API_KEY(new ResealApiKeyDecoder(), COPIED, OPERATOR),
-    SET_LEI(new SetLeiDecoder(), COPIED, OPERATOR),
-    SET_REQUIRED_TERMS(new SetRequiredTermsDecoder(), COPIED, OPERATOR),
     ADD_ACCOUNT(new AddAccountDecoder(), COPIED, OPERATOR),
     SET_ACCOUNT_STATUS(new SetAccountStatusDecoder(), COPIED, OPERATOR, RISK_OFFICER),
     ONBOARD_TRADER(new OnboardTraderDecoder(), COPIED, OPERATOR, ONBOARDING),
@@ -118,6 +116,10 @@ public enum AdminCommand
     SET_FACTOR(new SetFactorDecoder(), COPIED, OPERATOR, Role.MARKET_DATA_READER),
     ADMIT_STAFF(new AdmitStaffDecoder(), COPIED, Role.MARKET_DATA_READER),
     GRANT_PASS(new GrantPassDecoder(), LOCAL, Role.MARKET_DATA_READER),
+
+    SET_LEI(new SetLeiDecoder(), COPIED, OPERATOR),
+    SET_REQUIRED_TERMS(new SetRequiredTermsDecoder(), COPIED, OPERATOR),
+
     SET_LEASE(new SetLeaseDecoder(), COPIED, OPERATOR),
     LIFT_LEASE(new LiftLeaseDecoder(), LOCAL, OPERATOR);
 

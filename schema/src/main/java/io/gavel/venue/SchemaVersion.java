@@ -56,7 +56,7 @@ public final class SchemaVersion
     public static final int PLACED_PAYMENTS = 14;
 
     /** The version that brings the parties of orders, and the LEIs of participants. */
-    public static final int ORDER_PARTIES = 21;
+    public static final int ORDER_PARTIES = numberOf(Feature.ORDER_PARTIES.behaviour());
 
     /** The version that brings limits over all instruments of a quote asset. */
     public static final int WORTH_LIMITS = 21;

@@ -19,6 +19,7 @@ import io.gavel.client.Report;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingHours;
 import io.gavel.client.Withdrawal;
+import io.gavel.engine.SomeParties;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
@@ -29,6 +30,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -147,6 +149,9 @@ final class ComparedCommands
         calls.put(AdminCommand.SET_PASSWORD, () -> admin.setPassword(spareId, name.toCharArray()));
         calls.put(AdminCommand.DISABLE_PARTICIPANT, () -> admin.disableParticipant(disabledId));
         calls.put(AdminCommand.ENABLE_PARTICIPANT, () -> admin.enableParticipant(disabledId));
+        calls.put(AdminCommand.SET_LEI, () -> admin.setLei(ComparedDice.ownerOf(dice.account()), SomeParties.LEI));
+        calls.put(AdminCommand.SET_REQUIRED_TERMS,
+            () -> admin.requireTerms(ComparedDice.ownerOf(dice.account()), OrderParties.Term.setOf(dice.below(16))));
         calls.put(AdminCommand.SET_ROLE, () -> admin.setRole(
             dice.oneIn(2) ? spareId : spareId + 2, dice.any(Role.values()), GavelOperator.NO_PARTICIPANT));
         calls.put(AdminCommand.ADD_API_KEY, () -> trader.addApiKey(key));

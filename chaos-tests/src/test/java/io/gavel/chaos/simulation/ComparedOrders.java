@@ -4,12 +4,15 @@ import io.gavel.client.CancelOrder;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
+import io.gavel.engine.SomeParties;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -28,12 +31,15 @@ final class ComparedOrders
 
     private final ComparedVenue venue;
     private final ComparedDice dice;
+    // Drawing parties from the other dice would give each seed another story.
+    private final ComparedDice partyDice;
     private final String name;
 
     ComparedOrders(final long seed, final ComparedVenue venue)
     {
         this.venue = venue;
         dice = new ComparedDice(seed, venue);
+        partyDice = new ComparedDice(~seed, venue);
         name = "o" + dice.below(1_000_000);
     }
 
@@ -109,7 +115,7 @@ final class ComparedOrders
             case 11 -> NewOrder.limit(symbol, side, quantity, price).displayQuantity(2);
             default -> NewOrder.limit(symbol, side, quantity, price);
         };
-        order.clOrdId(clOrdId(listing));
+        order.clOrdId(clOrdId(listing)).parties(parties(Side.SELL == side));
 
         return switch (dice.below(16))
         {
@@ -123,6 +129,12 @@ final class ComparedOrders
             case 7 -> order.knownActionId(dice.oneIn(2) ? 0 : Integer.MAX_VALUE);
             default -> order;
         };
+    }
+
+    private OrderParties parties(final boolean isSell)
+    {
+        return !venue.first().behaviour().has(Feature.ORDER_PARTIES) || partyDice.oneIn(2) ? OrderParties.NONE :
+            SomeParties.any(partyDice::below).withShortSale(isSell ? OrderParties.ShortSale.SHORT : null);
     }
 
     private NewOrder stop(final NewOrder order)
@@ -159,6 +171,7 @@ final class ComparedOrders
     {
         final ReplaceOrder replace =
             dice.oneIn(2) ? ReplaceOrder.of(order.orderId()) : ReplaceOrder.ofClOrdId(order.clOrdId());
+        replace.parties(parties(false));
         replace.quantity(2 + 2 * dice.below(dice.oneIn(2) ? 45 : 10)).price(dice.oneIn(8) ? null : dice.price());
         // An allowed difference: with another symbol than its order's, a replace may go to the wrong shard.
         if (dice.oneIn(2) && venue.reports.orders.stream()

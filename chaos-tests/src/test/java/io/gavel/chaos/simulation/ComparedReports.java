@@ -5,6 +5,7 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import io.gavel.venue.OrderParties;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
@@ -91,6 +92,7 @@ final class ComparedReports
         return name(report) + " " + report.execType() + " " + report.ordStatus() + " " + report.side() + " " +
             report.ordType() + " " + report.orderQtyLots() + "@" + report.priceTicks() + " stop=" +
             report.stopPriceTicks() + " last=" + report.lastQtyLots() + "@" + report.lastPxTicks() + " leaves=" +
-            report.leavesQtyLots() + " fee=" + report.feeMinor() + " " + report.cancelReason();
+            report.leavesQtyLots() + " fee=" + report.feeMinor() + " " + report.cancelReason() + " " +
+            OrderParties.of(report);
     }
 }

@@ -5,6 +5,7 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Reach;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.w3c.dom.Element;
@@ -36,7 +37,7 @@ final class ComparedSchema
     private static final Map<Integer, Command> ORDER_ENTRY = read("order-entry.xml");
     private static final int FIRST_REPLY_ID = 50;
     private static final Set<String> UNSET = Set.of("0", "", "NULL_VAL", "255", "" + Long.MIN_VALUE,
-        "" + Integer.MIN_VALUE);
+        "" + Integer.MIN_VALUE, "" + NewOrderSingleDecoder.clientCodeNullValue());
 
     private ComparedSchema()
     {
@@ -134,7 +135,7 @@ final class ComparedSchema
         final UnsafeBuffer fields = new UnsafeBuffer(message, body, message.length - body);
         read(command(header), fields, header.blockLength(), header.version(), contents);
         final int bracketAt = header.blockLength() - BracketDecoder.BLOCK_LENGTH;
-        if (contents.containsKey("NewOrderSingle") && bracketAt >= orderLength(header.version()))
+        if (contents.containsKey("NewOrderSingle") && bracketAt >= SchemaVersion.of(header.version()).bracketOffset())
         {
             read(ORDER_ENTRY.get(BracketDecoder.TEMPLATE_ID), new UnsafeBuffer(fields, bracketAt,
                 BracketDecoder.BLOCK_LENGTH), BracketDecoder.BLOCK_LENGTH, header.version(), contents);
@@ -148,13 +149,6 @@ final class ComparedSchema
     {
         return String.class != field.getReturnType() && blockLength <=
             (int)field.getDeclaringClass().getDeclaredMethod(field.getName() + "EncodingOffset").invoke(null);
-    }
-
-    private static int orderLength(final int version)
-    {
-        return version >= NewOrderSingleDecoder.nextActionIdSinceVersion() ? NewOrderSingleDecoder.BLOCK_LENGTH :
-            version >= NewOrderSingleDecoder.reusedOrderIdSinceVersion() ?
-            NewOrderSingleDecoder.nextActionIdEncodingOffset() : NewOrderSingleDecoder.reusedOrderIdEncodingOffset();
     }
 
     private static void read(final Command command, final UnsafeBuffer body, final int blockLength, final int version,

@@ -65,6 +65,10 @@ record ComparedStep(Enum<?> kind, long seed)
         }
         final long ofDebtor = random.nextLong();
         steps.addAll(steps.size() - 5, DEBT.stream().map((each) -> new ComparedStep(each, ofDebtor)).toList());
+        final SplittableRandom ofTerms = new SplittableRandom(~seed);
+        Stream.of(AdminCommand.SET_LEI, AdminCommand.SET_REQUIRED_TERMS)
+            .forEach((each) -> steps.add(new ComparedStep(each, ofTerms.nextLong())));
+        ofTerms.longs(6).forEach((each) -> steps.add(new ComparedStep(ComparedOrders.Kind.NEW_ORDER, each)));
         steps.add(new ComparedStep(AdminCommand.SET_LEASE, 0));
 
         return steps;

@@ -39,7 +39,7 @@ public final class Routing
     // Until a shard has the copy of one of these, it takes orders that one engine would refuse, or count for a new day.
     private static final Set<AdminCommand> RESTRICTIONS = EnumSet.of(
         AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE, AdminCommand.SET_CALENDAR, AdminCommand.SET_DAY_ROLL,
-        AdminCommand.SET_WORTH_LIMIT,
+        AdminCommand.SET_WORTH_LIMIT, AdminCommand.SET_REQUIRED_TERMS,
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
         AdminCommand.SET_LOGON, AdminCommand.SET_STAFF_DEMAND, AdminCommand.SET_FACTOR,
@@ -49,7 +49,7 @@ public final class Routing
     private static final Set<AdminCommand> PAYMENTS = EnumSet.of(AdminCommand.ADJUST_BALANCE, AdminCommand.TRANSFER,
         AdminCommand.PAY_DIVIDEND, AdminCommand.SETTLE_DEBT, AdminCommand.BUST_TRADE, AdminCommand.CORRECT_TRADE);
     // The controls, and the commands that often stand between them.
-    private static final Set<AdminCommand> PASS_PAYMENTS = EnumSet.of(
+    private static final Set<AdminCommand> PASS_PAYMENTS = EnumSet.of(AdminCommand.SET_REQUIRED_TERMS,
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.CANCEL_ORDERS, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.REVOKE_API_KEY,
         AdminCommand.SET_PHASE, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT, AdminCommand.SET_WORTH_LIMIT,

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.SomeParties;
 import io.gavel.engine.capacity.Table;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
@@ -19,6 +20,7 @@ import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.PartyWords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,9 +46,10 @@ class ReportWindowTest
         final List<byte[]> added = new ArrayList<>();
         for (long seq = restoredSeq + 1; added.size() < 3 * Limits.REPORT_WINDOW; seq++)
         {
-            final byte[] report = report(seq);
+            final boolean hasParties = 0 == random.nextInt(4);
+            final byte[] report = report(seq, hasParties);
             added.add(report);
-            if (0 == random.nextInt(4))
+            if (hasParties || 0 == random.nextInt(4))
             {
                 window.add(new UnsafeBuffer(report), 0, report.length);
             }
@@ -83,12 +86,13 @@ class ReportWindowTest
         final int outcomeBytes = Limits.COMMAND_WINDOW * 2 * Long.BYTES;
         final int reportBytes = Limits.REPORT_WINDOW * (ReportWindow.RECORD_BYTES + ReportWindow.OVERFLOW_BYTES);
 
-        assertEquals(ExecutionReportEncoder.BLOCK_LENGTH, UsualReport.BLOCK_LENGTH, "add the new field to the form");
+        assertEquals(ExecutionReportEncoder.BLOCK_LENGTH, UsualReport.BLOCK_LENGTH + PartyWords.LENGTH,
+            "add the new field to the form");
         assertTrue(ReportWindow.REPORT_LENGTH_MAX <= 255, "a record has one byte for the length");
         assertTrue(outcomeBytes + reportBytes < Table.CONNECTION_BYTES);
     }
 
-    private byte[] report(final long seq)
+    private byte[] report(final long seq, final boolean hasParties)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[ReportWindow.REPORT_LENGTH_MAX]);
         final boolean isTrade = random.nextBoolean();
@@ -104,7 +108,20 @@ class ReportWindowTest
             .ordStatus(any(OrdStatus.values())).side(any(Side.values())).ordType(any(OrdType.values()))
             .timeInForce(any(TimeInForce.values())).cancelReason(any(CancelReason.values()))
             .feeMinor(random.nextLong()).liquidity(isTrade ? Liquidity.TAKER : Liquidity.NULL_VAL)
-            .epoch(random.nextInt()).clOrdId(id()).origClOrdId(id());
+            .epoch(random.nextInt());
+        if (hasParties)
+        {
+            // The answer to a replace, which is the longest.
+            SomeParties.ALL.write(buffer, UsualReport.IDS_AT);
+            report.lastPxTicks(0).lastQtyLots(0).clOrdId("x".repeat(ClOrdId.LENGTH_MAX));
+        }
+        else
+        {
+            new MessageHeaderEncoder().wrap(buffer, 0).blockLength(UsualReport.BLOCK_LENGTH);
+            report.limit(UsualReport.IDS_AT);
+            report.clOrdId(id());
+        }
+        report.origClOrdId(id());
         return Arrays.copyOf(buffer.byteArray(), report.limit());
     }
 
