@@ -303,7 +303,7 @@ final class AdminFlow
         final boolean isAccount = flow.exchange.venue().accountLimits().hasLimits(account);
         final int owner = isAccount ? account : trader;
         final int[] found = new int[2];
-        final LimitType[] type = new LimitType[1];
+        final LimitType[] type = {LimitType.RESTRICTED};
         (isAccount ? flow.exchange.venue().accountLimits() : flow.exchange.venue().participantLimits()).forEach(
             owner, (ownerId, instrumentId, limitType, value, burst, arrivalNs) ->
             {

@@ -78,8 +78,10 @@ class AllocationTest
         send(1, admin.setFeeAccount(10, 1));
         send(1, admin.setFees(11, -1, 0, 10, 30, 30));
         send(1, admin.setLimit(12, Scope.PARTICIPANT, 1, 0, LimitType.CL_ORD_ID_WINDOW, ROUNDS, 0));
+        send(1, worthLimit(13, "ACCOUNT", "MAX_DAY_WORTH"));
+        send(1, worthLimit(14, "PARTICIPANT", "MAX_OPEN_WORTH"));
         assertRoundsAllocateNothing();
-        assertEquals(3, exchange.venue().participantLimits().rowCount() + exchange.venue().accountLimits().rowCount());
+        assertEquals(7, exchange.venue().participantLimits().rowCount() + exchange.venue().accountLimits().rowCount());
         assertTrue(exchange.venue().fees().isSet(-1, 0));
         assertEquals(ROUNDS, exchange.venue().participants().get(1).usedIds().generation(1).count());
     }
@@ -95,6 +97,12 @@ class AllocationTest
         encoder.parties = SomeParties.ALL;
         assertRoundsAllocateNothing();
         assertTrue(exchange.venue().participants().get(1).isRestricted() && exchange.venue().matchId() > ROUNDS);
+    }
+
+    private int worthLimit(final long clientSeq, final String scope, final String type)
+    {
+        return SchemaMessage.named("SetWorthLimit").encode(encoder, clientSeq,
+            Map.of("scope", scope, "worthType", type, "ownerId", "1", "assetId", "1", "valueMinor", "" + (1L << 60)));
     }
 
     private void assertRoundsAllocateNothing()

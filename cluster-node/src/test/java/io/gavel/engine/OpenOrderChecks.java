@@ -15,7 +15,9 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Goes through every open order, where it is, and adds up what it binds. */
@@ -30,6 +32,7 @@ final class OpenOrderChecks
     private final Sums participants = new Sums();
     private final int[] ofAccounts = new int[ROWS];
     private final int[] ofParticipants = new int[ROWS];
+    final List<WorthModel.Item> items = new ArrayList<>();
     final long[] held = new long[ROWS];
     private final ClOrdId clOrdId = new ClOrdId();
     private final UnsafeBuffer idBuffer = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
@@ -96,6 +99,7 @@ final class OpenOrderChecks
         accounts.clear(accountRows);
         participants.clear(participantRows);
         open = 0;
+        items.clear();
         rested = 0;
         ofDay = 0;
         firstExpireNs = Long.MAX_VALUE;
@@ -264,6 +268,7 @@ final class OpenOrderChecks
         final long notional = Math.max(orders.heldTicks(slot), countedStop) * instrument.tickLotMinor() * leaves;
         rested -= orders.isOneCancelsOther(slot) ? 1 : 0;
         open++;
+        items.add(new WorthModel.Item(account, instrument.instrumentId(), notional));
         ofDay += TimeInForce.DAY == tif || TimeInForce.AT_THE_OPEN == tif || TimeInForce.AT_THE_CLOSE == tif ? 1 : 0;
         ofAccounts[venue.accounts().ids().index(account)]++;
         ofParticipants[venue.participants().ids().index(participant)]++;
@@ -297,6 +302,8 @@ final class OpenOrderChecks
         final Side side = Side.BUY == orders.side(entry) ? Side.SELL : Side.BUY;
         final int traded = orders.cumQty(entry);
         final int leaves = orders.leavesQty(entry);
+        items.add(
+            new WorthModel.Item(venue.accountId(entry), instrument.instrumentId(), (traded + leaves) * countedMinor));
         accounts.add(orders.accountExposure(entry), side, traded, traded * countedMinor);
         accounts.add(orders.accountExposure(entry), Side.SELL, leaves, leaves * countedMinor);
         participants.add(orders.participantExposure(entry), side, traded, traded * countedMinor);

@@ -387,6 +387,11 @@ class RandomFlowTest
             }
         }
         countAccepted(log, exchange, accepted);
+        for (final String effect : List.of("warned", "MAX_DAY_WORTH REJECTED", "MAX_DAY_WORTH REPLACE_REJECTED",
+            "MAX_DAY_WORTH CANCELED", "MAX_OPEN_WORTH REJECTED", "MAX_OPEN_WORTH REPLACE_REJECTED"))
+        {
+            accepted.merge(effect, checks.worth.hits.getOrDefault(effect, 0L), Long::sum);
+        }
         flow.end();
         checks.checkEmpty();
         return checks;

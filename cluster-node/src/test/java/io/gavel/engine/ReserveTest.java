@@ -262,6 +262,19 @@ class ReserveTest
         small.operate(small.encoder::closeDay);
     }
 
+    @Test
+    void shouldTakeAndCountWorthLimitsWhenFull()
+    {
+        open(Feature.WORTH_LIMITS.behaviour());
+        fill("sign-ups");
+        final long before = small.venue().capacity().usedBytes();
+        for (int id = 1; id <= 100; id++)
+        {
+            accept(OPERATOR, "SetWorthLimit scope=ACCOUNT worthType=MAX_DAY_WORTH assetId=1 ownerId=" + id);
+        }
+        assertEquals(before + 200 * Table.LIMIT_BYTES, small.venue().capacity().usedBytes());
+    }
+
     private RejectReason restrict(final int number, final long value)
     {
         return small.send(OPERATOR, new AdminEncoder(small.encoder).setLimit(

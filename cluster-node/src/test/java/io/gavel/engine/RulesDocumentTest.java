@@ -13,6 +13,7 @@ import io.gavel.schema.Role;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
+import io.gavel.schema.WorthType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class RulesDocumentTest
 
     // They need more orders, levels, rows or shards than a script can have; BoundsTest and its like show them.
     private static final Set<String> WITHOUT_SCRIPT = Set.of(
-        "ORDERS_FULL", "PRICE_LEVELS_FULL", "TOO_MANY_OPEN_ORDERS", "CL_ORD_IDS_FULL", "TOO_MANY", "NO_ROOM",
+        "ORDERS_FULL", "PRICE_LEVELS_FULL", "TOO_MANY_OPEN_ORDERS", "CL_ORD_IDS_FULL", "NO_ROOM",
         "DISK_FULL", "INVALID_CAPACITY", "NEEDS_FUNDS", "WRONG_SHARD", "INVALID_SHARD");
 
     private static final List<String> PAGES = new ArrayList<>();
@@ -57,7 +58,7 @@ class RulesDocumentTest
         // RejectsPageTest sees to the reject reasons.
         final Set<String> missing = names(CancelReason.values(), OrdType.values(),
             TimeInForce.values(), TradingPhase.values(), LimitType.values(), Role.values(), AccountStatus.values(),
-            SelfTradePrevention.values(), PostOnly.values());
+            SelfTradePrevention.values(), PostOnly.values(), WorthType.values());
         PAGES.forEach((page) -> missing.removeAll(words(page)));
 
         assertEquals(Set.of(), missing, "not named in " + NAMES);

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.schema.DirectoryQueryDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleDecoder;
@@ -72,7 +71,7 @@ record SchemaMessage(
     boolean isInput()
     {
         return isAdmin() || NewOrderSingleDecoder.SCHEMA_ID == schemaId &&
-            (id < ANSWERS_FROM || DirectoryQueryDecoder.TEMPLATE_ID == id);
+            (id < ANSWERS_FROM || name.endsWith("Query"));
     }
 
     /**

@@ -250,6 +250,21 @@ final class TradeTally
         }
     }
 
+    /** Both sides of each trade that stands, and counts today. */
+    List<WorthModel.Item> ofToday()
+    {
+        final List<WorthModel.Item> items = new ArrayList<>();
+        for (final Trade trade : trades)
+        {
+            if (isOfToday(trade) && !trade.isBusted)
+            {
+                items.add(new WorthModel.Item(trade.buyAccount, trade.instrumentId, minor(trade)));
+                items.add(new WorthModel.Item(trade.sellAccount, trade.instrumentId, minor(trade)));
+            }
+        }
+        return items;
+    }
+
     private boolean isOfToday(final Trade trade)
     {
         return trade.day == today && trade.number > uncounted.get(trade.instrumentId);

@@ -56,6 +56,7 @@ public final class VenueChecks
     private final LedgerTally ledger;
     private final OpenOrderChecks openOrders;
     private final LimitChecks limits;
+    final WorthModel worth;
     private final ActionTally actions;
     private final PaymentTally payments;
     private final long[] kinds = new long[256];
@@ -78,6 +79,7 @@ public final class VenueChecks
         payments = new PaymentTally(venue.accounts().balances());
         openOrders = new OpenOrderChecks(venue, orders, market);
         limits = new LimitChecks(venue);
+        worth = new WorthModel(venue);
         actions = new ActionTally(venue.assets());
     }
 
@@ -146,6 +148,7 @@ public final class VenueChecks
         final int templateId, final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
     {
         kinds[templateId]++;
+        worth.onEvent(templateId, buffer, offset);
         if (templateId < PRIVATE_FROM)
         {
             market.onEvent(templateId, buffer, offset);
@@ -299,6 +302,7 @@ public final class VenueChecks
         trades.check();
         actions.check();
         limits.check(isMoved);
+        worth.check(openOrders.items, trades::ofToday);
         isMoved = false;
         checkPositions();
         for (final int account : venue.accounts().ids().all())

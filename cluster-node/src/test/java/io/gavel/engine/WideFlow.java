@@ -53,6 +53,7 @@ final class WideFlow
     private final CommandEncoder encoder;
     private final AdminEncoder admin;
     private final FundingFlow funding;
+    private final WorthFlow worth;
     private final CommandBatch.Builder batch = new CommandBatch.Builder(0);
     private final int newestBehaviour;
     private int restores;
@@ -64,6 +65,7 @@ final class WideFlow
         encoder = flow.encoder;
         admin = new AdminEncoder(encoder);
         funding = new FundingFlow(flow);
+        worth = new WorthFlow(flow);
         newestBehaviour = venue.behaviour().versionMax();
     }
 
@@ -84,6 +86,7 @@ final class WideFlow
         flow.step();
         final int dice = dice(1_000);
         encoder.why = "test";
+        worth.step();
         if (dice < 60)
         {
             sendBatch(1 + dice(RandomFlow.TRADERS));

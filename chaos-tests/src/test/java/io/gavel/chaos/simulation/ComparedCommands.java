@@ -20,6 +20,7 @@ import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingHours;
 import io.gavel.client.Withdrawal;
 import io.gavel.engine.SomeParties;
+import io.gavel.client.WorthLimit;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
@@ -28,6 +29,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.TradingPhase;
+import io.gavel.schema.WorthType;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
@@ -191,6 +193,9 @@ final class ComparedCommands
         calls.put(AdminCommand.CANCEL_ORDERS, () -> staff.risk().cancelOrders(
             dice.oneIn(3) ? GavelOperator.NO_PARTICIPANT : traderId, dice.filter(accountId)));
         calls.put(AdminCommand.SET_LIMIT, () -> staff.risk().setLimit(dice.oneIn(8) ? limit().cleared() : limit()));
+        calls.put(AdminCommand.SET_WORTH_LIMIT, () -> staff.risk().setWorthLimit(new WorthLimit(
+            Scope.ACCOUNT == scope ? scope : Scope.PARTICIPANT, Scope.ACCOUNT == scope ? accountId : traderId,
+            dice.any(WorthType.values()), dice.cash(), dice.oneIn(8) ? null : dice.amount(2_000))));
     }
 
     private RiskLimit limit()

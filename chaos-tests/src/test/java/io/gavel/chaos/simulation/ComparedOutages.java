@@ -5,6 +5,7 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.engine.Venue;
+import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 
@@ -131,8 +132,13 @@ final class ComparedOutages
     private static boolean holdsAnOwner(final Venue shard)
     {
         return IntStream.rangeClosed(0, Math.max(shard.accounts().count(), shard.participants().count()))
-            .anyMatch((id) -> 0 == shard.accountLimits().limit(id, 0, LimitType.MAX_OPEN_ORDERS) ||
-            0 == shard.participantLimits().limit(id, 0, LimitType.MAX_OPEN_ORDERS));
+            .anyMatch((id) -> holds(shard.accountLimits(), id) || holds(shard.participantLimits(), id));
+    }
+
+    // An owner may stay above his share of a worth limit.
+    private static boolean holds(final LimitTable limits, final int id)
+    {
+        return 0 == limits.limit(id, 0, LimitType.MAX_OPEN_ORDERS) && 0 == limits.worth(id).length;
     }
 
     // Until then it refuses releases.

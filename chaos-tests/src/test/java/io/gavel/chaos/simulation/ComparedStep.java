@@ -69,8 +69,20 @@ record ComparedStep(Enum<?> kind, long seed)
         Stream.of(AdminCommand.SET_LEI, AdminCommand.SET_REQUIRED_TERMS)
             .forEach((each) -> steps.add(new ComparedStep(each, ofTerms.nextLong())));
         ofTerms.longs(6).forEach((each) -> steps.add(new ComparedStep(ComparedOrders.Kind.NEW_ORDER, each)));
+        steps.add(new ComparedStep(AdminCommand.SET_WORTH_LIMIT, seed));
         steps.add(new ComparedStep(AdminCommand.SET_LEASE, 0));
 
+        return steps;
+    }
+
+    /** The same story, in which worth limits are set all along. */
+    static List<ComparedStep> storyWithWorthLimits(final long seed)
+    {
+        final List<ComparedStep> steps = story(seed);
+        for (int i = 0; i < STEPS; i += 9)
+        {
+            steps.add(i, new ComparedStep(AdminCommand.SET_WORTH_LIMIT, seed * STEPS + i));
+        }
         return steps;
     }
 

@@ -58,7 +58,7 @@ final class Comparison
     private static final Set<AdminCommand> NEED_NO_COURIER = EnumSet.of(AdminCommand.CLOSE_DAY, AdminCommand.SET_PHASE,
         AdminCommand.SET_CALENDAR, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.DELIST_INSTRUMENT,
         AdminCommand.SET_TICK_AND_LOT, AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS,
-        AdminCommand.REPORT_IDENTITY_CHECK, AdminCommand.REVOKE_API_KEY);
+        AdminCommand.REPORT_IDENTITY_CHECK, AdminCommand.REVOKE_API_KEY, AdminCommand.SET_WORTH_LIMIT);
     private static final List<AdminCommand> WHILE_FILLING = List.of(AdminCommand.SET_LIMIT,
         AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REVOKE_API_KEY, AdminCommand.SET_TICK_AND_LOT,
         AdminCommand.CLOSE_DAY, AdminCommand.ONBOARD_TRADER);
@@ -77,6 +77,7 @@ final class Comparison
     final Set<String> sent = new HashSet<>();
     final Set<String> accepted = new HashSet<>();
     boolean hasEndedEarly;
+    int refusedForShares;
 
     private final ComparedVenue shards;
     private final ComparedVenue single;
@@ -122,6 +123,7 @@ final class Comparison
             if (!isShardBehind)
             {
                 compareReports();
+                compareWorth();
             }
         }
         comeToRest();
@@ -200,6 +202,12 @@ final class Comparison
                 call(step);
             }
 
+            return;
+        }
+        if (ComparedWorth.isRefusedForShare(actual, shards.first()))
+        {
+            note(describe(step.kind(), shards, false) + " is beyond a share: " + text);
+            refusedForShares++;
             return;
         }
         single.lastCommand = null;
@@ -466,7 +474,25 @@ final class Comparison
         {
             throw new Parting();
         }
+        // An order has reached its share of a worth limit while it traded.
+        if (!expected.equals(actual) && actual.toString().contains("DAY_LIMIT") && hasWorthLimits())
+        {
+            throw new Parting();
+        }
         same("the reports", expected.toString(), actual.toString());
+    }
+
+    private boolean hasWorthLimits()
+    {
+        return IntStream.range(1, ShardLoad.ACCOUNTS).anyMatch((id) -> ComparedWorth.isLimited(single.first(), id));
+    }
+
+    private void compareWorth()
+    {
+        if (!outages.isAnyMissing() && hasWorthLimits())
+        {
+            same("the use of worth limits", ComparedWorth.use(single), ComparedWorth.use(shards));
+        }
     }
 
     private void readAll()

@@ -64,6 +64,20 @@ class ComparisonTest
     }
 
     @Test
+    void shouldAllowNoMoreWorthThanOneEngineAndCountTheSame()
+    {
+        int refused = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("comparison.seeds", 8); seed++)
+        {
+            final Comparison comparison = newComparison(seed);
+            assertEquals("", difference(comparison, ComparedStep.storyWithWorthLimits(seed)),
+                "seed " + seed + ":\n" + String.join("\n", comparison.lines));
+            refused += comparison.refusedForShares;
+        }
+        assertTrue(refused >= 10, "orders must meet the limits, but only " + refused + " did");
+    }
+
+    @Test
     void shouldNoticeTheFaultsOfBehaviour14()
     {
         assertTrue(LongStream.rangeClosed(1, 10).anyMatch((seed) ->
