@@ -70,8 +70,9 @@ class ComparisonTest
         for (long seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("comparison.seeds", 8); seed++)
         {
             final Comparison comparison = newComparison(seed);
-            assertEquals("", difference(comparison, ComparedStep.storyWithWorthLimits(seed)),
-                "seed " + seed + ":\n" + String.join("\n", comparison.lines));
+            final String difference = difference(comparison, ComparedStep.storyWithWorthLimits(seed));
+            assertTrue(difference.isEmpty(),
+                "seed " + seed + ": " + difference + "\nafter:\n  " + String.join("\n  ", comparison.lines));
             refused += comparison.refusedForShares;
         }
         assertTrue(refused >= 10, "orders must meet the limits, but only " + refused + " did");

@@ -14,7 +14,6 @@ import io.gavel.venue.ShardMap;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -250,7 +249,7 @@ public final class LimitTable
             row.warnedDay = valueMinor == row.valueMinor ? row.warnedDay : 0;
             row.valueMinor = valueMinor;
             rows.add(row);
-            rows.sort(Comparator.<WorthRow>comparingInt((each) -> each.assetId).thenComparing((each) -> each.type));
+            rows.sort((a, b) -> a.assetId == b.assetId ? a.type.compareTo(b.type) : a.assetId - b.assetId);
         }
         final int more = rows.size() - owner.worth.length;
         owner.worth = rows.toArray(NO_WORTH);
