@@ -3,7 +3,6 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelOperator;
 import io.gavel.engine.Venue;
-import io.gavel.schema.RejectReason;
 
 /**
  * Worth limits in a {@link Comparison}. A shard has only a share, so it may refuse sooner. But one engine must accept
@@ -15,10 +14,20 @@ final class ComparedWorth
     {
     }
 
-    static boolean isRefusedForShare(final Object answer, final Venue venue)
+    static boolean isRefusedForShare(final Object answer, final ComparedVenue venue)
     {
-        return answer instanceof ExecutionReport order && (RejectReason.DAY_NOTIONAL_LIMIT == order.rejectReason() ||
-            RejectReason.OPEN_ORDERS_LIMIT == order.rejectReason()) && isLimited(venue, (int)order.accountId());
+        if (!(answer instanceof ExecutionReport order) || !isLimited(venue.first(), (int)order.accountId()))
+        {
+            return false;
+        }
+        return switch (order.rejectReason())
+        {
+            case DAY_NOTIONAL_LIMIT, OPEN_ORDERS_LIMIT -> true;
+            // A blocked owner gets this until his shard has heard from one that was away.
+            case SHARD_NOT_READY -> venue.scene.shards.stream().map(SimulatedShard::venue)
+                .anyMatch((each) -> each.shards().isAnySilent(each.timeNs()));
+            default -> false;
+        };
     }
 
     static boolean isLimited(final Venue venue, final int accountId)

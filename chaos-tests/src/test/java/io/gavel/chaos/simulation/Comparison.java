@@ -204,7 +204,7 @@ final class Comparison
 
             return;
         }
-        if (ComparedWorth.isRefusedForShare(actual, shards.first()))
+        if (ComparedWorth.isRefusedForShare(actual, shards))
         {
             note(describe(step.kind(), shards, false) + " is beyond a share: " + text);
             refusedForShares++;
