@@ -63,6 +63,7 @@
     <javalin.version>7.3.0</javalin.version>
     <!-- The one that Javalin brings. -->
     <jetty.version>12.1.15</jetty.version>
+    <oidc-sdk.version>11.39</oidc-sdk.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <bucket4j.version>8.19.0</bucket4j.version>
@@ -370,6 +371,11 @@
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oidc-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars</groupId>

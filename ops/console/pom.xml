@@ -26,5 +26,9 @@
       <groupId>io.gavel</groupId>
       <artifactId>admin</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -58,7 +58,7 @@ final class HttpProxy
             "both proxy.user and a file with its password, or neither");
         if (!user.isEmpty())
         {
-            final String logon = user + ":" + NotifierSettings.secret(settings, "proxy.password.file", directory);
+            final String logon = user + ":" + settings.secret("proxy.password.file", directory);
             headers.set(HttpHeaderNames.PROXY_AUTHORIZATION,
                 "Basic " + Base64.getEncoder().encodeToString(logon.getBytes(UTF_8)));
         }

@@ -2,25 +2,15 @@ package io.gavel.notifier;
 
 import io.gavel.names.JvmNames;
 import io.gavel.settings.Settings;
-import io.gavel.text.PemFile;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The operator's mail server, and how to log on there.
@@ -56,7 +46,8 @@ record MailServer(String host, int port, String user, String password, MailToken
         if (!settings.text("mail.ca.file", "").isEmpty())
         {
             settings.check(!"none".equals(tls), "mail.ca.file", "no such file without TLS");
-            properties.put(PREFIX + "ssl.socketFactory", trusting(settings, directory));
+            properties.put(PREFIX + "ssl.socketFactory",
+                settings.trusting("mail.ca.file", directory).getSocketFactory());
         }
         final String ownName = settings.text("mail.ehlo", "");
         settings.check(ownName.matches("[A-Za-z0-9.-]{0,253}|\\[(IPv6:)?[\\p{XDigit}.:]+]"), "mail.ehlo",
@@ -64,7 +55,7 @@ record MailServer(String host, int port, String user, String password, MailToken
         // Where it is empty, the library asks the system.
         properties.put(PREFIX + "localhost", ownName);
         final String password =
-            user.isEmpty() ? null : NotifierSettings.secret(settings, "mail.password.file", directory);
+            user.isEmpty() ? null : settings.secret("mail.password.file", directory);
         final boolean hasOauth = NotifierSettings.hasAny(settings, "mail.oauth.");
         if (hasOauth)
         {
@@ -89,30 +80,6 @@ record MailServer(String host, int port, String user, String password, MailToken
         catch (final AddressException | UnsupportedEncodingException e)
         {
             throw settings.wrong("mail.from", "the sender, such as Gavel <notices@example.com>");
-        }
-    }
-
-    private static SSLSocketFactory trusting(final Settings settings, final Path directory)
-    {
-        try (InputStream file = PemFile.read(directory.resolve(settings.path("mail.ca.file", ""))))
-        {
-            final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (final Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(file))
-            {
-                trusted.setCertificateEntry("ca" + trusted.size(), certificate);
-            }
-            settings.check(trusted.size() > 0, "mail.ca.file", "a PEM file with a certificate");
-            final TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            final SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
-        }
-        catch (final IOException | GeneralSecurityException e)
-        {
-            throw settings.wrong("mail.ca.file", "a PEM file with a certificate (" + e + ")");
         }
     }
 

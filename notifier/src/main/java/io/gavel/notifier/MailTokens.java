@@ -42,7 +42,7 @@ final class MailTokens implements AutoCloseable
             final String client = settings.text("mail.oauth.client", "");
             settings.check(!client.isEmpty(), "mail.oauth.client", "the client id that the provider has given you");
             final String refresh = settings.text("mail.oauth.refresh.file", "").isEmpty() ? "" :
-                NotifierSettings.secret(settings, "mail.oauth.refresh.file", directory);
+                settings.secret("mail.oauth.refresh.file", directory);
             final String form = "grant_type=" + (refresh.isEmpty() ? "client_credentials" : "refresh_token") +
                 field("refresh_token", refresh) + field("client_id", client) + field("client_secret", clientSecret) +
                 field("scope", settings.text("mail.oauth.scope", ""));

@@ -5,9 +5,7 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.settings.Settings;
-import io.gavel.text.TextFile;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -94,22 +92,6 @@ public final class NotifierSettings
     static boolean hasAny(final Settings settings, final String prefix)
     {
         return KEYS.stream().anyMatch(key -> key.startsWith(prefix) && !settings.text(key, "").isEmpty());
-    }
-
-    /** The first line of the file that a key names. */
-    static String secret(final Settings settings, final String key, final Path directory)
-    {
-        try
-        {
-            final String secret =
-                TextFile.lines(directory.resolve(settings.path(key, ""))).stream().findFirst().orElse("");
-            settings.check(!secret.isEmpty(), key, "a file with the secret in its first line");
-            return secret;
-        }
-        catch (final IOException e)
-        {
-            throw settings.wrong(key, "a file that can be read (" + e + ")");
-        }
     }
 
     private MailServer mailServer(final Settings settings, final Set<String> keys, final Path directory)

@@ -1,13 +1,16 @@
 // Logon and navigation. The address is #view?parameters, so that every page can be linked to.
 import {get, post, session, setSession} from './api.js';
+import {openAction} from './dialog.js';
 import {element, words} from './dom.js';
 import {drawPage} from './page.js';
+import {returnFromProvider, visitProvider} from './provider.js';
 
 const RETRY_SECONDS = 3;
 const PRESS_POLL_MS = 50;
 const PRESS_POLLS_MAX = 200;
 const [root, logon, logoff, notice, views, person, dialog] =
     ['page', 'logon', 'logoff', 'notice', 'views', 'person', 'dialog'].map(id => document.getElementById(id));
+const provider = document.getElementById('provider');
 let timer;
 let newest = 0;
 let shown;
@@ -39,8 +42,8 @@ function begin(next, sentence = '')
     logoff.hidden = !next.name;
     person.replaceChildren(...next.name ? [element('strong', {}, next.name), ` · ${words(next.role)}`] : []);
     views.replaceChildren(...(next.views ?? []).map(title => element('a', {href: `#${title.toLowerCase()}`}, title)));
-    logon.elements.name.focus();
-    load(false);
+    (provider.hidden ? logon.elements.name : provider).focus();
+    return load(false);
 }
 
 async function load(isRefresh)
@@ -116,10 +119,31 @@ function show(page, view, parameters)
     return page.refreshSeconds;
 }
 
+/**
+ * Shows the first page. After a visit at the provider, that is where the person was.
+ *
+ * @returns {Promise<void>}
+ */
+async function start()
+{
+    const place = await returnFromProvider().catch(failure => ({refusal: failure.message}));
+    const next = await get('session');
+    provider.hidden = !next.hasProvider;
+    await begin(next);
+    if (place.refusal)
+    {
+        tell(place.refusal);
+    }
+    else if (next.actions?.[place.action])
+    {
+        openAction(next.actions[place.action], place.preset);
+    }
+}
+
 logon.onsubmit = async event =>
 {
     event.preventDefault();
-    const [error, button] = logon.querySelectorAll('.error, button');
+    const [error, button] = logon.querySelectorAll('.error, .error ~ button');
     error.textContent = '';
     button.disabled = true;
     await post('logon', Object.fromEntries(new FormData(logon)))
@@ -136,7 +160,8 @@ root.onsubmit = event =>
     load(false);
 };
 
+provider.onclick = () => visitProvider({}).catch(failure => tell(failure.message));
 logoff.onclick = () => post('logoff', {}).then(begin, failure => fail(failure, shown?.view));
 dialog.addEventListener('done', () => load(false));
 window.addEventListener('hashchange', () => load(false));
-get('session').then(begin, failure => tell(failure.message));
+start().catch(failure => tell(failure.message));

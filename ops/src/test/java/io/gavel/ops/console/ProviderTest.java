@@ -1,0 +1,182 @@
+package io.gavel.ops.console;
+
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.console.Provider.Attempt;
+import io.gavel.ops.console.Provider.Identity;
+import io.gavel.schema.Role;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What the console believes of a real provider, and what it refuses. */
+@Tag("slow")
+class ProviderTest
+{
+    @TempDir
+    private static Path directory;
+    private static TestProvider remote;
+    private static Provider provider;
+
+    @BeforeAll
+    static void start() throws IOException
+    {
+        // No request goes to the console's address.
+        remote = new TestProvider("https://console.invalid");
+        provider = new Provider(new ProviderSettings(remote.file(directory)));
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        CloseHelper.close(remote);
+    }
+
+    @BeforeEach
+    void reset()
+    {
+        remote.behave();
+        remote.put("1", "ann", "canteen", "risk");
+    }
+
+    @Test
+    void shouldFollowGroupsAndARemoval() throws Exception
+    {
+        final Identity ann = logOn(false);
+        assertEquals("1 ann RISK_OFFICER", ann.subject() + " " + ann.name() + " " + ann.role());
+        remote.put("1", "ann", "risk", "operations");
+        assertEquals(Role.OPERATOR, provider.refresh(ann).role());
+        remote.put("1", "ann", "canteen");
+        assertRefused("puts ann into no group", () -> provider.refresh(ann));
+        remote.remove("1");
+        assertRefused("invalid_grant", () -> provider.refresh(ann));
+        assertRefused("access_denied", () -> logOn(false));
+    }
+
+    @Test
+    void shouldPreferTheGroupsOfTheIdToken() throws Exception
+    {
+        remote.steer(Map.of("claims", Map.of("groups", "operations")));
+        assertEquals(Role.OPERATOR, logOn(false).role());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"iss, issuer", "aud, audience", "nonce, nonce", "sub, another subject"})
+    void shouldRefuseAWrongClaim(final String claim, final String refusal)
+    {
+        remote.steer(Map.of("claims", Map.of(claim, "another")));
+        assertRefused(refusal, () -> logOn(false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exp, Expired", "auth_time, fresh authentication"})
+    void shouldRefuseATimeThatHasPassed(final String claim, final String refusal) throws Exception
+    {
+        logOn(true);
+        remote.steer(Map.of("claims", Map.of(claim, Instant.now().getEpochSecond() - 120)));
+        assertRefused(refusal, () -> logOn(true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"signature, Invalid signature", "alg none, Signed ID token expected", "no refresh token, no refresh"})
+    void shouldRefuseFaultyTokens(final String fault, final String refusal)
+    {
+        remote.steer(Map.of("fault", fault));
+        assertRefused(refusal, () -> logOn(false));
+    }
+
+    @Test
+    void shouldTakeACodeOnceAndOnlyForItsOwnAttempt() throws Exception
+    {
+        final Attempt own = provider.begin(false);
+        final Attempt other = provider.begin(false);
+        final String query = signIn(own);
+
+        assertRefused("state", () -> provider.finish(other, query));
+        assertRefused("another issuer", () -> provider.finish(own, query.replace("iss=", "iss=x")));
+        assertRefused("invalid_grant", () -> provider.finish(
+            other, query.replace(own.request().getState().getValue(), other.request().getState().getValue())));
+        provider.finish(own, query);
+        assertRefused("invalid_grant", () -> provider.finish(own, query));
+    }
+
+    @Test
+    void shouldGoOnWithARotatedKey() throws Exception
+    {
+        final Identity before = logOn(false);
+        remote.steer(Map.of("isRotating", true));
+        assertEquals("ann", provider.refresh(before).name());
+        assertEquals("ann", logOn(false).name());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"issuer, expected issuer", "authorization_endpoint, with https"})
+    void shouldRefuseWrongMetadata(final String key, final String refusal)
+    {
+        remote.steer(Map.of("metadata", Map.of(key, "http://provider.invalid")));
+        assertFails(IOException.class, refusal, () -> provider.begin(false));
+    }
+
+    @Test
+    void shouldGiveUpOnAnAnswerThatNeverEnds()
+    {
+        remote.steer(Map.of("fault", "endless"));
+        assertFails(IOException.class, "Timeout", () -> provider.begin(false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"issuer, http://provider.invalid", "console.url, a b", "client.id, ''", "client.secret, x",
+        "client.secret.file, missing", "ca.file, sso.secret", "outage.minutes, 61", "consent, yes"})
+    void shouldNameAWrongKey(final String key, final String value) throws IOException
+    {
+        final Path file = Files.writeString(remote.file(directory), key + "=" + value, StandardOpenOption.APPEND);
+        assertFails(CommandFailure.class, key, () -> new ProviderSettings(file));
+    }
+
+    @Test
+    void shouldDocumentEachKey() throws IOException
+    {
+        final String page = Files.readString(Path.of("../docs/operating/single-sign-on.md"));
+        ProviderSettings.KEYS.forEach(key -> assertTrue(page.contains("`" + key + "`"), key));
+    }
+
+    private static Identity logOn(final boolean isFresh) throws Exception
+    {
+        final Attempt attempt = provider.begin(isFresh);
+        return provider.finish(attempt, signIn(attempt));
+    }
+
+    private static String signIn(final Attempt attempt)
+    {
+        return remote.signIn(attempt.request().toURI().toString(), "1");
+    }
+
+    private static void assertRefused(final String part, final Executable call)
+    {
+        assertFails(ApiException.class, part, call);
+    }
+
+    private static void assertFails(final Class<? extends Exception> type, final String part, final Executable call)
+    {
+        final String message = assertThrows(type, call).getMessage();
+        assertTrue(message.contains(part), message);
+    }
+}
