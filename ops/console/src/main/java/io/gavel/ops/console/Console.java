@@ -32,17 +32,20 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** A running console. It has no session of its own with the venue, and starts whether the venue answers or not. */
+/** A running console. It starts whether the venue and the identity provider answer or not. */
 public final class Console implements Monitored, AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Console.class.getName());
     private static final int AUDIT_SECONDS = 60;
 
     private final ScheduledExecutorService chores =
-        Executors.newScheduledThreadPool(3, task -> new Thread(task, "console-chores"));
+        Executors.newScheduledThreadPool(5, task -> new Thread(task, "console-chores"));
     private final List<View> views = new ArrayList<>();
     private final Sessions sessions;
     private final AuditTrail audit;
+    // Each is null where it is not configured.
+    private final OwnLogon ownLogon;
+    private final SingleSignOn singleSignOn;
     private final WebServer server;
 
     /** How a console runs. Venue and directory have no default. Settings serve one console. */
@@ -79,11 +82,22 @@ public final class Console implements Monitored, AutoCloseable
         /** Of the drills' reports; null for a directory in the console's own. */
         public Path drillReports = Optional.ofNullable(System.getProperty("gavel.home"))
             .map(home -> Path.of(home, ".gavel", "drills")).orElse(null);
+        /** The participant as which the console gives passes. */
+        public String ownName = "console";
+        /** Null where the console gives none. */
+        public char[] ownPassword;
+        /** The file that names the identity provider; null for none. It needs {@link #ownPassword}. */
+        public Path singleSignOn;
         InstantSource clock = InstantSource.system();
         Supplier<GavelClient.Context> logons = () -> new GavelClient.Context().members(venue.members());
         Function<ArchiveCredentials, PastEvents> events =
             reader -> new RecordedEvents(Members.parse(venue.members()), reader);
         BiFunction<Members, ArchiveCredentials, PastEvents> shardEvents = RecordedEvents::new;
+
+        GavelClient.Context logon(final char[] password)
+        {
+            return logons.get().password(password).connectionId(connectionId).connectTimeout(logonTimeout);
+        }
     }
 
     /**
@@ -98,12 +112,15 @@ public final class Console implements Monitored, AutoCloseable
         audit = new AuditTrail(settings.directory.resolve("audit.db"), settings.retention);
         try
         {
+            ownLogon = settings.ownPassword == null ? null : new OwnLogon(settings);
+            singleSignOn = settings.singleSignOn == null ? null :
+                new SingleSignOn(new ProviderSettings(settings.singleSignOn), sessions, ownLogon, audit);
             addViews(settings);
             // The routes count people apart from their address, so that a flood from there does not stop them.
             final int requestsPerSecond = settings.requestsPerSecond;
             settings.requestsPerSecond = 0;
-            server = new WebServer(settings, keyId -> null,
-                requests -> List.of(new ConsoleRoutes(requests, requestsPerSecond, sessions, audit, views)));
+            server = new WebServer(settings, keyId -> null, requests ->
+                List.of(new ConsoleRoutes(requests, requestsPerSecond, sessions, audit, views, singleSignOn)));
         }
         catch (final IOException | RuntimeException e)
         {
@@ -111,6 +128,14 @@ public final class Console implements Monitored, AutoCloseable
             throw e;
         }
         every(1, sessions::tend);
+        if (ownLogon != null)
+        {
+            every(2, ownLogon::connect);
+        }
+        if (singleSignOn != null)
+        {
+            every(1, singleSignOn::check);
+        }
     }
 
     /** In the order of the navigation. */
@@ -186,6 +211,6 @@ public final class Console implements Monitored, AutoCloseable
     public void close()
     {
         chores.shutdownNow();
-        CloseHelper.closeAll(server, () -> CloseHelper.closeAll(views), sessions, audit);
+        CloseHelper.closeAll(server, () -> CloseHelper.closeAll(views), sessions, ownLogon, audit);
     }
 }

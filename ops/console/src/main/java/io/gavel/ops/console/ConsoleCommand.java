@@ -58,6 +58,18 @@ public final class ConsoleCommand extends ServerCommand
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
     private Duration sessionIdle;
 
+    @Option(names = "--sso", paramLabel = "FILE",
+        description = "The settings of single sign-on by OpenID Connect. It needs --own-password-file.")
+    private Path singleSignOn;
+
+    @Option(names = "--own-name", defaultValue = "console", paramLabel = "NAME",
+        description = "The console's own logon, by which it gives people passes (default: ${DEFAULT-VALUE}).")
+    private String ownName;
+
+    @Option(names = "--own-password-file", paramLabel = "FILE",
+        description = "The password of that logon. Single sign-on and second factors need it.")
+    private Path ownPasswordFile;
+
     @Override
     public Integer call() throws InterruptedException
     {
@@ -89,6 +101,13 @@ public final class ConsoleCommand extends ServerCommand
             shardReports.join(reports, Map.of(), output) :
             shardReports.join(Reports.at(settings.venue.reports()), settings.venue.shardReports(), output);
         settings.notifier = notifier == null ? null : NotifierSettings.read(notifier);
+        if (singleSignOn != null && ownPasswordFile == null)
+        {
+            throw new CommandFailure("--sso needs --own-password-file", Errors.WRONG_ARGUMENT, null);
+        }
+        settings.singleSignOn = singleSignOn;
+        settings.ownName = ownName;
+        settings.ownPassword = ownPasswordFile == null ? null : Secrets.fromFile(ownPasswordFile);
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);

@@ -45,11 +45,13 @@ final class ConsoleRoutes implements Dialect
     private static final Pattern FILE = Pattern.compile("(/market)?((?:/[a-z-]++){1,3}(?:\\.([a-z]++)){1,3})");
     private static final Map<String, String> TYPES = Map.of("html", "text/html", "css", "text/css",
         "js", "text/javascript", "mjs", "text/javascript", "svg", "image/svg+xml");
-    private static final String SESSION = "session";
+    static final String SESSION = "session";
 
     private final Requests requests;
     private final Sessions sessions;
     private final AuditTrail audit;
+    // Null without a provider.
+    private final SingleSignOn singleSignOn;
     private final ClientLimits limits;
     private final Submissions submissions = new Submissions();
     private final Map<String, View> views = new LinkedHashMap<>();
@@ -83,8 +85,9 @@ final class ConsoleRoutes implements Dialect
     }
 
     ConsoleRoutes(final Requests requests, final int requestsPerSecond, final Sessions sessions,
-        final AuditTrail audit, final List<View> views)
+        final AuditTrail audit, final List<View> views, final SingleSignOn singleSignOn)
     {
+        this.singleSignOn = singleSignOn;
         this.requests = requests;
         this.sessions = sessions;
         this.audit = audit;
@@ -112,6 +115,11 @@ final class ConsoleRoutes implements Dialect
         routes.post("/api/logoff", context -> answer(context, () -> logOff(context)));
         routes.post("/api/plans/{name}", context -> answer(context, () -> plan(context)));
         routes.post("/api/actions/{name}", context -> answer(context, () -> act(context)));
+        routes.post("/api/pass", context -> answer(context, () -> pass(context)));
+        if (singleSignOn != null)
+        {
+            new ProviderRoutes(this, requests, sessions, singleSignOn).addTo(routes);
+        }
         List.of("/", "/{file}", "/market/*").forEach(path -> routes.get(path, ConsoleRoutes::file));
     }
 
@@ -178,14 +186,29 @@ final class ConsoleRoutes implements Dialect
     {
         sessions.end(poster(context));
         setCookie(context, cookieName(context), "; Max-Age=0");
-        return Map.of();
+        return describe(null);
+    }
+
+    private Object pass(final Context context)
+    {
+        final Session session = poster(context);
+        final Person person = session.person();
+        ApiException.check(session.proof().isStrong() && person.pass() != null, "use your password in place of a pass");
+        session.proof().requireFresh(sessions.now());
+        final String pass = person.pass().forCommandLine();
+        audit.note(person.name(), address(context), "Get a pass", "for the command line", Outcome.DONE, "");
+        return Map.of("pass", pass, "minutes", Pass.OF_COMMAND_LINE.toMinutes());
     }
 
     private Object describe(final Session session)
     {
-        return session == null ? Map.of() : Map.of("name", session.person().name(), "role", session.person().role(),
+        if (session == null)
+        {
+            return singleSignOn == null ? Map.of() : Map.of("hasProvider", true);
+        }
+        return Map.of("name", session.person().name(), "role", session.person().role(),
             "token", session.token(), "views", views.values().stream().map(View::title).toList(), "actions", actions,
-            "proof", session.proof().method());
+            "proof", session.proof().method(), "hasProvider", singleSignOn != null);
     }
 
     private <T> T read(final Context context, final Reading<T> reading) throws IOException, InterruptedException
@@ -394,7 +417,7 @@ final class ConsoleRoutes implements Dialect
             .result(TradingJson.text(refusing(work)).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static <T> T refusing(final Callable<T> work)
+    static <T> T refusing(final Callable<T> work)
     {
         try
         {

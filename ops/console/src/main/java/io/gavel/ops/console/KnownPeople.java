@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -81,6 +82,13 @@ final class KnownPeople
     boolean cameLastFrom(final String name, final String address)
     {
         return address.equals(people.getOrDefault(name, NOBODY).address);
+    }
+
+    /** Who came last from an origin that only one person has, such as an account at the provider. */
+    Optional<String> nameFrom(final String origin)
+    {
+        return people.entrySet().stream().filter(each -> origin.equals(each.getValue().address) &&
+            clock.millis() - each.getValue().timeMs < KEPT_MS).map(Map.Entry::getKey).findAny();
     }
 
     synchronized void remember(final Person person, final String password, final String address) throws IOException

@@ -7,11 +7,18 @@ import io.gavel.client.Disconnection;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.LogonRefusedException;
+import io.gavel.client.QueryRejectedException;
+import io.gavel.client.Staff;
+import io.gavel.client.StaffLogon;
+
 import io.gavel.engine.admin.Permissions;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +37,10 @@ final class Person implements AutoCloseable, ConnectionListener
 
     private final String name;
     private final GavelClient.Context context;
+    // Null where he logs on by his password.
+    private final Pass pass;
+    private final boolean isConsole;
+    private volatile LogonKind kind = LogonKind.PERSON;
     private volatile Role role;
     private volatile GavelClient client;
     private volatile boolean isConnected;
@@ -41,6 +52,20 @@ final class Person implements AutoCloseable, ConnectionListener
     /** The role is the one that he had last, or null. It counts until the venue answers. */
     Person(final String name, final Role role, final GavelClient.Context context)
     {
+        this(name, role, context, null, false);
+    }
+
+    /** Somebody for whom the console vouches. */
+    Person(final String name, final Role role, final Console.Settings settings, final Pass pass)
+    {
+        this(name, role, settings.logon(pass.secret().toCharArray()), pass, false);
+    }
+
+    private Person(
+        final String name, final Role role, final GavelClient.Context context, final Pass pass, final boolean isConsole)
+    {
+        this.pass = pass;
+        this.isConsole = isConsole;
         this.name = name;
         this.role = role;
         this.context = context.participant(name).connectionListener(this)
@@ -49,24 +74,42 @@ final class Person implements AutoCloseable, ConnectionListener
             .errorHandler(error -> LOGGER.log(System.Logger.Level.DEBUG, "session of " + name, error));
     }
 
+    static Person ofConsole(final Console.Settings settings)
+    {
+        return new Person(settings.ownName, null, settings.logon(settings.ownPassword.clone()), null, true);
+    }
+
     /**
-     * Logs on to the venue, unless that was done. From then on the SDK connects again by itself.
+     * Renews his pass, and logs on to the venue unless that was done. From then on the SDK connects again by itself.
      *
      * @return false where the venue does not answer. Where it refuses, he {@link #isEnded()}.
      */
     boolean connect()
     {
-        if (client != null)
-        {
-            return true;
-        }
         GavelClient connected = null;
         try
         {
+            if (pass != null && !isEnded)
+            {
+                pass.renewIfDue();
+            }
+            if (client != null)
+            {
+                // The venue keeps a program's sessions when it begins to demand more of people.
+                if (kind == LogonKind.SERVICE && isConnected)
+                {
+                    checkPasswordIsEnough(client);
+                }
+                return true;
+            }
             connected = GavelClient.connect(context);
             role = Call.await(connected.self()).role();
+            if (pass == null && (isConsole || Permissions.seesAll(role)))
+            {
+                checkPasswordIsEnough(connected);
+            }
             client = connected;
-            if (isEnded || !Permissions.seesAll(role))
+            if (isEnded || !(isConsole ? kind == LogonKind.CONSOLE : Permissions.seesAll(role)))
             {
                 close();
             }
@@ -76,13 +119,48 @@ final class Person implements AutoCloseable, ConnectionListener
             role = null;
             revoke();
         }
-        catch (final GavelException | CompletionException e)
+        catch (final GavelException | CompletionException | ApiException e)
         {
-            LOGGER.log(System.Logger.Level.DEBUG, "the venue does not answer " + name, e);
             CloseHelper.close(connected);
+            if (isConsole && e.getCause() instanceof QueryRejectedException ||
+                e instanceof ApiException refusal && refusal.httpStatus() == 403)
+            {
+                LOGGER.log(System.Logger.Level.INFO, "the venue refuses " + name + ": " + e.getMessage());
+                revoke();
+                return true;
+            }
+            LOGGER.log(System.Logger.Level.DEBUG, "the venue does not answer " + name, e);
             return false;
         }
         return true;
+    }
+
+    // The venue also takes a pass for the command line, and a program's password. Neither proves a person.
+    private void checkPasswordIsEnough(final GavelClient connected)
+    {
+        if (Behaviours.has(connected, SchemaVersion.numberOf(Feature.STAFF_LOGONS.behaviour())))
+        {
+            final Staff staff = Call.await(connected.operator().staff().list());
+            for (final StaffLogon logon : staff.logons().stream().filter(each -> each.name().equals(name)).toList())
+            {
+                kind = logon.kind();
+                if (logon.needsPass() || kind == LogonKind.SERVICE && staff.isDemanded())
+                {
+                    revoke();
+                }
+            }
+        }
+    }
+
+    /** Null where he has logged on by his password. */
+    Pass pass()
+    {
+        return pass;
+    }
+
+    boolean isEmergency()
+    {
+        return kind == LogonKind.EMERGENCY;
     }
 
     /** By what he reads the nodes' archives. */
@@ -179,7 +257,15 @@ final class Person implements AutoCloseable, ConnectionListener
     @Override
     public void onLogonRefused(final ConnectAttempt attempt)
     {
-        revoke();
+        if (pass == null)
+        {
+            revoke();
+        }
+        else
+        {
+            // It may only have run out during an outage. The renewal tells.
+            pass.renewSoon();
+        }
     }
 
     @Override
@@ -193,5 +279,9 @@ final class Person implements AutoCloseable, ConnectionListener
     {
         isEnded = true;
         CloseHelper.close(client);
+        if (pass != null)
+        {
+            pass.end();
+        }
     }
 }

@@ -17,6 +17,7 @@ final class Proof
 
     private final String method;
     private volatile Instant time;
+    private volatile Instant end = Instant.MAX;
 
     Proof(final String method, final Instant time)
     {
@@ -38,6 +39,17 @@ final class Proof
     void renew(final Instant now)
     {
         time = now;
+    }
+
+    /** Its session ends then, unless this is called again. */
+    void holdUntil(final Instant limit)
+    {
+        end = limit;
+    }
+
+    boolean hasEnded(final Instant now)
+    {
+        return now.isAfter(end);
     }
 
     /** Throws where a strong proof is not of the last minutes. The page then asks for a new one. */

@@ -58,7 +58,7 @@ final class Sessions implements AutoCloseable
             return joined;
         }
         final Person person = admit(name, password, knownRole);
-        final Session session = begin(person, new Proof(Proof.PASSWORD, now()));
+        final Session session = beginByPassword(person);
         if (person.isConnected())
         {
             known.remember(person, password, address);
@@ -97,10 +97,14 @@ final class Sessions implements AutoCloseable
         }
         try
         {
-            final Person person = new Person(name, knownRole, settings.logons.get()
-                .password(password.toCharArray()).connectionId(settings.connectionId)
-                .connectTimeout(settings.logonTimeout));
-            if (!person.connect() && knownRole == null)
+            final Person person = new Person(name, knownRole, settings.logon(password.toCharArray()));
+            final boolean hasAnswered = person.connect();
+            if (!hasAnswered && settings.singleSignOn != null)
+            {
+                throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and only it knows whose " +
+                    "password is enough: use single sign-on, or ./gavel status, which needs no logon");
+            }
+            if (!hasAnswered && knownRole == null)
             {
                 throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and this console has not seen " +
                     "this name with this password before: ./gavel status needs no logon");
@@ -111,7 +115,7 @@ final class Sessions implements AutoCloseable
                 {
                     known.forget(name);
                 }
-                throw person.role() == null ? wrongLogon() :
+                throw person.isRevoked() ? wrongLogon() :
                     new ApiException(403, "NOT_PERMITTED", "the console is for operators and risk officers");
             }
             return person;
@@ -141,7 +145,40 @@ final class Sessions implements AutoCloseable
     private synchronized Session join(final String name)
     {
         return people().stream().filter(person -> person.name().equals(name) && !person.isEnded()).findAny()
-            .map(person -> begin(person, new Proof(Proof.PASSWORD, now()))).orElse(null);
+            .filter(person -> person.pass() == null).map(this::beginByPassword).orElse(null);
+    }
+
+    private Session beginByPassword(final Person person)
+    {
+        return begin(person, new Proof(person.isEmergency() ? Proof.EMERGENCY : Proof.PASSWORD, now()));
+    }
+
+    /** Begins a session for somebody whom the console has checked itself, also while the venue is away. */
+    Session vouch(final String name, final Role role, final Pass pass, final Proof proof)
+    {
+        synchronized (this)
+        {
+            for (final Person each : people())
+            {
+                if (each.name().equals(name) && each.role() == role && each.pass() != null && !each.isEnded())
+                {
+                    return begin(each, proof);
+                }
+            }
+        }
+        final Person person = new Person(name, role, settings, pass);
+        person.connect();
+        if (person.isEnded())
+        {
+            person.close();
+            throw new ApiException(403, "NOT_PERMITTED", "the venue refuses " + name + " a pass");
+        }
+        return begin(person, proof);
+    }
+
+    KnownPeople known()
+    {
+        return known;
     }
 
     synchronized Session begin(final Person person, final Proof proof)
@@ -176,13 +213,12 @@ final class Sessions implements AutoCloseable
         // After the clock was set back, nobody knows for how long the session has been idle.
         final boolean isSetBack = now.plusSeconds(60).isBefore(session.used.get());
         return isSetBack || session.person.isEnded() || now.isAfter(session.used.get().plus(settings.sessionIdle)) ||
-            now.isAfter(session.begun.plus(settings.sessionMax));
+            now.isAfter(session.begun.plus(settings.sessionMax)) || session.proof.hasEnded(now);
     }
 
     synchronized void end(final Session session)
     {
-        sessions.remove(session.id);
-        if (!people().contains(session.person))
+        if (sessions.remove(session.id) != null && !people().contains(session.person))
         {
             session.person.close();
         }

@@ -1,5 +1,5 @@
 // Takes a person through an action: its fields, what it will do, a reason, and the result.
-import {post} from './api.js';
+import {post, session} from './api.js';
 import {element, field} from './dom.js';
 
 const dialog = document.getElementById('dialog');
@@ -16,6 +16,19 @@ export function openAction(action, preset)
     {
         form.requestSubmit();
     }
+}
+
+/** Shows a new pass for the command line. */
+export function openPass()
+{
+    const action = {title: 'A pass for the command line'};
+    step(action, element('p', {id: 'dialog-text'}, 'A new pass ends your last one.'), 'Get a pass', async () =>
+    {
+        const {pass, minutes} = await post('pass', {});
+        return () => step(action, [element('p', {class: 'result'}, element('code', {}, pass)),
+            element('p', {id: 'dialog-text'},
+                `Give it as the password of ${session.name}. It ends in ${minutes} minutes, or when you log off.`)]);
+    });
 }
 
 function review(action, values, plan)

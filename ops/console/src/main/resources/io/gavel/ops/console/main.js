@@ -1,6 +1,6 @@
 // Logon and navigation. The address is #view?parameters, so that every page can be linked to.
 import {get, post, session, setSession} from './api.js';
-import {openAction} from './dialog.js';
+import {openAction, openPass} from './dialog.js';
 import {element, words} from './dom.js';
 import {drawPage} from './page.js';
 import {returnFromProvider, visitProvider} from './provider.js';
@@ -10,7 +10,7 @@ const PRESS_POLL_MS = 50;
 const PRESS_POLLS_MAX = 200;
 const [root, logon, logoff, notice, views, person, dialog] =
     ['page', 'logon', 'logoff', 'notice', 'views', 'person', 'dialog'].map(id => document.getElementById(id));
-const provider = document.getElementById('provider');
+const [provider, pass] = ['provider', 'pass'].map(id => document.getElementById(id));
 let timer;
 let newest = 0;
 let shown;
@@ -40,6 +40,7 @@ function begin(next, sentence = '')
     tell(sentence);
     logon.hidden = Boolean(next.name);
     logoff.hidden = !next.name;
+    pass.hidden = !['provider', 'factor'].includes(next.proof);
     person.replaceChildren(...next.name ? [element('strong', {}, next.name), ` · ${words(next.role)}`] : []);
     views.replaceChildren(...(next.views ?? []).map(title => element('a', {href: `#${title.toLowerCase()}`}, title)));
     (provider.hidden ? logon.elements.name : provider).focus();
@@ -134,6 +135,10 @@ async function start()
     {
         tell(place.refusal);
     }
+    else if (next.name && place.action === 'pass')
+    {
+        openPass();
+    }
     else if (next.actions?.[place.action])
     {
         openAction(next.actions[place.action], place.preset);
@@ -161,6 +166,7 @@ root.onsubmit = event =>
 };
 
 provider.onclick = () => visitProvider({}).catch(failure => tell(failure.message));
+pass.onclick = openPass;
 logoff.onclick = () => post('logoff', {}).then(begin, failure => fail(failure, shown?.view));
 dialog.addEventListener('done', () => load(false));
 window.addEventListener('hashchange', () => load(false));

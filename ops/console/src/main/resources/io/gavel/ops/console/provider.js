@@ -43,6 +43,6 @@ export async function returnFromProvider()
 }
 
 provers.provider = (path, body) => visitProvider({
-    action: path.split('/')[1],
+    action: path.split('/').pop(),
     preset: Object.fromEntries(Object.entries(body.arguments ?? {}).filter(([name]) => !name.startsWith('password')))
 });
