@@ -10,7 +10,7 @@ import io.gavel.client.LogonRefusedException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Staff;
 import io.gavel.client.StaffLogon;
-
+import io.gavel.venue.Feature;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.Behaviours;
@@ -24,15 +24,14 @@ import org.agrona.CloseHelper;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Somebody who is logged on. All his browsers share one session with the venue. For any thread. */
 final class Person implements AutoCloseable, ConnectionListener
 {
     private static final long RECONNECT_SECONDS = 3;
-    // Shard 0 says who he is. Another shard may be down, or may not have got his new password yet.
-    private static final ConnectionListener OF_OTHER_SHARDS = new ConnectionListener()
-    {
-    };
+    // Fewer than the SDK takes before it gives up.
+    private static final int REFUSALS_MAX = 15;
     private static final System.Logger LOGGER = System.getLogger(Person.class.getName());
 
     private final String name;
@@ -48,6 +47,21 @@ final class Person implements AutoCloseable, ConnectionListener
     private volatile CompletableFuture<Void> reconnection = CompletableFuture.completedFuture(null);
     private volatile boolean isEnded;
     private volatile boolean isRevoked;
+    // Since he was last connected.
+    private final AtomicInteger refusals = new AtomicInteger();
+
+    /** Shard 0 says who he is. Another shard may be down, or may not have got his new password or his pass yet. */
+    private final class OtherShard implements ConnectionListener
+    {
+        @Override
+        public void onLogonRefused(final ConnectAttempt attempt)
+        {
+            if (pass != null)
+            {
+                pass.renewSoon();
+            }
+        }
+    }
 
     /** The role is the one that he had last, or null. It counts until the venue answers. */
     Person(final String name, final Role role, final GavelClient.Context context)
@@ -69,7 +83,7 @@ final class Person implements AutoCloseable, ConnectionListener
         this.name = name;
         this.role = role;
         this.context = context.participant(name).connectionListener(this)
-            .allShards((shard, shardId) -> shard.connectionListener(OF_OTHER_SHARDS))
+            .allShards((shard, shardId) -> shard.connectionListener(new OtherShard()))
             .restoreListener(restore -> LOGGER.log(System.Logger.Level.INFO, "session of " + name + ": " + restore))
             .errorHandler(error -> LOGGER.log(System.Logger.Level.DEBUG, "session of " + name, error));
     }
@@ -230,6 +244,7 @@ final class Person implements AutoCloseable, ConnectionListener
     public void onConnected(final Connected connected)
     {
         isConnected = true;
+        refusals.set(0);
         reconnection.complete(null);
         // The venue ends the sessions of who gets another role, and the SDK logs on again.
         if (client != null)
@@ -257,7 +272,7 @@ final class Person implements AutoCloseable, ConnectionListener
     @Override
     public void onLogonRefused(final ConnectAttempt attempt)
     {
-        if (pass == null)
+        if (pass == null || refusals.incrementAndGet() > REFUSALS_MAX)
         {
             revoke();
         }
