@@ -7,6 +7,7 @@ import io.gavel.broker.books.Requests;
 import io.gavel.broker.store.Database;
 import io.gavel.broker.venue.Dealer;
 import io.gavel.client.GavelClient;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -35,7 +36,10 @@ public final class Broker implements AutoCloseable
     private final Database database;
     private final Dealer dealer;
 
-    Broker(final BrokerSettings settings, final UnaryOperator<Connection> connections)
+    Broker(
+        final BrokerSettings settings,
+        final Map<String, OrderParties> parties,
+        final UnaryOperator<Connection> connections)
     {
         this.settings = settings;
         database = new Database(settings.database(), connections);
@@ -48,7 +52,7 @@ public final class Broker implements AutoCloseable
             database.close();
             throw e;
         }
-        dealer = new Dealer(database, settings);
+        dealer = new Dealer(database, settings, parties);
     }
 
     /**
@@ -58,8 +62,17 @@ public final class Broker implements AutoCloseable
      */
     public static Broker start(final BrokerSettings settings)
     {
+        return start(settings, Map.of());
+    }
+
+    /**
+     * The same, with the parties of the orders at some venues, by their names. The broker adds each order's client:
+     * {@link BrokerSettings#CLIENT_CODE_BASE} plus its customer's id. A venue before behaviour 20 gets none.
+     */
+    public static Broker start(final BrokerSettings settings, final Map<String, OrderParties> parties)
+    {
         GavelClient.checkJvm();
-        return new Broker(settings, UnaryOperator.identity());
+        return new Broker(settings, parties, UnaryOperator.identity());
     }
 
     /** Adds a customer. A repeat must have the same name, and keeps the first hash. */

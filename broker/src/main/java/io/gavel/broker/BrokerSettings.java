@@ -17,6 +17,8 @@ import java.util.function.Supplier;
 public record BrokerSettings(String database, List<Venue> venues, Router router, Clock clock)
 {
     public static final int VENUES_MAX = 16;
+    /** Short codes above it are customers', and those below it the firm's own. */
+    public static final int CLIENT_CODE_BASE = 1_000;
 
     public BrokerSettings
     {

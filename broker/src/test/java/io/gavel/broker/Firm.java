@@ -11,6 +11,7 @@ import io.gavel.sandbox.SandboxGateways;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import io.gavel.venue.OrderParties;
 import org.awaitility.Awaitility;
 
 import java.math.BigDecimal;
@@ -49,6 +50,7 @@ final class Firm implements AutoCloseable
     final Trader omnibus;
     final Trader street;
     final List<BrokerSettings.Venue> otherVenues = new ArrayList<>();
+    Map<String, OrderParties> parties = Map.of();
     Router router = Router.DIRECT;
     Duration venueAhead = Duration.ZERO;
     BrokerSettings.Gateway gateway;
@@ -158,7 +160,7 @@ final class Firm implements AutoCloseable
 
     Broker launch(final UnaryOperator<Connection> connections)
     {
-        broker = new Broker(settings(), connections);
+        broker = new Broker(settings(), parties, connections);
         brokers.add(broker);
         return broker;
     }

@@ -221,9 +221,9 @@ public final class Reports
             {
                 return run(kind.label(), kind.report(), selection, sink);
             }
-            final R rows = begin(kind.label(), ShardRows.columns(kind.report().columns()), selection, sink);
-            selection.parts()
-                .forEach(part -> kind.report().write(part, new ShardRows(rows, part.ledger().shard().id())));
+            final R rows = begin(kind.label(), ShardRows.columnsOf(kind.report()), selection, sink);
+            selection.parts().forEach(part ->
+                kind.report().write(part, ShardRows.of(kind.report(), rows, part.ledger().shard().id())));
             return rows;
         }
     }

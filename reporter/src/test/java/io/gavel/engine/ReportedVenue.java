@@ -16,9 +16,11 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.SetDayRollEncoder;
+import io.gavel.schema.SetLeiEncoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
@@ -452,6 +454,18 @@ public final class ReportedVenue implements EngineOutput, EventSource
         Stream.iterate(rules.nextTransition(now()), Objects::nonNull, last -> rules.nextTransition(last.getInstant()))
             .limit(20).forEach(each -> offsets.put(each.toEpochSecond(), each.getOffsetAfter().getTotalSeconds()));
         return offsets;
+    }
+
+    /** Of the next orders and replaces; null for none. */
+    public void parties(final OrderParties parties)
+    {
+        encoder.parties = parties;
+    }
+
+    public static SetLeiEncoder lei(final int participantId, final String lei)
+    {
+        return new SetLeiEncoder().wrapAndApplyHeader(new UnsafeBuffer(new byte[512]), 0, new MessageHeaderEncoder())
+            .participantId(participantId).lei(lei);
     }
 
     public void closeDay()

@@ -21,13 +21,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** Rich traders at a {@link ReportedVenue}, with every kind of order. An order is known by its client order id. */
 public final class TradingFloor
 {
-    public final ReportedVenue venue = new ReportedVenue("2026-03-02T10:00:00Z");
+    private static final String START = "2026-03-02T10:00:00Z";
+
+    public final ReportedVenue venue;
     private final List<String> symbols;
     private long orders;
 
     /** The instruments' ids count from 1. A tick is a cent, and a lot a share. */
     public TradingFloor(final String... symbols)
     {
+        this(new ReportedVenue(START), symbols);
+    }
+
+    public TradingFloor(final int behaviour, final String... symbols)
+    {
+        this(new ReportedVenue(START, behaviour), symbols);
+    }
+
+    private TradingFloor(final ReportedVenue venue, final String... symbols)
+    {
+        this.venue = venue;
         this.symbols = List.of(symbols);
         for (final String symbol : symbols)
         {

@@ -21,6 +21,7 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.OrderParties;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -396,6 +397,20 @@ class ShardReportsTest
         await().until(() -> Files.exists(Path.of(place(1), Reporter.DAYS, "2026-03-02", "statement.csv.gz")));
         final Reports alone = Reports.at(place(1)).alone();
         assertEquals("", reconcile(alone, List.of(shards.get(1).snapshot())).lines(name -> true));
+    }
+
+    @Test
+    void shouldListPartiesAndLeiBehindTheShard() throws IOException
+    {
+        shards = open(new ReportedShards(START, 20), 3);
+        assertEquals(NONE, shards.get(0).command(
+            ReportedVenue.lei(shards.get(0).venue().accounts().participantId(ANN), "529900T8BM49AURSDO55")));
+        shards.carry();
+        shards.get(2).parties(OrderParties.NONE.withCapacity(OrderParties.Capacity.AGENCY));
+        trade(shards, ANN, BOB, CCC, 10, 1_000);
+
+        assertEquals("2 529900T8BM49AURSDO55 AGENCY\n".repeat(2),
+            run(joined(), Kind.ORDERS, "participant", "ann").lines("shard", "lei", "capacity"));
     }
 
     @Test

@@ -6,8 +6,10 @@ import org.agrona.MutableDirectBuffer;
 
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -269,6 +271,20 @@ public record OrderParties(long first, long second)
     static int markOf(final Enum<?> value)
     {
         return null == value ? 0 : value.ordinal() + 1;
+    }
+
+    /** The given terms, under their names in JSON. {@code algorithmic} is a Boolean, and the others are Strings. */
+    public Map<String, Object> fields()
+    {
+        final String[] names = {"capacity", "client", "decisionMaker", "executor", "algorithmic", "shortSale"};
+        final Object[] values = {capacity(), client(), decisionMaker(), executor(), isAlgorithmic(), shortSale()};
+        final Map<String, Object> fields = new LinkedHashMap<>();
+        for (final Term term : Term.setOf(PartyWords.givenTerms(second)))
+        {
+            final Object value = values[term.ordinal()];
+            fields.put(names[term.ordinal()], value instanceof Boolean ? value : Objects.toString(value, "UNKNOWN"));
+        }
+        return fields;
     }
 
     /** The given terms, such as {@code capacity=AGENCY client=firm:17}. */

@@ -365,7 +365,7 @@
     <sbe:message name="WorthLimitSet" id="112" sinceVersion="21" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
-        <field name="valueMinor" id="3" type="int64" description="-1 where it was taken away"/>
+        <field name="valueMinor" id="3" type="int64" description="the limit; -1 for none"/>
         <field name="ownerId" id="4" type="int64" description="account or participant"/>
         <field name="assetId" id="5" type="int32" description="the quote asset"/>
         <field name="scope" id="6" type="Scope" description="ACCOUNT or PARTICIPANT"/>

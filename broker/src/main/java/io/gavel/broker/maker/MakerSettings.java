@@ -1,5 +1,9 @@
 package io.gavel.broker.maker;
 
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.OrderParties.Capacity;
+import io.gavel.venue.OrderParties.Kind;
+import io.gavel.venue.OrderParties.Party;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,10 +53,26 @@ public final class MakerSettings
         description = "Where the audit and its chart are written (default: ${DEFAULT-VALUE}).")
     public Path audit = Path.of(".gavel", "maker");
 
+    @Option(names = "--short-code", paramLabel = "CODE", description = "Mark each order as this algorithm's, " +
+        "on the firm's own account: a number from 4 (default: no parties).")
+    public Long shortCode;
+
+    OrderParties parties()
+    {
+        if (shortCode == null)
+        {
+            return OrderParties.NONE;
+        }
+        final Party algorithm = new Party(shortCode, Kind.ALGORITHM);
+        return OrderParties.NONE.withCapacity(Capacity.PRINCIPAL).withClient(Party.NONE).withDecisionMaker(algorithm)
+            .withExecutor(algorithm).withAlgorithmic(true);
+    }
+
     /** Throws an {@link IllegalArgumentException} for the first value that is wrong. */
     void check()
     {
         checkRange("--target", targetLots == null ? 0 : targetLots, 0, 1e15);
+        checkRange("--short-code", shortCode == null ? 4 : shortCode, 4, Party.CODE_MAX);
         checkRange("--max-position", positionMaxLots, 1, LOTS_MAX);
         checkRange("--max-size", sizeMaxLots, 1, LOTS_MAX);
         checkRange("--max-loss", lossMax.doubleValue(), 1e-12, 1e15);

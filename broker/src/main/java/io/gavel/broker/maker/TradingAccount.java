@@ -49,7 +49,7 @@ final class TradingAccount implements AutoCloseable
         this.client = client;
         this.listing = listing;
         this.shard = shard;
-        orders = shard.rawOrders();
+        orders = shard.rawOrders().parties(settings.parties());
         accountId = settings.accountId != null ? settings.accountId : onlyAccount();
         timer = settings.timer;
         renewalIntervalNs = timer.toNanos() / 3;

@@ -6,6 +6,7 @@ import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Routing;
 import io.gavel.broker.store.Database;
 import io.gavel.process.Threads;
+import io.gavel.venue.OrderParties;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,12 +37,20 @@ public final class Dealer implements AutoCloseable
     final Database database;
     final BrokerSettings settings;
 
+    private final Map<String, OrderParties> parties;
     private final Map<String, String> states = new ConcurrentHashMap<>();
     private final Set<String> toRefresh = ConcurrentHashMap.newKeySet();
     private final List<Thread> threads = new ArrayList<>();
 
     public Dealer(final Database database, final BrokerSettings settings)
     {
+        this(database, settings, Map.of());
+    }
+
+    /** The parties are by the venues' names. */
+    public Dealer(final Database database, final BrokerSettings settings, final Map<String, OrderParties> parties)
+    {
+        this.parties = Map.copyOf(parties);
         this.database = database;
         this.settings = settings;
         for (final BrokerSettings.Venue venue : settings.venues())
@@ -156,7 +165,8 @@ public final class Dealer implements AutoCloseable
             {
                 // Connecting fences the venue's other session, so an instance that only thinks that it leads must not.
                 database.writeAsLeader(term, sql -> null).join();
-                try (Link link = new Link(venue, ids, settings.clock(), () -> LockSupport.unpark(thread));
+                try (Link link =
+                    new Link(venue, parties.get(venue.name()), ids, settings.clock(), () -> LockSupport.unpark(thread));
                     Session session = new Session(this, venue, term, link, ids))
                 {
                     session.run();

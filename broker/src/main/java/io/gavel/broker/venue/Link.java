@@ -34,6 +34,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.ShardMap;
 
 import java.math.BigDecimal;
@@ -72,11 +73,14 @@ final class Link implements AutoCloseable
     private static final int INBOX_MAX = 200_000;
     private static final Instant PAST = Instant.EPOCH.plusSeconds(1);
     private static final int ACTION_LOG_BEHAVIOUR = 8;
+    private static final int PARTIES_BEHAVIOUR = 20;
     static final long PATIENCE_SECONDS = 10;
     private static final long CANCEL_AGAIN_SECONDS = 2;
     private static final String RESTORED = "the venue was restored";
 
     private final BrokerSettings.Venue venue;
+    // Null where orders have none.
+    private final OrderParties parties;
     private final ClientOrderIds ids;
     private final Clock clock;
     private final Runnable wake;
@@ -222,8 +226,10 @@ final class Link implements AutoCloseable
     }
 
     /** Begins to take the connection over, which fences every earlier session. {@link #resume} must follow. */
-    Link(final BrokerSettings.Venue venue, final ClientOrderIds ids, final Clock clock, final Runnable wake)
+    Link(final BrokerSettings.Venue venue, final OrderParties parties, final ClientOrderIds ids, final Clock clock,
+        final Runnable wake)
     {
+        this.parties = parties;
         this.clock = clock;
         this.venue = venue;
         this.ids = ids;
@@ -460,6 +466,12 @@ final class Link implements AutoCloseable
             final NewOrder order =
                 NewOrder.limit(listing.instrument().symbol(), parent.terms().side(), slice.quantity(), slice.price())
                 .timeInForce(slice.timeInForce()).account(venue.accountId()).clOrdId(ids.of(child.childId()));
+            // An older venue neither takes parties nor requires them.
+            if (parties != null && shard.behaviourVersion() >= PARTIES_BEHAVIOUR)
+            {
+                order.parties(parties.withClient(new OrderParties.Party(
+                    BrokerSettings.CLIENT_CODE_BASE + parent.customerId(), OrderParties.Kind.UNSPECIFIED)));
+            }
             watch(child.childId(), shard.withDeadline(deadline.plus(shards.get(shardId).lead))
                 .placeOrder(books.followsLog() ? order.knownActionId(books.actionId()) : order));
         }

@@ -3,7 +3,9 @@ package io.gavel.broker.web;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.factor.FactorSettings;
 import io.gavel.notifier.NotifierSettings;
+import io.gavel.venue.OrderParties;
 
+import javax.net.ssl.SSLContext;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
 
 /** How a {@link BrokerServer} runs. Database, venues and the staff's secret have no default. */
 public final class ServerSettings
@@ -23,6 +24,8 @@ public final class ServerSettings
     public List<BrokerSettings.Venue> venues = new ArrayList<>();
     /** The market data API of each venue by its name, for router and prices. Empty to use only the home. */
     public Map<String, URI> marketData = new LinkedHashMap<>();
+    /** The parties of the orders at each venue that gets any, by its name. The broker adds the client. */
+    public Map<String, OrderParties> parties = new LinkedHashMap<>();
     /** What the staff's routes ask for. */
     public String staffSecret;
 

@@ -8,7 +8,12 @@ import io.gavel.gateway.ServedCertificate;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.OrderParties.Capacity;
+import io.gavel.venue.OrderParties.Kind;
+import io.gavel.venue.OrderParties.Party;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -24,7 +29,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /** Reads a broker's settings. Paths count from the file's folder, and secrets are in files of their own. */
 public final class SettingsFile
@@ -88,6 +92,10 @@ public final class SettingsFile
         {
             settings.venues.add(venue(name));
             settings.marketData.put(name, marketData(name));
+            if (has(name + ".short.code"))
+            {
+                settings.parties.put(name, parties(name + ".short.code"));
+            }
         }
         return settings;
     }
@@ -95,7 +103,7 @@ public final class SettingsFile
     private void refuseUnknownKeys(final List<String> venues)
     {
         venues.forEach(venue -> Stream.of("members", "trust", "participant", "password.file", "account", "gateway",
-            "api.key", "api.secret.file", "market.data").forEach(key -> known.add(venue + "." + key)));
+            "api.key", "api.secret.file", "market.data", "short.code").forEach(key -> known.add(venue + "." + key)));
         for (final String key : values.stringPropertyNames())
         {
             if (!known.contains(key))
@@ -129,6 +137,14 @@ public final class SettingsFile
             url(name + ".gateway"), text(name + ".api.key"), secret(name + ".api.secret.file"), marketData(name));
         return new BrokerSettings.Venue(name, logon,
             reader.number(name + ".account", 1, Long.MAX_VALUE, "a whole number from 1"), gateway);
+    }
+
+    // The customer decides to invest, and the router how to execute.
+    private OrderParties parties(final String key)
+    {
+        final Party router = new Party(reader.number(key, 0, 4, BrokerSettings.CLIENT_CODE_BASE - 1), Kind.ALGORITHM);
+        return OrderParties.NONE.withCapacity(Capacity.AGENCY).withDecisionMaker(Party.NONE).withExecutor(router)
+            .withAlgorithmic(true);
     }
 
     private URI marketData(final String name)

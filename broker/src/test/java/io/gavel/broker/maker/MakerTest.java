@@ -12,7 +12,9 @@ import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.SandboxFeed;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
+import io.gavel.venue.OrderParties.Term;
 import org.agrona.CloseHelper;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,11 +26,11 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,6 +73,25 @@ class MakerTest
     void closeAll()
     {
         CloseHelper.closeAll(maker, feed, sandbox);
+    }
+
+    @Test
+    void shouldQuoteWhereTermsAreRequiredOnlyWithAShortCode() throws IOException
+    {
+        sandbox.operator().requireTerms(alice.client().participantId(), Term.REQUIRABLE).join();
+        assertTrue(assertThrows(IllegalStateException.class, () -> start(INSIDE)).getMessage()
+            .contains("--short-code"));
+        CloseHelper.closeAll(maker, feed);
+
+        settings.shortCode = 7L;
+        start(INSIDE);
+        sandbox.book(APPLE.mid("320.05"));
+        pass(1_000);
+
+        assertEquals(List.of("BUY 10 at 319.96", "SELL 10 at 320.14"), quotes());
+        assertEquals(Collections.nCopies(2,
+            "capacity=PRINCIPAL client=NONE decision_maker=algorithm:7 executor=algorithm:7 algorithmic=true"),
+            alice.client().openOrderParties().join().values().stream().map(Object::toString).toList());
     }
 
     @Test

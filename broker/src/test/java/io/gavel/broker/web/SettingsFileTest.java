@@ -1,15 +1,18 @@
 package io.gavel.broker.web;
 
-import static io.gavel.broker.web.ServedBroker.OPEN_API;
-import static io.gavel.broker.web.ServedBroker.STAFF_SECRET;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.broker.BrokerSettings;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.Trader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,15 +25,13 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+
+import static io.gavel.broker.web.ServedBroker.OPEN_API;
+import static io.gavel.broker.web.ServedBroker.STAFF_SECRET;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(60)
 class SettingsFileTest
@@ -74,6 +75,14 @@ class SettingsFileTest
         assertEquals(Map.of("HOME", URI.create("http://127.0.0.1:1")), settings.marketData);
     }
 
+    @Test
+    void shouldSendPartiesOnlyWithAShortCode() throws IOException
+    {
+        assertEquals(Map.of(), read(SETTINGS).parties);
+        assertEquals("{HOME=capacity=AGENCY decision_maker=NONE executor=algorithm:7 algorithmic=true}",
+            read(SETTINGS + "HOME.short.code=7").parties.toString());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         prot=1                          | prot: unknown key
@@ -82,6 +91,7 @@ class SettingsFileTest
         venues="HOME"                   | venues: write the value without quotes
         HOME.members=host               | HOME.members: expected HOST:PORT
         HOME.account=                   | HOME.account: a value is missing
+        HOME.short.code=1000            | HOME.short.code: expected a whole number from 4 to 999
         HOME.api.key=key                | HOME.gateway: a value is missing
         HOME.market.data=localhost:8080 | HOME.market.data: expected http
         HOME.market.data=http://a:65536 | HOME.market.data: expected http

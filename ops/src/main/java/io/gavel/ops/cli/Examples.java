@@ -170,6 +170,9 @@ public final class Examples
         staff logon sealed EMERGENCY --why "password is in the safe"
         staff demand on --why "security policy"
         staff reset-factor rita --why "lost her phone"
+        participant lei bob 529900T8BM49AURSDO55 --why "from the membership form"
+        participant require bob capacity client executor --why "rule 4.2"
+        participant terms
         key new
         key new --for bob --rights read --address 10.1.0.0/16 --expires 2030-12-31T21:00:00Z
         key new --withdraw

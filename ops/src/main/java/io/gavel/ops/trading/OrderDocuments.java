@@ -12,6 +12,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.EnumNames;
+import io.gavel.venue.OrderParties;
 
 import java.util.List;
 
@@ -46,6 +47,12 @@ public final class OrderDocuments
             .put("fee", report.fee().toPlainString())
             .put("liquidity", EnumNames.of(report.liquidity()))
             .put("execId", report.eventSeq());
+    }
+
+    /** Adds an order's parties to its document, if it has any. */
+    static ObjectNode with(final ObjectNode document, final OrderParties parties)
+    {
+        return parties.isEmpty() ? document : document.set("parties", Output.JSON.valueToTree(parties.fields()));
     }
 
     /** At which price an order trades, for a person: stop price and limit, as far as it has them. */

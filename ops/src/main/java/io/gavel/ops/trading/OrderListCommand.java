@@ -5,15 +5,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.OpenOrder;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
-import java.io.IOException;
-import java.util.List;
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
 /** Lists a participant's open orders. */
 @Command(name = "list", description = "List the participant's open orders.")
@@ -44,13 +49,17 @@ public final class OrderListCommand extends VenueCommand
             }
             final List<OpenOrder> orders = VenueOptions.await(client.openOrders(accountId)).stream()
                 .filter(order -> symbol == null || symbol.equals(order.symbol())).toList();
+            final Map<Long, OrderParties> parties =
+                output.json() && Behaviours.has(client, SchemaVersion.ORDER_PARTIES) ?
+                VenueOptions.await(client.openOrderParties()) : Map.of();
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("orders");
             final Table table = new Table(">ORDER", ">ACCOUNT", "SYMBOL", "SIDE", "TYPE", ">PRICE", ">STOP",
                 ">QUANTITY", ">FILLED", ">OPEN", "TIF", ">CL_ORD_ID");
             for (final OpenOrder order : orders)
             {
-                rows.add(OrderDocuments.of(order));
+                rows.add(OrderDocuments.with(
+                    OrderDocuments.of(order), parties.getOrDefault(order.orderId(), OrderParties.NONE)));
                 table.row(order.orderId(), order.accountId(), order.symbol(), order.side(), order.ordType(),
                     order.priceTicks() == 0 ? null : order.price().toPlainString(),
                     order.stopPriceTicks() == 0 ? null : order.stopPrice().toPlainString(),

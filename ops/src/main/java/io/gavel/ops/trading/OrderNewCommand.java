@@ -14,15 +14,17 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.venue.EnumNames;
+import io.gavel.venue.OrderParties;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Places one order, and tells what became of it at once. */
 @Command(name = "new", description =
@@ -50,6 +52,9 @@ public final class OrderNewCommand extends VenueCommand
     @Mixin
     private OrderTerms terms;
 
+    @Mixin
+    private PartyOptions whose;
+
     @Option(names = "--cl-ord-id", paramLabel = "ID",
         description = "The client's own id, 1 to 36 characters (default: a new one).")
     private String clOrdId;
@@ -57,13 +62,14 @@ public final class OrderNewCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        final NewOrder order = order();
+        final OrderParties parties = whose.parties(output);
+        final NewOrder order = order().parties(parties);
         final ConcurrentLinkedQueue<ExecutionReport> reports = new ConcurrentLinkedQueue<>();
         try (GavelClient client = venue.connectTrader(output, reports::add))
         {
             order.account(OrderDocuments.accountOf(client, accountId));
             final ExecutionReport report = VenueOptions.await(client.placeOrder(order));
-            final ObjectNode document = OrderDocuments.of(report);
+            final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), parties);
             if (report.isRejected())
             {
                 return OrderDocuments.rejected(output, report, document);

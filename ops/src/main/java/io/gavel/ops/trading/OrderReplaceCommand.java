@@ -10,15 +10,18 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
-import java.io.IOException;
-import java.math.BigDecimal;
-import java.time.Instant;
+import io.gavel.venue.OrderParties;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+
 /** Gives an open order a new price, quantity or both. */
-@Command(name = "replace", description = "Give an open order a new price, a new total quantity, or both.")
+@Command(name = "replace", description = "Give an open order a new price, a new total quantity, or other terms.")
 public final class OrderReplaceCommand extends VenueCommand
 {
     @Parameters(index = "0", paramLabel = "ORDER_ID", description = "The venue's id.")
@@ -41,17 +44,21 @@ public final class OrderReplaceCommand extends VenueCommand
         description = "When a GTD order ends, such as 2026-12-31T16:00:00-05:00 (default: as it is).")
     private Instant expire;
 
+    @Mixin
+    private PartyOptions whose;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (price == null && quantity == null && stop == null && display == null && expire == null)
+        final OrderParties parties = whose.parties(output);
+        if (price == null && quantity == null && stop == null && display == null && expire == null && parties.isEmpty())
         {
-            throw output.wrongArgument("give --price, --quantity, --stop, --display or --expire");
+            throw output.wrongArgument("give --price, --quantity, --stop, --display or --expire, or a party or mark");
         }
         try (GavelClient client = venue.connectTrader(output))
         {
             final OpenOrder order = openOrder(client);
-            final ExecutionReport report = VenueOptions.await(client.replaceOrder(replaceOf(order)));
+            final ExecutionReport report = VenueOptions.await(client.replaceOrder(replaceOf(order).parties(parties)));
             final ObjectNode document = OrderDocuments.of(report);
             if (report.isRejected())
             {

@@ -5,10 +5,12 @@ import io.gavel.client.DirectoryDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
+import io.gavel.client.ParticipantTerms;
 import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
+import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
@@ -37,12 +39,13 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 /** Who may log on. */
 @Command(
     name = "participant",
-    description = "Add, list, disable and enable participants, and change their passwords and roles.",
+    description = "Add, list, disable and enable participants, and change their passwords, roles and terms.",
     subcommands = {
         ParticipantCommand.Add.class,
         ParticipantCommand.ListAll.class,
@@ -50,6 +53,9 @@ import java.util.Map;
         ParticipantCommand.Disable.class,
         ParticipantCommand.Enable.class,
         ParticipantCommand.SetRole.class,
+        ParticipantCommand.SetLei.class,
+        ParticipantCommand.Require.class,
+        ParticipantCommand.ListTerms.class,
     })
 public final class ParticipantCommand extends CommandGroup
 {
@@ -228,6 +234,53 @@ public final class ParticipantCommand extends CommandGroup
         protected Change change()
         {
             return AccessChanges.enable(who());
+        }
+    }
+
+    @Command(name = "lei", description = "Set a participant's legal entity identifier, for the audit trail.")
+    static final class SetLei extends OnParticipant
+    {
+        @Parameters(index = "1", paramLabel = "LEI", description = TermsChanges.LEI_FORM + ".")
+        private String lei;
+
+        @Override
+        protected Change change()
+        {
+            return TermsChanges.lei(who(), lei);
+        }
+    }
+
+    @Command(name = "require", description = "Reject a participant's new orders unless they have certain terms.")
+    static final class Require extends OnParticipant
+    {
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "TERM",
+            description = "The whole set: " + TermsChanges.TERMS_FORM + ".")
+        private List<String> terms;
+
+        @Override
+        protected Change change()
+        {
+            return TermsChanges.require(who(), String.join(" ", terms));
+        }
+    }
+
+    @Command(name = "terms", description = "List the participants that have an LEI or required terms.")
+    static final class ListTerms extends QueryCommand
+    {
+        @Mixin
+        private ListOptions list;
+
+        @Override
+        protected void run(final GavelClient client)
+        {
+            final Table table = new Table(">ID", "NAME", "LEI", "REQUIRED");
+            list.print(output, client.directory()::terms,
+                new ListOptions.Layout<>("participants", table, ParticipantTerms::participantId, each ->
+                {
+                    table.row(each.participantId(), each.name(), each.lei().isEmpty() ? null : each.lei(),
+                        TermsChanges.words(each.requiredTerms()));
+                    return TermsChanges.document(each);
+                }));
         }
     }
 

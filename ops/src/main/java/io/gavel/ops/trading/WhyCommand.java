@@ -101,10 +101,11 @@ public final class WhyCommand extends VenueCommand
         final Table table = new Table("time", "what happened", "moved", "sent by");
         for (final OrderLife.Step step : life.steps())
         {
-            table.row(step.time().truncatedTo(ChronoUnit.MILLIS), step.sentence(), step.moved(), step.session());
+            table.row(step.time().truncatedTo(ChronoUnit.MILLIS), life.sentence(step), step.moved(), step.session());
             final ObjectNode row = steps.addObject().put("eventSeq", step.report().eventSeq())
                 .put("time", step.time().toString()).put("execType", step.report().execType().name())
-                .put("sentence", step.sentence()).put("session", step.session());
+                .put("sentence", life.sentence(step)).put("session", step.session());
+            OrderDocuments.with(row, life.parties(step));
             if (step.baseMoved() != null)
             {
                 row.put("matchId", step.report().matchId()).put("baseMoved", step.baseMoved().toPlainString())

@@ -9,11 +9,13 @@ import io.gavel.reporter.report.Report;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Selection;
 import io.gavel.schema.*;
+import io.gavel.venue.OrderParties;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 
 /**
@@ -29,12 +31,15 @@ public final class OrderTrail implements Report
     private static final int PLACE_BOOK = 1;
 
     private final Int2ObjectHashMap<Steps> steps = new Int2ObjectHashMap<>();
-    private final Long2ObjectHashMap<ExecutionReport> atTheClose = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Order> atTheClose = new Long2ObjectHashMap<>();
+    // Of the snapshot's next orders.
+    private final Long2ObjectHashMap<OrderParties> heldParties = new Long2ObjectHashMap<>();
     private final UnsafeBuffer termsBytes = new UnsafeBuffer(new byte[OrderTermsDecoder.BLOCK_LENGTH]);
     private final OrderTermsDecoder terms =
         new OrderTermsDecoder().wrap(termsBytes, 0, OrderTermsDecoder.BLOCK_LENGTH, OrderTermsDecoder.SCHEMA_VERSION);
     private Selection selection;
     private Rows rows;
+    private ChangedTrades changedTrades;
     private IntPredicate instruments;
     // 0 for all.
     private long onlyOrderId;
@@ -42,8 +47,8 @@ public final class OrderTrail implements Report
     private TrailRow row;
     private ExecutionReport rowReport;
     // Invariant: an order that joins the book waited for the close, or has the newest report of its side.
-    private ExecutionReport lastBuy;
-    private ExecutionReport lastSell;
+    private Order lastBuy;
+    private Order lastSell;
     // What the trade that is being reported leaves shown of its buy and its sell.
     private long buyShownLots;
     private long sellShownLots;
@@ -53,6 +58,10 @@ public final class OrderTrail implements Report
     private long newestNs;
     private long meantNs = -1;
 
+    private record Order(ExecutionReport report, OrderParties parties)
+    {
+    }
+
     @Override
     public List<String> columns()
     {
@@ -60,10 +69,17 @@ public final class OrderTrail implements Report
     }
 
     @Override
+    public int shardColumn()
+    {
+        return Column.LEI.ordinal();
+    }
+
+    @Override
     public void write(final Selection selected, final Rows sink)
     {
         selection = selected;
         rows = sink;
+        changedTrades = new ChangedTrades(selection);
         instruments = selection.instruments();
         onlyOrderId = selection.query().read("order", "the venue's id of an order",
             text -> Long.parseLong(text) > 0 ? Long.valueOf(text) : null).orElse(0L);
@@ -86,6 +102,8 @@ public final class OrderTrail implements Report
                 !(MassCancelRequestDecoder.TEMPLATE_ID == event.commandTemplateId() && isDone(event.rejectReasonRaw())))
             .on(new AdminReportDecoder(), event -> newestNs = event.timeNs())
             .on(new EpochBeganDecoder(), this::onRestore)
+            .on(new SnapshotOrderPartiesDecoder(), held -> held.orders()
+                .forEach(order -> heldParties.put(order.orderId(), new OrderParties(order.first(), order.second()))))
             .on(new SnapshotOrdersDecoder(), held -> held.orders().forEach(order -> bringForward(held, order))),
             this::awaitsMore);
         flush();
@@ -142,10 +160,11 @@ public final class OrderTrail implements Report
 
         final Steps units = steps.get(event.instrumentId());
         final ExecutionReport report = MessageAdapter.report(event, null == units ? null : units.listing());
+        final Order order = new Order(report, changedTrades.partiesOf(event));
         rowReport = report;
         meantNs = report.timeNs();
-        row = new TrailRow(report.timeNs(), report.eventSeq(), event(report), units).order(report).execution(report)
-            .set(Column.PARTICIPANT, selection.participant(report.participantId(), report.timeNs()));
+        row = new TrailRow(report.timeNs(), report.eventSeq(), event(report), units).execution(report);
+        describe(order, report.eventSeq(), report.timeNs());
         if (event.senderId() != report.participantId() && !selection.isForTrader())
         {
             row.set(Column.ENTERED_BY, selection.participant(event.senderId(), report.timeNs()));
@@ -158,24 +177,32 @@ public final class OrderTrail implements Report
         {
             row.quantity(Column.SHOWN, Side.BUY == report.side() ? buyShownLots : sellShownLots);
         }
-        keepAsLast(event.sideRaw(), report);
-        keepUntilTheClose(report);
+        keepAsLast(event.sideRaw(), order);
+        keepUntilTheClose(order);
     }
 
-    private void keepAsLast(final int side, final ExecutionReport report)
+    private void describe(final Order order, final long eventSeq, final long timeNs)
     {
-        lastBuy = Side.BUY.value() == side ? report : lastBuy;
-        lastSell = Side.SELL.value() == side ? report : lastSell;
+        final int ownerId = order.report.participantId();
+        row.order(order.report).parties(order.parties).set(Column.PARTICIPANT, selection.participant(ownerId, timeNs))
+            .set(Column.LEI, selection.catalog().lei(ownerId, eventSeq, timeNs));
     }
 
-    private void keepUntilTheClose(final ExecutionReport report)
+    private void keepAsLast(final int side, final Order order)
     {
+        lastBuy = Side.BUY.value() == side ? order : lastBuy;
+        lastSell = Side.SELL.value() == side ? order : lastSell;
+    }
+
+    private void keepUntilTheClose(final Order order)
+    {
+        final ExecutionReport report = order.report;
         if (TimeInForce.AT_THE_CLOSE == report.timeInForce())
         {
             atTheClose.remove(report.orderId());
             if (report.leavesQtyLots() > 0 && atTheClose.size() < AT_THE_CLOSE_MAX)
             {
-                atTheClose.put(report.orderId(), report);
+                atTheClose.put(report.orderId(), order);
             }
         }
     }
@@ -220,9 +247,10 @@ public final class OrderTrail implements Report
 
     private void onAdded(final OrderAddedDecoder event)
     {
-        final ExecutionReport last = Side.BUY == event.side() ? lastBuy : lastSell;
-        final ExecutionReport waiting = atTheClose.remove(event.orderId());
-        final ExecutionReport report = null != last && last.orderId() == event.orderId() ? last : waiting;
+        final Order last = Side.BUY == event.side() ? lastBuy : lastSell;
+        final Order waiting = atTheClose.remove(event.orderId());
+        final Order order = null != last && last.report.orderId() == event.orderId() ? last : waiting;
+        final ExecutionReport report = null == order ? null : order.report;
         final boolean isNextPeak = null != report && isOfRestingOrder(report);
         if (null == report || report != rowReport || report.timeNs() != event.timeNs() || isNextPeak)
         {
@@ -236,8 +264,7 @@ public final class OrderTrail implements Report
                 steps.get(event.instrumentId())).id(Column.ORDER_ID, event.orderId()).set(Column.SIDE, event.side());
             if (null != report)
             {
-                row.order(report)
-                    .set(Column.PARTICIPANT, selection.participant(report.participantId(), report.timeNs()));
+                describe(order, event.eventSeq(), event.timeNs());
             }
         }
         row.quantity(Column.SHOWN, event.quantityLots()).id(Column.PRIORITY, event.eventSeq())
@@ -254,7 +281,7 @@ public final class OrderTrail implements Report
     private void onRestore(final EpochBeganDecoder event)
     {
         flush();
-        atTheClose.values().removeIf(report -> report.eventSeq() >= event.eventSeq());
+        atTheClose.values().removeIf(order -> order.report.eventSeq() >= event.eventSeq());
         lastBuy = null;
         lastSell = null;
         rows.add(new TrailRow(event.timeNs(), event.eventSeq(), "RESTORE", null)
@@ -265,6 +292,7 @@ public final class OrderTrail implements Report
     private void bringForward(final SnapshotOrdersDecoder held, final SnapshotOrdersDecoder.OrdersDecoder order)
     {
         final String clOrdId = order.clOrdId();
+        final OrderParties parties = Objects.requireNonNullElse(heldParties.remove(order.orderId()), OrderParties.NONE);
         final long timeNs = selection.day(1).beginNs();
         final int ownerId = selection.view().participantId(order.accountId());
         if (!isAsked(held.instrumentId(), order.orderId()) || !selection.includes(ownerId, order.accountId(), timeNs))
@@ -277,6 +305,7 @@ public final class OrderTrail implements Report
         row = new TrailRow(timeNs, eventSeq, "BROUGHT_FORWARD", steps.get(held.instrumentId()))
             .set(Column.PARTICIPANT, selection.participant(ownerId)).id(Column.ACCOUNT, order.accountId())
             .id(Column.ORDER_ID, order.orderId()).set(Column.CL_ORD_ID, clOrdId)
+            .parties(parties).set(Column.LEI, selection.catalog().lei(ownerId, eventSeq, timeNs))
             // The lowest of the engine's flags. The record's side is where an order lies, and stops lie opposite.
             .set(Column.SIDE, 0 == (order.flags() & 1) ? Side.BUY : Side.SELL)
             .price(Column.PRICE, order.priceTicks()).price(Column.STOP_PRICE, order.stopPriceTicks())

@@ -7,6 +7,7 @@ import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -29,7 +30,8 @@ final class TrailRow
         ORDER_ID(true), CL_ORD_ID(false), SIDE(false), TYPE(false), TIME_IN_FORCE(false), PRICE(true),
         STOP_PRICE(true), QUANTITY(true), FILLED(true), OPEN(true), SHOWN(true), PRIORITY(true), BOOK_PRICE(true),
         TRADE_ID(true), LAST_PRICE(true), LAST_QUANTITY(true), LIQUIDITY(false), REASON(false), ORIG_CL_ORD_ID(false),
-        ENTERED_BY(false), TERMS(false);
+        ENTERED_BY(false), TERMS(false), LEI(false), CAPACITY(false), CLIENT(false), DECISION_MAKER(false),
+        EXECUTOR(false), ALGORITHMIC(false), SHORT_SALE(false), CURRENCY(false);
 
         private final boolean isNumber;
 
@@ -49,7 +51,8 @@ final class TrailRow
     {
         this.steps = steps;
         set(Column.TIME, Selection.time(timeNs)).set(Column.SEQ, eventSeq).set(Column.EVENT, event)
-            .set(Column.SYMBOL, null == steps ? null : steps.listing.symbol());
+            .set(Column.SYMBOL, null == steps ? null : steps.listing.symbol())
+            .set(Column.CURRENCY, null == steps ? null : steps.listing.quote().symbol());
     }
 
     TrailRow set(final Column column, final Object value)
@@ -95,6 +98,14 @@ final class TrailRow
         // The report of a bust or correction has no quantities of the order.
         return 0 == report.orderQtyLots() ? this : quantity(Column.QUANTITY, report.orderQtyLots())
             .quantity(Column.FILLED, report.cumQtyLots()).quantity(Column.OPEN, report.leavesQtyLots());
+    }
+
+    TrailRow parties(final OrderParties parties)
+    {
+        return parties.isEmpty() ? this : set(Column.CAPACITY, parties.capacity()).set(Column.CLIENT, parties.client())
+            .set(Column.DECISION_MAKER, parties.decisionMaker()).set(Column.EXECUTOR, parties.executor())
+            .set(Column.ALGORITHMIC, parties.has(OrderParties.Term.ALGORITHMIC) ? parties.isAlgorithmic() : null)
+            .set(Column.SHORT_SALE, parties.shortSale());
     }
 
     /** What happened to it. */

@@ -18,7 +18,8 @@ record EventField(String name, Kind kind, Type type, int offset, boolean isLater
     enum Kind
     {
         INT(""), LONG(""), UNSIGNED_LONG(""), ENUM(""), TEXT(""), VARIABLE_TEXT(""), ASSET_ID("Id"), DECIMAL(""),
-        TICK_SIZE(""), LOT_SIZE(""), PRICE("Ticks"), AVERAGE_PRICE("TenThousandths"), QUANTITY("Lots"), AMOUNT("Minor");
+        TICK_SIZE(""), LOT_SIZE(""), PRICE("Ticks"), AVERAGE_PRICE("TenThousandths"), QUANTITY("Lots"), AMOUNT("Minor"),
+        TERMS("");
 
         private final String suffix;
 
@@ -35,6 +36,7 @@ record EventField(String name, Kind kind, Type type, int offset, boolean isLater
                 case "char" -> TEXT;
                 case "uint64" -> UNSIGNED_LONG;
                 case "int64" -> ofLong(name);
+                case "uint8" -> "requiredTerms".equals(name) ? TERMS : INT;
                 default -> "assetId".equals(name) || name.endsWith("AssetId") ? ASSET_ID : INT;
             };
         }

@@ -7,10 +7,13 @@ import io.gavel.schema.Scope;
 import io.gavel.venue.Asset;
 import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.math.BigDecimal;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -33,6 +36,7 @@ final class EventFormat
     private final EventField exactRole;
     private final EventField rejectReason;
     private final EventField lastPx;
+    private final EventField parties;
     private final boolean hasSymbol;
     private final boolean changesListings;
 
@@ -56,6 +60,7 @@ final class EventFormat
         exactRole = layout.field(EventLayout.EXACT_ROLE);
         rejectReason = layout.field("rejectReason");
         lastPx = layout.field("lastPxTicks");
+        parties = layout.field(EventLayout.PARTIES);
         hasSymbol = null != layout.field("symbol");
         changesListings = layout.name().matches("(Asset|Instrument)(Added|Renamed)");
     }
@@ -132,7 +137,19 @@ final class EventFormat
                 write(member, buffer, offset, instrument);
             }
         }
+        if (null != parties && parties.offset() < blockEnd)
+        {
+            writeParties(OrderParties.read(buffer, offset + parties.offset()));
+        }
         return json.end();
+    }
+
+    private void writeParties(final OrderParties ofOrder)
+    {
+        final StringJoiner text = new StringJoiner(",", ",\"parties\":{", "}").setEmptyValue("");
+        ofOrder.fields().forEach(
+            (name, value) -> text.add('"' + name + "\":" + (value instanceof String word ? '"' + word + '"' : value)));
+        json.raw(text.toString().getBytes(UTF_8));
     }
 
     private void write(final Member member, final DirectBuffer buffer, final int offset, final Instrument instrument)
@@ -146,6 +163,8 @@ final class EventFormat
             case UNSIGNED_LONG -> json.raw(member.label).quoted(Long.toUnsignedString(value));
             case TEXT -> json.raw(member.label).text(buffer, offset + field.offset(), field.type().length());
             case ENUM -> writeEnum(member.values.get((int)value));
+            case TERMS -> json.raw(member.label).raw(OrderParties.Term.setOf((int)value).stream()
+                .map(term -> '"' + term.name() + '"').collect(Collectors.joining(",", "[", "]")).getBytes(UTF_8));
             case ASSET_ID -> writeAsset(member, (int)value);
             case DECIMAL -> json.raw(member.label).decimal(value, 1, (int)member.unit.number(buffer, offset));
             case TICK_SIZE -> json.raw(member.label).quoted(trimmed(value, Listing.TICK_SIZE_DECIMALS));

@@ -16,13 +16,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** One type of event, read from the SBE schema of this build. */
 record EventLayout(int templateId, String name, String description, List<EventField> fields)
 {
     static final String EXACT_ROLE = "exactRole";
+    /** The first of the four fields that a record has as one object, {@code parties}. */
+    static final String PARTIES = "clientCode";
 
+    private static final Set<String> REWRITTEN =
+        Set.of(EXACT_ROLE, PARTIES, "decisionMakerCode", "executorCode", "partyMarks");
     private static final Map<String, Integer> LENGTHS = Map.of("char", 1, "int8", 1, "uint8", 1, "int16", 2,
         "uint16", 2, "int32", 4, "uint32", 4, "int64", 8, "uint64", 8);
 
@@ -34,7 +39,7 @@ record EventLayout(int templateId, String name, String description, List<EventFi
     /** The fields of its records. {@code role} has the true role there, so {@code exactRole} is not among them. */
     List<EventField> exported()
     {
-        return fields.stream().filter(field -> !EXACT_ROLE.equals(field.name())).toList();
+        return fields.stream().filter(field -> !REWRITTEN.contains(field.name())).toList();
     }
 
     /** The first of these fields that the event has; else null. */

@@ -9,6 +9,7 @@ import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.trading.records.Statements;
 import org.agrona.DirectBuffer;
@@ -40,6 +41,7 @@ final class BlockOwners
     private final TypedEvents events = new TypedEvents()
         .on(new ExecutionReportDecoder(), report -> ownerIds.add(report.participantId()))
         .on(new EpochBeganDecoder(), began -> ownerIds.add(EVERYBODY))
+        .on(new SnapshotOrderPartiesDecoder(), held -> ownerIds.add(EVERYBODY))
         .on(new SnapshotOrdersDecoder(), held -> ownerIds.add(EVERYBODY))
         .on(new AdminReportDecoder(), report ->
             onAnswer(CancelOrdersDecoder.TEMPLATE_ID == report.commandTemplateId(), report.rejectReasonRaw()))

@@ -7,11 +7,13 @@ import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.schema.ParticipantTermsSetDecoder;
 import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.schema.SnapshotParticipantTermsDecoder;
 import io.gavel.schema.SnapshotShardDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.trading.records.Statements;
@@ -52,6 +54,8 @@ public final class Catalog
     private final Map<String, Map<Integer, Long>> symbolEnds = new HashMap<>();
     private final Map<Integer, Listing> instruments = new TreeMap<>();
     private final Map<String, Set<Integer>> formerInstrumentIds = new HashMap<>();
+    // By participant id, newest first.
+    private final Map<Integer, LeiChange> leis = new HashMap<>();
     // By shard.
     private final List<Participants> participants;
     private final Set<Long> feeAccountIds = new HashSet<>();
@@ -84,10 +88,18 @@ public final class Catalog
         .on(new SnapshotShardsDecoder(), held -> shard = new Shard(held.shardId(), 0, 0))
         .on(new SnapshotShardDecoder(), held -> shard =
             new Shard(shard.id, held.shardId() + 1, 0 == held.shardId() ? held.venueId() : shard.firstVenueId))
+        .on(new ParticipantTermsSetDecoder(), set -> leis.compute(
+            set.participantId(), (id, before) -> new LeiChange(set.lei(), set.eventSeq(), set.timeNs(), before)))
+        .on(new SnapshotParticipantTermsDecoder(),
+            held -> leis.put(held.participantId(), new LeiChange(held.lei(), 0, 0, null)))
         .on(new AssetRenamedDecoder(), this::onRenamed)
         .on(new InstrumentRenamedDecoder(), this::onRenamed);
 
     private record Row(byte[] body, int lostDayId, String date)
+    {
+    }
+
+    private record LeiChange(String lei, long eventSeq, long timeNs, LeiChange before)
     {
     }
 
@@ -235,6 +247,18 @@ public final class Catalog
             }
         }
         return null;
+    }
+
+    /** A participant's LEI as of an event of one shard's ledger; null for none. */
+    public String lei(final int participantId, final long eventSeq, final long timeNs)
+    {
+        LeiChange change = leis.get(participantId);
+        // Events share a time, and their numbers come again after a restore.
+        while (null != change && (change.eventSeq > eventSeq || change.timeNs > timeNs))
+        {
+            change = change.before;
+        }
+        return null == change || change.lei.isEmpty() ? null : change.lei;
     }
 
     /** Since what log time an id means its present owner; Long.MAX_VALUE where the ledger knows of none. */

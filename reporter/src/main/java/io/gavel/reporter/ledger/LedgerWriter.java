@@ -3,6 +3,7 @@ package io.gavel.reporter.ledger;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
+import io.gavel.gateway.feed.PackedRecords;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Sql;
@@ -23,10 +24,12 @@ import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotAccountsDecoder;
+import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
 import io.gavel.trading.records.Statements;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
@@ -35,9 +38,11 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Writes events into the ledger. All that it writes follows from the events alone, so two writers agree wherever they
@@ -153,19 +158,47 @@ final class LedgerWriter implements ProjectionWriter
         epoch = snapshot.place().epoch();
         snapshot.records().forEach(record -> catalog.apply(record, 0, false));
         new TypedEvents().on(new SnapshotVenueDecoder(), venue -> onTime(venue.timeNs())).onSnapshot(snapshot);
-        // The audit trail begins with these.
-        final TypedEvents orders = new TypedEvents().on(new SnapshotOrdersDecoder(), held -> {});
+        addOrders(snapshot);
         for (final DirectBuffer record : snapshot.records())
         {
             addToCatalog(record, 0, record.capacity());
-            if (orders.takes(record, 0))
-            {
-                blocks.addOther(day.id(), record, 0, record.capacity());
-            }
             others.onMessage(record, 0);
             bookkeeper.onMessage(record, 0, record.capacity());
         }
         sql.update("UPDATE report_state SET snapshot_seq = ?", eventSeq);
+    }
+
+    /**
+     * The audit trail begins with a snapshot's orders. Their parties lie further on in the snapshot, in the same order.
+     * Each record of those is stored right before it is needed, so that a report never holds them all.
+     */
+    private void addOrders(final VenueSnapshot snapshot)
+    {
+        final LongHashSet awaitedIds = new LongHashSet();
+        final TypedEvents parties = new TypedEvents()
+            .on(new SnapshotOrderPartiesDecoder(), held -> held.orders().forEach(row -> awaitedIds.add(row.orderId())));
+        final Iterator<DirectBuffer> ahead = snapshot.records().stream().filter(record -> parties.takes(record, 0))
+            .collect(Collectors.toCollection(PackedRecords::new)).iterator();
+        final TypedEvents orders = new TypedEvents();
+        orders.on(new SnapshotOrdersDecoder(), held -> held.orders().forEach(row ->
+        {
+            while (awaitedIds.isEmpty() && ahead.hasNext())
+            {
+                addIfTaken(ahead.next(), parties);
+            }
+            awaitedIds.remove(row.orderId());
+            row.skipClOrdId();
+        }));
+        snapshot.records().forEach(record -> addIfTaken(record, orders));
+    }
+
+    private void addIfTaken(final DirectBuffer record, final TypedEvents listener)
+    {
+        if (listener.takes(record, 0))
+        {
+            listener.onMessage(record, 0);
+            blocks.addOther(day.id(), record, 0, record.capacity());
+        }
     }
 
     private void onTime(final long nowNs)

@@ -8,6 +8,12 @@ public interface Report
     /** In lower case, with underscores. One that begins with {@code >} holds numbers, and is named without it. */
     List<String> columns();
 
+    /** The index at which a report of several shards gets the column {@code shard}. No later column may move it. */
+    default int shardColumn()
+    {
+        return columns().size();
+    }
+
     /** Checks what is asked before the first row, and then gives the rows. Throws a {@link ReportException}. */
     void write(Selection selection, Rows rows);
 }

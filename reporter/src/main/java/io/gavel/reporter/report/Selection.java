@@ -348,19 +348,25 @@ public final class Selection
     /** The events of the days. Other participants' may be skipped while the listener does not want the next. */
     public void events(final TypedEvents listener, final BooleanSupplier wantsNext)
     {
-        events(range(), listener, wantsNext);
+        checkKept(events(range(), listener, wantsNext));
     }
 
     /** The same for one of the days. */
     public void events(final int dayId, final TypedEvents listener, final BooleanSupplier wantsNext)
     {
-        events(new LedgerReader.Range(dayId, dayId + 1), listener, wantsNext);
+        checkKept(events(new LedgerReader.Range(dayId, dayId + 1), listener, wantsNext));
     }
 
-    private void events(final LedgerReader.Range some, final TypedEvents listener, final BooleanSupplier wantsNext)
+    /** The same for any day of the ledger; false where its events are not all kept any more. */
+    public boolean keptEvents(final int dayId, final TypedEvents listener)
     {
-        checkKept(ALL == participantId ?
-            ledger().events(some, listener) : ledger().events(some, participantId, listener, wantsNext));
+        return events(new LedgerReader.Range(dayId, dayId + 1), listener, () -> false);
+    }
+
+    private boolean events(final LedgerReader.Range some, final TypedEvents listener, final BooleanSupplier wantsNext)
+    {
+        return ALL == participantId ?
+            ledger().events(some, listener) : ledger().events(some, participantId, listener, wantsNext);
     }
 
     /** Every event of the days, whoever it is of: see {@link LedgerReader#events}. */

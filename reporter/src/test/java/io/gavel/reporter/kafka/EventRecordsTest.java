@@ -9,11 +9,21 @@ import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.gavel.engine.RandomEvents;
+import io.gavel.engine.ReportedVenue;
+import io.gavel.engine.TradingFloor;
 import io.gavel.gateway.EventEncoder;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Projection;
 import io.gavel.reporter.kafka.EventField.Kind;
 import io.gavel.schema.*;
+import io.gavel.schema.TimeInForce;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.OrderParties.Capacity;
+import io.gavel.venue.OrderParties.Party;
+import io.gavel.venue.OrderParties.ShortSale;
+import io.gavel.venue.OrderParties.Term;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -30,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -136,6 +147,53 @@ class EventRecordsTest
             .status(PaymentStatus.CREDITED).previousStatus(PaymentStatus.NULL_VAL).reference("wire-1");
         assertEquals(List.of("7", "12.50", "CREDITED", "absent", "wire-1"), List.of(feed(buffer).key,
             last().text("amount"), last().text("status"), last().text("previousStatus"), last().text("reference")));
+    }
+
+    @Test
+    void shouldWritePartiesInWordsAndOnlyInPrivate() throws IOException
+    {
+        final TradingFloor floor = new TradingFloor(20, "ACME");
+        final int ann = floor.addTrader("ann");
+        floor.venue.command(ReportedVenue.lei(floor.owner(ann), "529900T8BM49AURSDO55"));
+        floor.place(ann, 1, Side.BUY, 1, 100, TimeInForce.DAY, 0);
+        floor.venue.parties(OrderParties.NONE.withCapacity(Capacity.AGENCY).withClient(Party.parse("firm:4294967295"))
+            .withAlgorithmic(true).withShortSale(ShortSale.SHORT));
+        floor.place(ann, 1, Side.SELL, 1, 100, TimeInForce.DAY, 0);
+        try (Projection.Stream stream = floor.venue.apply(Checkpoint.BEGINNING,
+            (templateId, event, offset, length, eventSeq) -> records.onEvent(event, offset, length, eventSeq)))
+        {
+            while (written.size() < floor.venue.eventSeq())
+            {
+                stream.poll();
+            }
+        }
+
+        final JsonNode parties = JSON.readTree("""
+            {"capacity":"AGENCY","client":"firm:4294967295","algorithmic":true,"shortSale":"SHORT"}""");
+        assertEquals(List.of(parties, parties),
+            written.stream().map(each -> each.json.get("parties")).filter(Objects::nonNull).toList());
+        assertEquals(List.of(false, false, false), written.stream()
+            .filter(each -> each.json.toString().matches(".*(4294967295|529900T8).*")).map(Written::isPublic).toList());
+        written.forEach(each -> assertValid(each.json));
+    }
+
+    @Test
+    void shouldWriteALimitOfWorthInItsAssetOrLeaveItOut()
+    {
+        feed(events.instrument(1, "AAPL", 1));
+        final WorthLimitSetEncoder limit = new WorthLimitSetEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .assetId(1).scope(Scope.ACCOUNT).ownerId(5).valueMinor(100);
+        assertEquals(List.of("5", "1.00"), List.of(feed(buffer).key, last().text("value")));
+        limit.valueMinor(-1);
+        assertEquals("absent", feed(buffer).text("value"));
+    }
+
+    @Test
+    void shouldHaveNoFieldThatALogonIsCheckedBy()
+    {
+        assertEquals(List.of(), EventLayout.all().stream().flatMap(layout -> layout.exported().stream())
+            .map(EventField::name)
+            .filter(name -> name.matches("salt|storedKey|serverKey|passId|factorId|subject|.*[sS]ecret")).toList());
     }
 
     @Test
@@ -263,6 +321,10 @@ class EventRecordsTest
                 buffer.setMemory(field.offset(), field.type().length(), (byte)0);
                 buffer.putByte(field.offset(), field.type().values().keySet().iterator().next().byteValue());
             }
+            else if ("partyMarks".equals(field.name()))
+            {
+                buffer.putInt(field.offset(), random.nextInt() & 0x33_3333);
+            }
             else if ("int64".equals(field.type().primitive()))
             {
                 buffer.putLong(field.offset(), random.nextLong() >> random.nextInt(Long.SIZE));
@@ -274,6 +336,11 @@ class EventRecordsTest
 
     private void assertField(final EventLayout layout, final EventField field, final Object read, final JsonNode json)
     {
+        if (Kind.TERMS == field.kind())
+        {
+            assertEquals(JSON.valueToTree(Term.setOf((Short)read)), json.get(field.name()));
+            return;
+        }
         final Listing listing = listings.instrument(1).listing();
         final boolean isCash = null == layout.field("assetId") ||
             Set.of("cashMinor", "cashBalanceMinor", "payerBalanceMinor").contains(field.name());

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.reporter.kafka.EventField.Kind;
 import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.venue.OrderParties.Capacity;
+import io.gavel.venue.OrderParties.ShortSale;
+import io.gavel.venue.OrderParties.Term;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -65,6 +68,10 @@ final class EventSchema
         {
             property(event, "symbol", "").put("type", "string");
         }
+        if (null != layout.field(EventLayout.PARTIES))
+        {
+            addParties(property(event, "parties", "whose the order is: the terms that it has").put("type", "object"));
+        }
         for (final EventField field : layout.exported())
         {
             addField(event, layout, field);
@@ -73,6 +80,22 @@ final class EventSchema
                 event.withArrayProperty("required").add(field.name());
             }
         }
+    }
+
+    private static void addParties(final ObjectNode parties)
+    {
+        choose(property(parties, "capacity", ""), List.of(Capacity.values()));
+        for (final String name : List.of("client", "decisionMaker", "executor"))
+        {
+            property(parties, name, "a short code, as 17, person:17 or NONE").put("type", "string");
+        }
+        property(parties, "algorithmic", "").put("type", "boolean");
+        choose(property(parties, "shortSale", ""), List.of(ShortSale.values()));
+    }
+
+    private static void choose(final ObjectNode property, final List<? extends Enum<?>> values)
+    {
+        values.stream().map(Enum::name).forEach(property.putArray("enum")::add);
     }
 
     private static void addField(final ObjectNode event, final EventLayout layout, final EventField field)
@@ -90,6 +113,8 @@ final class EventSchema
                 property(event, name, field.description()).put("type", "integer");
                 property(event, field.plainName(), "its symbol").put("type", "string");
             }
+            case TERMS ->
+                choose(property(event, name, "").put("type", "array").putObject("items"), List.of(Term.values()));
             case DECIMAL -> refer(event, name, "decimal", field.description());
             case TICK_SIZE -> refer(event, name, "decimal", "price step");
             case LOT_SIZE -> refer(event, name, "decimal", "quantity step");

@@ -53,6 +53,7 @@ record Growth(Plan plan)
         final boolean isOnlyStaff = plan.hasReserve() && !plan.addsMembers && count(Stage.ACCOUNTS) == 0;
         return count(Stage.ASSETS) * Table.ASSET_BYTES + count(Stage.OUTSIDE_IDS) * Table.OUTSIDE_ID_BYTES +
             count(Stage.LISTINGS) * Table.INSTRUMENT_BYTES + count(Stage.ACCOUNTS) * Table.ACCOUNT_BYTES +
+            plan.newTerms * Table.PARTICIPANT_TERMS_BYTES +
             (isOnlyStaff ? 0 : count(Stage.PARTICIPANTS)) * (Table.PARTICIPANT_BYTES + Table.PAGED_VOLUMES_BYTES);
     }
 

@@ -5,8 +5,10 @@ import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
+import io.gavel.client.ParticipantTerms;
 import io.gavel.engine.Limits;
 import io.gavel.engine.capacity.Reserve;
+import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Pages;
@@ -14,6 +16,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
+import io.gavel.venue.OrderParties.Term;
 import io.gavel.venue.Roles;
 import io.gavel.venue.SchemaVersion;
 
@@ -33,6 +36,7 @@ import java.util.TreeMap;
 final class People implements Part
 {
     private static final Set<Role> ROLES = EnumSet.complementOf(EnumSet.of(Role.NULL_VAL));
+    private static final ParticipantTerms NO_TERMS = new ParticipantTerms(-1, "", "", Set.of());
 
     private final int ownId;
     private final DirectoryDesk directory;
@@ -41,6 +45,7 @@ final class People implements Part
     private final Set<String> askedNames = new HashSet<>();
     // As the venue has them.
     private final Map<Integer, String> namesById = new TreeMap<>();
+    private final Map<String, ParticipantTerms> termsByName = new HashMap<>();
     // As the plan will leave them.
     private final Map<String, Person> people = new HashMap<>();
     private final Map<String, String> namesByLowerCase = new HashMap<>();
@@ -62,6 +67,7 @@ final class People implements Part
         }
         // This refuses a sender who is not of the staff.
         name(ownId);
+        Pages.all(directory::terms).forEach(each -> termsByName.put(each.name(), each));
     }
 
     boolean knowsAll()
@@ -172,6 +178,7 @@ final class People implements Part
         for (final Entry entry : entries)
         {
             plan.check(entry, each -> change(plan, each, each.text("name")));
+            plan.check(entry, each -> changeTerms(plan, each, each.text("name")));
         }
     }
 
@@ -235,6 +242,40 @@ final class People implements Part
         }
     }
 
+    private void changeTerms(final Plan plan, final Entry entry, final String name)
+    {
+        final Id id = people.get(name).id;
+        final ParticipantTerms now = termsByName.getOrDefault(name, NO_TERMS);
+        final String lei = entry.parse("lei", TermsChanges::parseLei, TermsChanges.LEI_FORM, now.lei());
+        final List<String> words = entry.texts("requiredTerms");
+        final Set<Term> terms = words == null ? now.requiredTerms() :
+            words.isEmpty() ? Set.of() : TermsChanges.parseTerms(String.join(" ", words));
+        if (now == NO_TERMS && !(lei.isEmpty() && terms.isEmpty()))
+        {
+            plan.require(SchemaVersion.ORDER_PARTIES, entry, "an LEI or a required term");
+            plan.newTerms++;
+        }
+        if (!lei.equals(now.lei()))
+        {
+            plan.add(Stage.PARTICIPANT_TERMS, entry,
+                lei.isEmpty() ? "remove the LEI of " + name : "give " + name + " the LEI " + lei,
+                operator -> operator.setLei((int)id.get(), lei));
+        }
+        if (!terms.equals(now.requiredTerms()))
+        {
+            plan.add(Stage.PARTICIPANT_TERMS, entry,
+                "set the required terms of " + name + ": " + TermsChanges.words(terms),
+                operator -> operator.requireTerms((int)id.get(), terms));
+        }
+    }
+
+    private Object[] row(final String name, final Role role, final String of, final boolean isDisabled)
+    {
+        final ParticipantTerms terms = termsByName.getOrDefault(name, NO_TERMS);
+        return new Object[]{name, role, of, isDisabled, terms.lei().isEmpty() ? null : terms.lei(),
+            terms.requiredTerms().isEmpty() ? null : TermsChanges.words(terms.requiredTerms())};
+    }
+
     static int idOrNone(final Id participant) throws InterruptedException
     {
         return participant == null ? GavelOperator.NO_PARTICIPANT : (int)participant.get();
@@ -248,7 +289,7 @@ final class People implements Part
             export.addLater(Section.PARTICIPANTS, () -> Pages.<Participant>all(directory::participants).map(each ->
             {
                 lastExportedId = each.participantId();
-                return new Object[]{each.name(), each.role(), nameOfRead(each), each.isDisabled()};
+                return row(each.name(), each.role(), nameOfRead(each), each.isDisabled());
             }));
             return;
         }
@@ -256,10 +297,11 @@ final class People implements Part
         {
             Pages.all(directory::members).forEach(this::learn);
         }
+        ask(List.copyOf(termsByName.keySet()));
         for (final String name : namesById.values())
         {
             final Person each = people.get(name);
-            export.add(Section.PARTICIPANTS, name, each.role, each.of, each.isDisabled);
+            export.add(Section.PARTICIPANTS, row(name, each.role, each.of, each.isDisabled));
         }
     }
 }

@@ -34,6 +34,8 @@ public final class Plan
 
     /** Whether it adds participants for whom a full venue has no reserve. */
     boolean addsMembers;
+    // Participants who get their first LEI or required term.
+    long newTerms;
     long newLimits;
 
     private final MarketFile file;

@@ -12,7 +12,7 @@ enum Section
     INSTRUMENTS("instruments", "symbol",
         "base quote tick lot group feeClass referencePrice staticBand dynamicBand pause delisted outsideId isin " +
         "shard"),
-    PARTICIPANTS("participants", "name", "role of disabled"),
+    PARTICIPANTS("participants", "name", "role of disabled lei requiredTerms"),
     ACCOUNTS("accounts", "name", "status"),
     OPENING_BALANCES("openingBalances", "account asset amount", ""),
     FEES("fees", "class", "participant maker taker auction makerRebate removed"),

@@ -21,6 +21,7 @@ final class Step
         TERMS("terms of instruments"),
         PARTICIPANTS("participants"),
         ROLES("roles and lock-outs"),
+        PARTICIPANT_TERMS("LEIs and required terms"),
         ACCOUNTS("accounts"),
         BALANCES("opening balances"),
         FEES("fees"),

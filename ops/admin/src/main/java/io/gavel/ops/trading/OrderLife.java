@@ -9,6 +9,7 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Side;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -24,6 +25,8 @@ public final class OrderLife
 {
     private final List<Step> steps = new ArrayList<>();
     private final Map<Long, ExecutionReport> standingTrades = new HashMap<>();
+    // By eventSeq, of the reports that have any.
+    private final Map<Long, OrderParties> parties = new HashMap<>();
     private final String owner;
     private OrdStatus status = OrdStatus.NULL_VAL;
 
@@ -78,8 +81,12 @@ public final class OrderLife
         this.owner = owner;
     }
 
-    void add(final ExecutionReport report, final String session)
+    void add(final ExecutionReport report, final OrderParties ofReport, final String session)
     {
+        if (!ofReport.isEmpty())
+        {
+            parties.put(report.eventSeq(), ofReport);
+        }
         final ExecType type = report.execType();
         if (report.ordStatus() != OrdStatus.NULL_VAL && (!report.isRejected() || report.orderId() == 0))
         {
@@ -119,6 +126,19 @@ public final class OrderLife
     public List<Step> steps()
     {
         return Collections.unmodifiableList(steps);
+    }
+
+    /** Those that a step's report has. */
+    public OrderParties parties(final Step step)
+    {
+        return parties.getOrDefault(step.report.eventSeq(), OrderParties.NONE);
+    }
+
+    /** What happened, with the parties in the first step and after each replace. */
+    public String sentence(final Step step)
+    {
+        final boolean mayHaveChanged = step == steps.get(0) || step.report.execType() == ExecType.REPLACED;
+        return step.sentence() + (mayHaveChanged && !parties(step).isEmpty() ? " (" + parties(step) + ")" : "");
     }
 
     public ExecutionReport first()

@@ -17,6 +17,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import io.gavel.venue.OrderParties;
 import org.agrona.DirectBuffer;
 
 import java.time.Duration;
@@ -167,6 +168,7 @@ public final class OrderSearch
                 steps++;
                 orders.computeIfAbsent(key, id -> new OrderLife(names.get(report.participantId()))).add(
                     MessageAdapter.report(report.sbeRewind(), instruments.get(report.instrumentId())),
+                    OrderParties.of(report),
                     report.clientSeq() == 0 ? "" : names.get(report.senderId()) + ", connection " +
                     report.connectionId() + ", command " + report.clientSeq());
             }

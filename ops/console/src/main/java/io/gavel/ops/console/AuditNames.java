@@ -6,6 +6,7 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
+import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.cli.Pages;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.AccountAddedDecoder;
@@ -16,6 +17,7 @@ import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.time.LocalTime;
@@ -208,7 +210,11 @@ final class AuditNames
         {
             return "time=" + (value.asInt() < 0 ? "never" : LocalTime.ofSecondOfDay(value.asInt()));
         }
-        if ("outsideId".equals(key))
+        if ("requiredTerms".equals(key))
+        {
+            return key + "=" + TermsChanges.words(OrderParties.Term.setOf(value.asInt()));
+        }
+        if ("outsideId".equals(key) || "lei".equals(key))
         {
             return key + "=" + (value.asText().isEmpty() ? "none" : value.asText());
         }

@@ -106,7 +106,7 @@ final class OrdersView implements View
             .fact("Moved, fees included", life.hasBeginning() ? life.moved() : null)
             .columns("Time (UTC)", "#Event", "What happened", "Sent by", "#Moved", "");
         life.steps().stream().limit(STEPS_SHOWN_MAX).forEach(step -> panel.row(step.time(), step.report().eventSeq(),
-            step.sentence(), step.session(), step.moved(),
+            life.sentence(step), step.session(), step.moved(),
             step.report().equals(life.trade(step.report().matchId())) ? buttons(step, shard) : List.of()));
         if (life.steps().size() > STEPS_SHOWN_MAX)
         {

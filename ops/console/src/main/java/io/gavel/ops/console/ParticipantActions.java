@@ -4,6 +4,7 @@ import io.gavel.client.Participant;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.action.Party;
+import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.schema.Role;
 
@@ -27,9 +28,20 @@ final class ParticipantActions
                 ParticipantActions::password),
             new Action("disable", "Disable", Role.OPERATOR, List.of(), ParticipantActions::disable),
             new Action("enable", "Enable", Role.OPERATOR, List.of(), ParticipantActions::enable),
+            new Action("lei", "Set the LEI", Role.OPERATOR,
+                List.of(Field.text("lei", "LEI", "20 letters or digits, or none")),
+                call -> call.plan(TermsChanges.lei(who(call), call.text("lei")), null, outcome -> outcome)),
+            new Action("required-terms", "Require terms", Role.OPERATOR,
+                List.of(Field.text("terms", "Terms of each order", TermsChanges.TERMS_FORM)),
+                call -> call.plan(TermsChanges.require(who(call), call.text("terms")), null, outcome -> outcome)),
             new Action("role", "Change the role", Role.OPERATOR,
                 List.of(Field.choice("role", "Role", (Object[])Role.values()),
                 Field.text("of", "Reads the executions of", "for a drop copy reader only")), ParticipantActions::role));
+    }
+
+    private static Party who(final Call call)
+    {
+        return Party.of(RiskActions.participant(call));
     }
 
     private static Plan password(final Call call)

@@ -6,9 +6,11 @@ import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.Participant;
+import io.gavel.client.ParticipantTerms;
 import io.gavel.client.RiskLimit;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.AccountStatus;
@@ -98,6 +100,7 @@ final class ParticipantsView implements View
             .fact("Role", participant.role()).fact("Sessions", sessions(participant))
             .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)
                 .map(id -> Cell.link(id, "participants", "participant", participant.name(), "account", id)).toList());
+        TermsChanges.of(client, participant.participantId()).ifPresent(terms -> terms(page, terms));
         final List<Integer> away = call.outOfReach();
         // The account's switch is needed most while a shard is down.
         final GavelClient reader = away.isEmpty() ? client : client.shard(0);
@@ -125,6 +128,15 @@ final class ParticipantsView implements View
             RiskChanges.shown(limit, client)));
         keys(page, call, participant);
         return page;
+    }
+
+    private static void terms(final Page page, final ParticipantTerms terms)
+    {
+        final String required = TermsChanges.words(terms.requiredTerms());
+        page.panel("For the audit trail").fact("LEI", terms.lei().isEmpty() ? TermsChanges.NONE : terms.lei())
+            .fact("Required terms", required).buttons(
+                Cell.button("Set the LEI", "lei", "participant", terms.name(), "lei", terms.lei()),
+                Cell.button("Require terms", "required-terms", "participant", terms.name(), "terms", required));
     }
 
     private static void account(final Page page, final Account account)
