@@ -465,7 +465,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
     public static SetLeiEncoder lei(final int participantId, final String lei)
     {
         return new SetLeiEncoder().wrapAndApplyHeader(new UnsafeBuffer(new byte[512]), 0, new MessageHeaderEncoder())
-            .participantId(participantId).lei(lei);
+            .participantId(participantId).lei(lei).why("its form");
     }
 
     public void closeDay()

@@ -198,10 +198,6 @@ final class Quoter
         {
             throw new IllegalStateException("a corporate action has cancelled a quote: start the maker again");
         }
-        if (report.rejectReason == RejectReason.PARTIES_REQUIRED)
-        {
-            throw new IllegalStateException("the venue requires each order to say whose it is: give --short-code");
-        }
         if (report.type == ExecType.TRADE_CANCEL || report.type == ExecType.TRADE_CORRECT)
         {
             position.onAmended(report);

@@ -67,6 +67,10 @@ final class Reports implements RawListener, ConnectionListener
         report.fillLots = report.type == ExecType.TRADE_CANCEL ? 0 : raw.lastQtyLots();
         report.feeMinor = report.type == ExecType.TRADE_CANCEL ? 0 : raw.feeMinor();
         mailbox.post(report);
+        if (raw.rejectReason() == RejectReason.PARTIES_REQUIRED)
+        {
+            failure = "the venue requires each order to say whose it is: give --short-code";
+        }
     }
 
     @Override

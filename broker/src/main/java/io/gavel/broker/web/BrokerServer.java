@@ -72,7 +72,7 @@ public final class BrokerServer implements AutoCloseable
         router = settings.marketData.isEmpty() ? null : new SmartRouter(settings.marketData, System::nanoTime);
         final BrokerSettings ofBooks = new BrokerSettings(
             settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock);
-        broker = Broker.start(ofBooks);
+        broker = Broker.start(ofBooks, settings.parties);
         if (notifier != null)
         {
             notifier.api().offer(NotificationRelay.topics());

@@ -81,7 +81,8 @@ class MakerTest
         sandbox.operator().requireTerms(alice.client().participantId(), Term.REQUIRABLE).join();
         assertTrue(assertThrows(IllegalStateException.class, () -> start(INSIDE)).getMessage()
             .contains("--short-code"));
-        CloseHelper.closeAll(maker, feed);
+        assertThrows(IllegalStateException.class, maker::close);
+        feed.close();
 
         settings.shortCode = 7L;
         start(INSIDE);
