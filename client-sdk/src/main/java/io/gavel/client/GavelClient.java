@@ -32,6 +32,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
+import javax.net.ssl.SSLContext;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,6 @@ import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 
 import static io.gavel.client.transport.Message.message;
 
@@ -640,7 +640,13 @@ public final class GavelClient implements AutoCloseable
     /** The parties of this participant's open orders that have any, by orderId. It reads as {@link #openOrders}. */
     public CompletableFuture<Map<Long, OrderParties>> openOrderParties()
     {
-        return askAll(Queries::openOrderParties).thenApply((parts) -> parts.stream().flatMap(List::stream)
+        return openOrderParties(0);
+    }
+
+    /** The same for one account, or for all (0). */
+    public CompletableFuture<Map<Long, OrderParties>> openOrderParties(final long accountId)
+    {
+        return askAll(() -> Queries.openOrderParties(accountId)).thenApply((all) -> all.stream().flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer)));
     }
 

@@ -157,8 +157,8 @@ public final class ScriptedVenue implements VenueSide
         final boolean isPlain = header.blockLength() < SchemaVersion.of(header.version())
             .blockLength(header.schemaId(), header.templateId(), decoder.sbeBlockLength());
         // A field of a later version shows its null value.
-        final String absent = "\\w+=(" + (isPlain ? "-1|NULL_VAL|" : "") + "255|" + Integer.MIN_VALUE + "|" +
-            Long.MIN_VALUE + ")\\|";
+        final String absent = "\\w+=(" + (isPlain ? "-1|NULL_VAL|" : "") + "255|4294967295|" +
+            Integer.MIN_VALUE + "|" + Long.MIN_VALUE + ")\\|";
         final String text = (decoder + "|").replaceAll(0 == missing ? "^$" : absent, "");
         return text.substring(text.indexOf("):") + 2, text.length() - 1);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.Customer;
 import io.gavel.broker.store.Database;
 import io.gavel.sandbox.Market;
+import io.gavel.venue.OrderParties;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +56,14 @@ class BrokerRestTest
     @BeforeAll
     static void start(@TempDir final Path directory) throws IOException
     {
-        broker = new ServedBroker(directory, settings -> settings.requestsPerSecond = 5);
+        broker = new ServedBroker(directory, settings ->
+        {
+            settings.requestsPerSecond = 5;
+            settings.parties.put("HOME", OrderParties.NONE);
+        });
+        // So no order of these tests trades without its client's short code.
+        broker.sandbox.operator()
+            .requireTerms(broker.omnibus.client().participantId(), Set.of(OrderParties.Term.CLIENT)).join();
         broker.customer("careless", "1000");
     }
 

@@ -304,10 +304,10 @@ public final class Queries
     }
 
     /** The ids and parties of the participant's open orders that have any. */
-    public static Query<?, ?, List<Map.Entry<Long, OrderParties>>> openOrderParties()
+    public static Query<?, ?, List<Map.Entry<Long, OrderParties>>> openOrderParties(final long accountId)
     {
         return new Query<>("the query for the parties of the open orders", 0,
-            (id, after) -> message(new OpenOrdersQueryEncoder()).correlationId(id).cursor(after),
+            (id, after) -> message(new OpenOrdersQueryEncoder()).correlationId(id).accountId(accountId).cursor(after),
             new OrderReplyDecoder(), Queries::readParties, List::copyOf);
     }
 

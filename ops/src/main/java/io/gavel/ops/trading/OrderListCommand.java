@@ -51,7 +51,7 @@ public final class OrderListCommand extends VenueCommand
                 .filter(order -> symbol == null || symbol.equals(order.symbol())).toList();
             final Map<Long, OrderParties> parties =
                 output.json() && Behaviours.has(client, SchemaVersion.ORDER_PARTIES) ?
-                VenueOptions.await(client.openOrderParties()) : Map.of();
+                VenueOptions.await(client.openOrderParties(accountId)) : Map.of();
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("orders");
             final Table table = new Table(">ORDER", ">ACCOUNT", "SYMBOL", "SIDE", "TYPE", ">PRICE", ">STOP",

@@ -168,6 +168,8 @@ class OrderOptionsTest
     void shouldShowWhatAnOpenOrderSays() throws IOException
     {
         answerOrder(OpenOrdersQueryDecoder.TEMPLATE_ID, OrdType.STOP, 0);
+        // The second answer is for the parties.
+        answerOrder(OpenOrdersQueryDecoder.TEMPLATE_ID, OrdType.STOP, 0);
         answerSelf(Role.TRADER);
         final JsonNode order = Run.against(venue, "order", "list", "--json").json().path("orders").path(0);
         assertEquals("STOP", order.path("ordType").asText());
@@ -195,6 +197,7 @@ class OrderOptionsTest
     @EnumSource(value = Role.class, names = {"OPERATOR", "RISK_OFFICER"})
     void shouldListEverybodysOrdersOnlyWhereThatIsAskedFor(final Role role) throws IOException
     {
+        answerOrder(OpenOrdersQueryDecoder.TEMPLATE_ID, OrdType.STOP, 0);
         answerOrder(OpenOrdersQueryDecoder.TEMPLATE_ID, OrdType.STOP, 0);
         answerSelf(role);
         final Run run = Run.against(venue, "order", "list");
