@@ -106,6 +106,31 @@ class StaffLogonTest
         assertThrows(LogonRefusedException.class, () -> connect("olga", PASSWORD));
     }
 
+    @Test
+    void shouldOutlastARestoreWithWhatWasDoneByAPass() throws Exception
+    {
+        launch(1);
+        demand();
+        grant(Duration.ofMinutes(10));
+        try (GavelClient olga = connect("olga", PASS))
+        {
+            done(olga.operator().addParticipant("rita", PASSWORD.toCharArray(), Role.RISK_OFFICER));
+        }
+        CloseHelper.closeAll(console, operator);
+        cluster.stopAll();
+        final String copy = Files.move(cluster.dataDir(0), cluster.dir().resolve("copy")).toString();
+
+        for (final Run run : List.of(
+            Run.of("verify", copy), Run.of("restore", "--from", copy, "--to", cluster.dataDir(0).toString())))
+        {
+            assertEquals(0, run.status(), run::toString);
+        }
+        cluster.startAll();
+
+        assertSays("rita", run("olga", PASS, "staff list"));
+        assertThrows(LogonRefusedException.class, () -> connect("rita", PASSWORD));
+    }
+
     private void assertAllEnd(final DropCopyServer server, final String secret, final Callable<?> end) throws Exception
     {
         final URI url = URI.create(server.url());
