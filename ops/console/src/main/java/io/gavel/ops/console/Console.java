@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.GavelClient;
+import io.gavel.factor.FactorSettings;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
@@ -46,6 +47,7 @@ public final class Console implements Monitored, AutoCloseable
     // Each is null where it is not configured.
     private final OwnLogon ownLogon;
     private final SingleSignOn singleSignOn;
+    private final FactorRoutes factors;
     private final WebServer server;
 
     /** How a console runs. Venue and directory have no default. Settings serve one console. */
@@ -88,6 +90,10 @@ public final class Console implements Monitored, AutoCloseable
         public char[] ownPassword;
         /** The file that names the identity provider; null for none. It needs {@link #ownPassword}. */
         public Path singleSignOn;
+        /** Null for no second factors. They need {@link #ownPassword}. */
+        public FactorSettings factors;
+        /** The JDBC URL of PostgreSQL for the second factors; null for a file in the directory. */
+        public String factorDatabase;
         InstantSource clock = InstantSource.system();
         Supplier<GavelClient.Context> logons = () -> new GavelClient.Context().members(venue.members());
         Function<ArchiveCredentials, PastEvents> events =
@@ -115,12 +121,13 @@ public final class Console implements Monitored, AutoCloseable
             ownLogon = settings.ownPassword == null ? null : new OwnLogon(settings);
             singleSignOn = settings.singleSignOn == null ? null :
                 new SingleSignOn(new ProviderSettings(settings.singleSignOn), sessions, ownLogon, audit);
+            factors = settings.factors == null ? null : new FactorRoutes(settings, ownLogon, sessions, audit);
             addViews(settings);
             // The routes count people apart from their address, so that a flood from there does not stop them.
             final int requestsPerSecond = settings.requestsPerSecond;
             settings.requestsPerSecond = 0;
             server = new WebServer(settings, keyId -> null, requests ->
-                List.of(new ConsoleRoutes(requests, requestsPerSecond, sessions, audit, views, singleSignOn)));
+                List.of(new ConsoleRoutes(requests, requestsPerSecond, sessions, audit, views, singleSignOn, factors)));
         }
         catch (final IOException | RuntimeException e)
         {
@@ -131,6 +138,10 @@ public final class Console implements Monitored, AutoCloseable
         if (ownLogon != null)
         {
             every(2, ownLogon::connect);
+        }
+        if (factors != null)
+        {
+            every(1, factors::tend);
         }
         if (singleSignOn != null)
         {

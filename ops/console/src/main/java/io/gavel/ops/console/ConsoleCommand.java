@@ -70,6 +70,9 @@ public final class ConsoleCommand extends ServerCommand
         description = "The password of that logon. Single sign-on and second factors need it.")
     private Path ownPasswordFile;
 
+    @Mixin
+    private FactorOptions factors;
+
     @Override
     public Integer call() throws InterruptedException
     {
@@ -108,6 +111,7 @@ public final class ConsoleCommand extends ServerCommand
         settings.singleSignOn = singleSignOn;
         settings.ownName = ownName;
         settings.ownPassword = ownPasswordFile == null ? null : Secrets.fromFile(ownPasswordFile);
+        factors.applyTo(settings);
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);

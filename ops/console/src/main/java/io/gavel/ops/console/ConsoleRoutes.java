@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.client.InvalidOrderException;
 import io.gavel.client.QueryRejectedException;
+import io.gavel.format.Resources;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
@@ -52,6 +53,8 @@ final class ConsoleRoutes implements Dialect
     private final AuditTrail audit;
     // Null without a provider.
     private final SingleSignOn singleSignOn;
+    // Null without second factors.
+    private final FactorRoutes factors;
     private final ClientLimits limits;
     private final Submissions submissions = new Submissions();
     private final Map<String, View> views = new LinkedHashMap<>();
@@ -85,8 +88,9 @@ final class ConsoleRoutes implements Dialect
     }
 
     ConsoleRoutes(final Requests requests, final int requestsPerSecond, final Sessions sessions,
-        final AuditTrail audit, final List<View> views, final SingleSignOn singleSignOn)
+        final AuditTrail audit, final List<View> views, final SingleSignOn singleSignOn, final FactorRoutes factors)
     {
+        this.factors = factors;
         this.singleSignOn = singleSignOn;
         this.requests = requests;
         this.sessions = sessions;
@@ -120,6 +124,13 @@ final class ConsoleRoutes implements Dialect
         {
             new ProviderRoutes(this, requests, sessions, singleSignOn).addTo(routes);
         }
+        if (factors != null)
+        {
+            routes.post("/api/factors/{step}",
+                context -> answer(context, () -> factors.take(this, context, requests.body(context))));
+        }
+        List.of("css", "js").forEach(type -> routes.get("/factors." + type, context -> context
+            .contentType(TYPES.get(type)).result(Resources.bytes(Console.class, "/io/gavel/factor/factors." + type))));
         List.of("/", "/{file}", "/market/*").forEach(path -> routes.get(path, ConsoleRoutes::file));
     }
 
@@ -153,6 +164,13 @@ final class ConsoleRoutes implements Dialect
         final Session session;
         try
         {
+            sessions.countLogon(logon.name, logon.password, address(context));
+            final Optional<Object> waiting =
+                factors == null ? Optional.empty() : factors.logOn(logon.name, logon.password);
+            if (waiting.isPresent())
+            {
+                return waiting.get();
+            }
             session = sessions.logOn(logon.name, logon.password, address(context));
         }
         catch (final ApiException e)
@@ -208,7 +226,7 @@ final class ConsoleRoutes implements Dialect
         }
         return Map.of("name", session.person().name(), "role", session.person().role(),
             "token", session.token(), "views", views.values().stream().map(View::title).toList(), "actions", actions,
-            "proof", session.proof().method(), "hasProvider", singleSignOn != null);
+            "proof", session.proof().method(), "hasProvider", singleSignOn != null, "hasFactors", factors != null);
     }
 
     private <T> T read(final Context context, final Reading<T> reading) throws IOException, InterruptedException

@@ -25,6 +25,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class KnownPeople
 {
+    /** Behind the name of somebody whose password is not enough. No name has a space, so no other logon finds him. */
+    static final String WITH_FACTOR = " with a factor";
+
     private static final int VERSION = 1;
     private static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
     private static final Known NOBODY = Known.of(Secrets.random(), null, null, 0);
@@ -81,7 +84,7 @@ final class KnownPeople
 
     boolean cameLastFrom(final String name, final String address)
     {
-        return address.equals(people.getOrDefault(name, NOBODY).address);
+        return address.equals(people.getOrDefault(name + WITH_FACTOR, people.getOrDefault(name, NOBODY)).address);
     }
 
     /** Who came last from an origin that only one person has, such as an account at the provider. */
@@ -91,9 +94,15 @@ final class KnownPeople
             clock.millis() - each.getValue().timeMs < KEPT_MS).map(Map.Entry::getKey).findAny();
     }
 
-    synchronized void remember(final Person person, final String password, final String address) throws IOException
+    void remember(final Person person, final String password, final String address) throws IOException
     {
-        people.put(person.name(), Known.of(password, person.role(), address, clock.millis()));
+        remember(person.name(), person.role(), password, address);
+    }
+
+    synchronized void remember(final String name, final Role role, final String password, final String address)
+        throws IOException
+    {
+        people.put(name, Known.of(password, role, address, clock.millis()));
         save();
     }
 

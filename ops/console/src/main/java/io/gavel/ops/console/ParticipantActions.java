@@ -5,6 +5,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.TermsChanges;
+import io.gavel.ops.action.StaffChanges;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.schema.Role;
 
@@ -34,6 +35,8 @@ final class ParticipantActions
             new Action("required-terms", "Require terms", Role.OPERATOR,
                 List.of(Field.text("terms", "Terms of each order", TermsChanges.TERMS_FORM)),
                 call -> call.plan(TermsChanges.require(who(call), call.text("terms")), null, outcome -> outcome)),
+            new Action("reset-factor", "Reset the second factors", Role.OPERATOR, List.of(),
+                ParticipantActions::resetFactor),
             new Action("role", "Change the role", Role.OPERATOR,
                 List.of(Field.choice("role", "Role", (Object[])Role.values()),
                 Field.text("of", "Reads the executions of", "for a drop copy reader only")), ParticipantActions::role));
@@ -64,6 +67,12 @@ final class ParticipantActions
     {
         return call.plan(AccessChanges.enable(Party.of(RiskActions.participant(call))), null,
             outcome -> Call.verified(!RiskActions.participant(call).isDisabled(), outcome));
+    }
+
+    private static Plan resetFactor(final Call call)
+    {
+        final Participant target = RiskActions.participant(call);
+        return call.plan(StaffChanges.resetFactor(Party.of(target)), "reset " + target.name(), outcome -> outcome);
     }
 
     private static Plan role(final Call call)

@@ -8,14 +8,18 @@ import io.gavel.client.OpenOrder;
 import io.gavel.client.Participant;
 import io.gavel.client.ParticipantTerms;
 import io.gavel.client.RiskLimit;
+import io.gavel.engine.admin.Permissions;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.action.TermsChanges;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
+import io.gavel.venue.Feature;
+import io.gavel.venue.SchemaVersion;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,6 +90,14 @@ final class ParticipantsView implements View
             .limit(ROWS));
     }
 
+    private static boolean hasFactor(final GavelClient client, final Participant participant)
+    {
+        return Permissions.seesAll(participant.role()) &&
+            Behaviours.has(client, SchemaVersion.numberOf(Feature.STAFF_LOGONS.behaviour())) &&
+            Call.await(client.operator().staff().find(participant.participantId()))
+            .filter(logon -> logon.factorId() != 0).isPresent();
+    }
+
     private static Page participant(final Call call, final Participant participant)
     {
         final GavelClient client = call.client();
@@ -96,6 +108,10 @@ final class ParticipantsView implements View
             Cell.button("Change the password", "password", "participant", participant.name()),
             Cell.button("Change the role", "role", "participant", participant.name(), "role", participant.role()),
             Cell.link("Payments", "payments", "participant", participant.name()));
+        if (hasFactor(client, participant))
+        {
+            page.buttons(Cell.button("Reset the second factors", "reset-factor", "participant", participant.name()));
+        }
         page.panel("Participant").fact("Status", status(participant)).fact("Id", participant.participantId())
             .fact("Role", participant.role()).fact("Sessions", sessions(participant))
             .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)

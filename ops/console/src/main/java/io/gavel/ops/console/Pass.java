@@ -85,6 +85,11 @@ final class Pass
     void end()
     {
         end(secret);
+        endOfCommandLine();
+    }
+
+    void endOfCommandLine()
+    {
         end(ofCommandLine.getAndSet(null));
     }
 

@@ -16,18 +16,31 @@ final class Proof
     private static final Duration FRESH = Duration.ofMinutes(5);
 
     private final String method;
+    private final long enrolment;
     private volatile Instant time;
     private volatile Instant end = Instant.MAX;
 
     Proof(final String method, final Instant time)
     {
+        this(method, time, 0);
+    }
+
+    Proof(final String method, final Instant time, final long enrolment)
+    {
         this.method = method;
+        this.enrolment = enrolment;
         this.time = time;
     }
 
     String method()
     {
         return method;
+    }
+
+    /** Of the second factor that he showed; 0 for any other method. */
+    long enrolment()
+    {
+        return enrolment;
     }
 
     /** Whether the console has checked more than a password. */
@@ -52,10 +65,15 @@ final class Proof
         return now.isAfter(end);
     }
 
+    boolean isFresh(final Instant now)
+    {
+        return !now.isBefore(time) && !now.isAfter(time.plus(FRESH));
+    }
+
     /** Throws where a strong proof is not of the last minutes. The page then asks for a new one. */
     void requireFresh(final Instant now)
     {
-        if (isStrong() && (now.isBefore(time) || now.isAfter(time.plus(FRESH))))
+        if (isStrong() && !isFresh(now))
         {
             throw new ApiException(403, "PROVE_AGAIN", "this moves money or gives access: prove again who you are");
         }

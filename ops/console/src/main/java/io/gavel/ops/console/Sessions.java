@@ -40,8 +40,8 @@ final class Sessions implements AutoCloseable
         known = new KnownPeople(settings.directory.resolve("people.json"), settings.venue, settings.clock);
     }
 
-    /** Begins a session with a new id, or throws an {@link ApiException} that says why not. */
-    Session logOn(final String name, final String password, final String address) throws IOException
+    /** Comes before any check of a password. Throws where it is malformed, or one try too many. */
+    void countLogon(final String name, final String password, final String address)
     {
         if (name == null || !name.matches("[!-~]{1,64}") || password == null || password.isEmpty() ||
             password.length() > CREDENTIAL_LENGTH_MAX)
@@ -51,6 +51,11 @@ final class Sessions implements AutoCloseable
         }
         // Whoever guesses from elsewhere does not keep a person from his usual desk.
         countTry(known.cameLastFrom(name, address) ? null : name, address);
+    }
+
+    /** Begins a session with a new id, or throws an {@link ApiException} that says why not. */
+    Session logOn(final String name, final String password, final String address) throws IOException
+    {
         final Role knownRole = known.roleOf(name, password);
         final Session joined = knownRole == null ? null : join(name);
         if (joined != null)
@@ -99,10 +104,10 @@ final class Sessions implements AutoCloseable
         {
             final Person person = new Person(name, knownRole, settings.logon(password.toCharArray()));
             final boolean hasAnswered = person.connect();
-            if (!hasAnswered && settings.singleSignOn != null)
+            if (!hasAnswered && (settings.singleSignOn != null || settings.factors != null))
             {
                 throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and only it knows whose " +
-                    "password is enough: use single sign-on, or ./gavel status, which needs no logon");
+                    "password is enough: use single sign-on or a second factor, or ./gavel status");
             }
             if (!hasAnswered && knownRole == null)
             {
@@ -131,7 +136,7 @@ final class Sessions implements AutoCloseable
         }
     }
 
-    private static ApiException wrongLogon()
+    static ApiException wrongLogon()
     {
         return new ApiException(401, "WRONG_LOGON", "the name or the password is wrong");
     }
@@ -224,6 +229,12 @@ final class Sessions implements AutoCloseable
         }
     }
 
+    /** Ends somebody's sessions but one, which may be null. */
+    void endAllOf(final String name, final Session kept)
+    {
+        sessions.values().stream().filter(each -> each != kept && each.person.name().equals(name)).forEach(this::end);
+    }
+
     /** Ends what is over, and connects those who logged on while the venue was away. For one thread. */
     void tend()
     {
@@ -243,6 +254,7 @@ final class Sessions implements AutoCloseable
     void onAccessChanged(final String name, final long timeMs)
     {
         known.forgetBefore(name, timeMs);
+        known.forgetBefore(name + KnownPeople.WITH_FACTOR, timeMs);
     }
 
     private List<Person> people()

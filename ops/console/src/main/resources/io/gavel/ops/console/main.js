@@ -2,6 +2,7 @@
 import {get, post, session, setSession} from './api.js';
 import {openAction, openPass} from './dialog.js';
 import {element, words} from './dom.js';
+import {factorDialog, finishLogon} from './factor.js';
 import {drawPage} from './page.js';
 import {returnFromProvider, visitProvider} from './provider.js';
 
@@ -11,6 +12,7 @@ const PRESS_POLLS_MAX = 200;
 const [root, logon, logoff, notice, views, person, dialog] =
     ['page', 'logon', 'logoff', 'notice', 'views', 'person', 'dialog'].map(id => document.getElementById(id));
 const [provider, pass] = ['provider', 'pass'].map(id => document.getElementById(id));
+const factors = document.getElementById('factors');
 let timer;
 let newest = 0;
 let shown;
@@ -41,6 +43,7 @@ function begin(next, sentence = '')
     logon.hidden = Boolean(next.name);
     logoff.hidden = !next.name;
     pass.hidden = !['provider', 'factor'].includes(next.proof);
+    factors.hidden = !next.hasFactors || !['password', 'factor'].includes(next.proof);
     person.replaceChildren(...next.name ? [element('strong', {}, next.name), ` · ${words(next.role)}`] : []);
     views.replaceChildren(...(next.views ?? []).map(title => element('a', {href: `#${title.toLowerCase()}`}, title)));
     (provider.hidden ? logon.elements.name : provider).focus();
@@ -151,7 +154,7 @@ logon.onsubmit = async event =>
     const [error, button] = logon.querySelectorAll('.error, .error ~ button');
     error.textContent = '';
     button.disabled = true;
-    await post('logon', Object.fromEntries(new FormData(logon)))
+    await post('logon', Object.fromEntries(new FormData(logon))).then(finishLogon)
         .then(begin, failure => error.textContent = failure.message);
     logon.elements.password.value = '';
     button.disabled = false;
@@ -163,6 +166,14 @@ root.onsubmit = event =>
     const entered = [...new FormData(event.target)].filter(([, value]) => value);
     history.pushState(null, '', `#${address().view}?${new URLSearchParams(entered)}`);
     load(false);
+};
+
+factors.onclick = () =>
+{
+    // A first factor replaces the session, which a refresh would take for its end.
+    newest++;
+    clearTimeout(timer);
+    factorDialog('manage').then(begin, failure => load(false).then(() => tell(failure.message)));
 };
 
 provider.onclick = () => visitProvider({}).catch(failure => tell(failure.message));

@@ -1,0 +1,153 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.StaffDesk;
+import io.gavel.client.StaffLogon;
+import io.gavel.factor.FactorStore;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.LogonKind;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Holds staff's second factors against the venue, which knows who needs one, and whose enrolment counts. */
+final class FactorLogons
+{
+    private final OwnLogon console;
+    private final Sessions sessions;
+    private final FactorTable table;
+
+    /** Somebody whose password was right, as he was then. The enrolment is 0 where he had no factor. */
+    record Claim(String name, Role role, long enrolment, Predicate<StaffLogon> hasSamePassword)
+    {
+    }
+
+    FactorLogons(final Console.Settings settings, final OwnLogon console, final Sessions sessions)
+    {
+        this.console = Objects.requireNonNull(console, "second factors need the console's own password");
+        this.sessions = sessions;
+        table = new FactorTable(settings);
+    }
+
+    /** Checks the password of somebody who needs a factor. Empty for all others, whose password the venue checks. */
+    Optional<Claim> claim(final String name, final String password)
+    {
+        final Optional<StaffLogon> found;
+        try
+        {
+            found = ask(desk -> desk.find(name));
+        }
+        catch (final ApiException e)
+        {
+            // Whatever is wrong with the console's own logon, the emergency logon must go on to the venue.
+            return Optional.ofNullable(sessions.known().roleOf(name + KnownPeople.WITH_FACTOR, password))
+                .map(role -> new Claim(
+                name, role, table.enrolmentInUse(name), logon -> logon.hasPassword(password.toCharArray())))
+                .filter(claim -> claim.enrolment != 0);
+        }
+        return found.filter(logon -> logon.needsPass() && logon.kind() == LogonKind.PERSON).map(logon ->
+        {
+            if (!logon.hasPassword(password.toCharArray()))
+            {
+                throw Sessions.wrongLogon();
+            }
+            return new Claim(name, logon.role(), logon.factorId(), now -> Arrays.equals(now.salt(), logon.salt()));
+        });
+    }
+
+    /** Refuses a claim that no longer holds. While the venue is away, the pass finds that out later. */
+    FactorStore storeFor(final Claim claim)
+    {
+        unlessAway(desk -> desk.find(claim.name)).ifPresent(found -> unchanged(claim, claim.enrolment, found));
+        return new FactorStore()
+        {
+            @Override
+            public Row read(final String owner)
+            {
+                return table.read(owner, claim.enrolment);
+            }
+
+            @Override
+            public boolean replace(final String owner, final Row next)
+            {
+                if (next.enrolment() == claim.enrolment)
+                {
+                    return table.replace(owner, next);
+                }
+                changeEnrolment(claim, next);
+                return true;
+            }
+        };
+    }
+
+    // The venue may take a command whose answer is lost. So a row is written before it, and deleted only after it.
+    private void changeEnrolment(final Claim claim, final FactorStore.Row next)
+    {
+        final int id = unchanged(claim, claim.enrolment, ask(desk -> desk.find(claim.name))).participantId();
+        if (next.enrolment() != 0)
+        {
+            table.replace(claim.name, next);
+        }
+        final AdminReport report = ask(desk -> desk.setFactor(id, claim.enrolment, next.enrolment()));
+        if (report.isRejected())
+        {
+            table.delete(claim.name, next.enrolment());
+        }
+        ApiException.check(report.rejectReason() != RejectReason.INVALID_ROLE,
+            "the first operator must change the password that the nodes' configuration gave him first");
+        OwnLogon.result(report);
+        table.keepOnly(claim.name, next.enrolment());
+        sessions.onAccessChanged(claim.name, sessions.now().toEpochMilli());
+        sessions.endAllOf(claim.name, null);
+    }
+
+    boolean isDemanded()
+    {
+        return unlessAway(StaffDesk::list).map(staff -> staff.isDemanded()).orElse(true);
+    }
+
+    /** For somebody who has just shown a factor of this enrolment. */
+    Sessions.Session logOn(final Claim claim, final long enrolment)
+    {
+        final Pass pass = new Pass(console, () -> unchanged(claim, enrolment, ask(desk -> desk.find(claim.name))));
+        return sessions.vouch(claim.name, claim.role, pass, new Proof(Proof.FACTOR, sessions.now(), enrolment));
+    }
+
+    private static StaffLogon unchanged(final Claim claim, final long enrolment, final Optional<StaffLogon> found)
+    {
+        if (found.filter(logon -> logon.kind() != LogonKind.PERSON).isPresent())
+        {
+            throw new ApiException(403, "NOT_PERMITTED", "a " + found.get().kind() + " logon has no second factor");
+        }
+        return found.filter(logon -> logon.role() == claim.role && logon.factorId() == enrolment && !logon.isDisabled())
+            .filter(claim.hasSamePassword)
+            .orElseThrow(() -> new ApiException(403, "NOT_PERMITTED", "your logon has changed: log on again"));
+    }
+
+    private <T> T ask(final Function<StaffDesk, CompletableFuture<T>> question)
+    {
+        return ConsoleRoutes.refusing(() -> Call.await(question.apply(console.desk("second factor"))));
+    }
+
+    private <T> Optional<T> unlessAway(final Function<StaffDesk, CompletableFuture<T>> question)
+    {
+        try
+        {
+            return Optional.of(ask(question));
+        }
+        catch (final ApiException e)
+        {
+            if (e.httpStatus() != 503)
+            {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.gavel.ops.console;
+
+import io.gavel.factor.FactorStore;
+import io.gavel.gateway.projection.Migration;
+import io.gavel.gateway.projection.PostgresDatabase;
+import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.projection.Sql;
+import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.gateway.republish.ApiException;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Staff's second factors. Each enrolment has its own row, and the venue says which one counts. So an enrolment that the
+ * venue refuses can't overwrite the one that it took. For any thread.
+ */
+final class FactorTable
+{
+    private static final System.Logger LOGGER = System.getLogger(FactorTable.class.getName());
+    private static final String OF_NAME = " FROM factors WHERE owner = ? || ' ' || enrolment";
+
+    private final Schema schema;
+
+    private interface Work<T>
+    {
+        T on(Connection connection) throws SQLException;
+    }
+
+    FactorTable(final Console.Settings settings)
+    {
+        schema = new Schema(settings.factorDatabase == null ?
+            new SqliteDatabase(settings.directory.resolve("factors.db")) :
+            new PostgresDatabase(settings.factorDatabase), "second factors", "factors", "factors",
+            List.of(Migration.additive(
+            "CREATE TABLE factors (owner TEXT PRIMARY KEY, version BIGINT, enrolment BIGINT, state TEXT)")));
+        schema.inspect();
+    }
+
+    /** Refuses where the venue names an enrolment that is not here. */
+    FactorStore.Row read(final String name, final long enrolment)
+    {
+        return enrolment == 0 ? FactorStore.Row.NONE : run(connection -> Sql.list(connection,
+            row -> new FactorStore.Row(row.getLong("version"), enrolment, row.getString("state")),
+            "SELECT version, state" + OF_NAME + " AND enrolment = ?", List.of(name, enrolment))).stream().findAny()
+            .orElseThrow(() -> new ApiException(403, "FACTORS_ELSEWHERE", "this console lacks your second factors: " +
+            "use the one where you added them, or have another operator reset them"));
+    }
+
+    /** For when the venue can't say. 0 where he has none. */
+    long enrolmentInUse(final String name)
+    {
+        return run(connection -> Sql.list(connection, row -> row.getLong(1),
+            "SELECT enrolment" + OF_NAME + " ORDER BY version DESC", List.of(name))).stream().findFirst().orElse(0L);
+    }
+
+    boolean replace(final String name, final FactorStore.Row next)
+    {
+        return run(connection -> Sql.update(connection, FactorStore.upsert("owner"),
+            List.of(name + " " + next.enrolment(), next.version(), next.enrolment(), next.state()))) == 1;
+    }
+
+    void delete(final String name, final long enrolment)
+    {
+        run(connection -> Sql.update(connection, "DELETE" + OF_NAME + " AND enrolment = ?", List.of(name, enrolment)));
+    }
+
+    void keepOnly(final String name, final long enrolment)
+    {
+        run(connection -> Sql.update(connection, "DELETE" + OF_NAME + " AND enrolment <> ?", List.of(name, enrolment)));
+    }
+
+    // Logons are rare, so each statement has its own connection.
+    private <T> T run(final Work<T> work)
+    {
+        try (Connection connection = schema.database().connect())
+        {
+            schema.migrate(connection);
+            connection.setAutoCommit(true);
+            // A used code must stay used through a power cut, and the loser of a race must see the winner's row.
+            Sql.execute(connection, schema.database().isShared() ?
+                "SET synchronous_commit = on; SET default_transaction_isolation = 'read committed'" :
+                "PRAGMA synchronous = FULL");
+            return work.on(connection);
+        }
+        catch (final SQLException e)
+        {
+            LOGGER.log(System.Logger.Level.WARNING, "cannot use the second factors in " + schema.database() + ": " + e);
+            throw new ApiException(503, "FACTORS_AWAY", "the database of the second factors does not answer");
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.LogonRefusedException;
+import io.gavel.gateway.page.Oathtool;
+import io.gavel.gateway.projection.PostgresServer;
+import io.gavel.trading.TradedVenue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
+import static io.gavel.ops.console.Visitor.json;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The operator olga and her authenticator app, at the console's routes. */
+@Tag("slow")
+@Timeout(90)
+class StaffFactorsTest
+{
+    private static final String VIEW = "/api/views/participants";
+
+    private FactorVenue venue;
+    private String secret;
+
+    @BeforeEach
+    void start() throws IOException
+    {
+        venue = new FactorVenue();
+    }
+
+    @AfterEach
+    void stop()
+    {
+        venue.close();
+    }
+
+    @Test
+    void shouldGiveAPasswordAloneNothingAndAskAgainForMoney() throws IOException
+    {
+        final Visitor earlier = new Visitor(venue.console).logOn("olga");
+        final Visitor olga = enrol(new Visitor(venue.console).logOn("olga"));
+        final Visitor waiting = waiting(venue.console);
+        for (final Visitor each : List.of(earlier, waiting))
+        {
+            assertCode("NO_SESSION", each.get(VIEW));
+            assertCode("NO_SESSION", each.post("/api/pass", Map.of()));
+            assertCode("NO_SESSION", each.act("halt-market", Map.of(), "try", ""));
+        }
+        List.of("offer", "remove", "recovery-codes").forEach(name -> assertCode("PROVE_AGAIN", step(waiting, name)));
+        assertCode("WRONG_LOGON", new Visitor(venue.console).tryLogOn("olga", "not hers"));
+        assertCode("WRONG_LOGON", new Visitor(venue.rig.console).tryLogOn("olga", PASSWORD));
+        try (Console blank = new Console(venue.settings(5)))
+        {
+            assertCode("FACTORS_ELSEWHERE", step(waiting(blank), "offer"));
+        }
+        assertThrows(LogonRefusedException.class, () -> venue.logOnBySdk("olga", PASSWORD));
+
+        venue.now = venue.now.plusSeconds(660);
+        await().untilAsserted(() -> assertCode("NO_SESSION", step(waiting, "status")));
+        Action.MOVING_MONEY_OR_GIVING_ACCESS
+            .forEach(name -> assertCode("PROVE_AGAIN", olga.act(name, Map.of(), "try", "")));
+        assertCode("PROVE_AGAIN", olga.post("/api/pass", Map.of()));
+        json(prove(olga));
+        final String pass = json(olga.post("/api/pass", Map.of())).get("pass").asText();
+        venue.logOnBySdk("olga", pass);
+        assertCode("WRONG_LOGON", new Visitor(venue.console).tryLogOn("olga", pass));
+        assertEquals(List.of("olga|Second factor|Done"), olga.audited("Showed"));
+
+        json(removeFirst(olga));
+        assertCode("NO_SESSION", olga.get(VIEW));
+        venue.logOnBySdk("olga", PASSWORD);
+    }
+
+    @Test
+    void shouldLetOnlyOneEnrolUnderTheDemandAndAgainAfterAReset()
+    {
+        TradedVenue.done(venue.staff.demand(true));
+        final Visitor rival = waiting(venue.console);
+        final Visitor olga = enrol(waiting(venue.console));
+        assertCode("NOT_PERMITTED", step(rival, "offer"));
+        assertCode("INVALID_PARAMETER", removeFirst(olga));
+
+        final Visitor sealed = new Visitor(venue.console).logOn("sealed");
+        assertCode("NOT_PERMITTED", step(sealed, "offer"));
+        sealed.carryOut("reset-factor", Map.of("participant", "olga"), "mislaid");
+        assertEquals(List.of("sealed|Reset the second factors|Done"), sealed.audited("mislaid"));
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertCode("NO_SESSION", olga.get(VIEW)));
+
+        sealed.carryOut(
+            "password", Map.of("participant", "olga", "password", PASSWORD, "password-again", PASSWORD), "anew");
+        assertCode("NOT_PERMITTED", step(rival, "offer"));
+        json(enrol(waiting(venue.console)).get(VIEW));
+    }
+
+    @Test
+    void shouldAskForTheFactorAlsoWhileTheVenueIsAway() throws IOException
+    {
+        TradedVenue.done(venue.staff.demand(true));
+        enrol(waiting(venue.console));
+        venue.restart(settings ->
+        {
+            // No node runs at the members of a sandbox.
+            settings.logons = () -> new GavelClient.Context().members(settings.venue.members());
+            settings.logonTimeout = Duration.ofMillis(200);
+        });
+
+        assertCode("VENUE_AWAY", new Visitor(venue.console).tryLogOn("olga", "not hers"));
+        final Visitor waiting = waiting(venue.console);
+        assertCode("WRONG_FACTOR", prove(waiting));
+        venue.now = venue.now.plusSeconds(30);
+        json(inside(waiting, prove(waiting)).get("/api/views/overview"));
+    }
+
+    @Test
+    void shouldTakeACodeOnceOverTwoConsolesOnPostgres() throws Exception
+    {
+        try (PostgresServer postgres = new PostgresServer())
+        {
+            final Console.Settings other = venue.settings(5);
+            other.factorDatabase = postgres.newSchema();
+            venue.restart(settings -> settings.factorDatabase = other.factorDatabase);
+            try (Console second = new Console(other))
+            {
+                enrol(new Visitor(venue.console).logOn("olga"));
+                venue.now = venue.now.plusSeconds(30);
+                final List<Visitor> all =
+                    Stream.of(venue.console, second, venue.console, second).map(StaffFactorsTest::waiting).toList();
+                final List<Integer> statuses = all.stream().map(each -> CompletableFuture
+                    .supplyAsync(() -> prove(each).statusCode(), task -> new Thread(task).start())).toList()
+                    .stream().map(CompletableFuture::join).toList();
+
+                assertEquals(1, Collections.frequency(statuses, 200), statuses::toString);
+                assertTrue(List.of(200, 403, 409).containsAll(statuses), statuses::toString);
+                venue.now = venue.now.plusSeconds(30);
+                json(prove(waiting(second)));
+            }
+        }
+    }
+
+    private static Visitor waiting(final Console console)
+    {
+        final JsonNode answer = json(new Visitor(console).tryLogOn("olga", PASSWORD));
+        assertTrue(answer.path("needsFactor").asBoolean());
+        return new Visitor(console).with("X-CSRF-Token", answer.get("token").asText());
+    }
+
+    private Visitor enrol(final Visitor visitor)
+    {
+        final JsonNode offer = json(step(visitor, "offer"));
+        secret = offer.at("/app/secret").asText();
+        return inside(visitor, visitor.post("/api/factors/add",
+            Map.of("label", "Phone", "challenge", offer.get("challenge"), "code", Oathtool.code(secret, venue.now))));
+    }
+
+    private static Visitor inside(final Visitor visitor, final HttpResponse<String> answer)
+    {
+        json(answer);
+        final Visitor next = visitor.with("Cookie", answer.headers().allValues("Set-Cookie").get(0).split(";")[0]);
+        return next.with("X-CSRF-Token", json(next.get("/api/session")).get("token").asText());
+    }
+
+    private HttpResponse<String> prove(final Visitor visitor)
+    {
+        return visitor.post("/api/factors/prove", Map.of("code", Oathtool.code(secret, venue.now)));
+    }
+
+    private static HttpResponse<String> removeFirst(final Visitor visitor)
+    {
+        return visitor.post("/api/factors/remove", Map.of("id", json(step(visitor, "status")).at("/factors/0/id")));
+    }
+
+    private static HttpResponse<String> step(final Visitor visitor, final String name)
+    {
+        return visitor.post("/api/factors/" + name, Map.of());
+    }
+
+    private static void assertCode(final String code, final HttpResponse<String> answer)
+    {
+        assertTrue(answer.body().contains('"' + code + '"'), answer.uri() + ": " + answer.body());
+    }
+}
