@@ -36,6 +36,7 @@ class StaffFactorsTest
     private static final String VIEW = "/api/views/participants";
 
     private FactorVenue venue;
+    private String password = PASSWORD;
     private String secret;
 
     @BeforeEach
@@ -102,8 +103,9 @@ class StaffFactorsTest
         assertEquals(List.of("sealed|Reset the second factors|Done"), sealed.audited("mislaid"));
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertCode("NO_SESSION", olga.get(VIEW)));
 
+        password = "another";
         sealed.carryOut(
-            "password", Map.of("participant", "olga", "password", PASSWORD, "password-again", PASSWORD), "anew");
+            "password", Map.of("participant", "olga", "password", password, "password-again", password), "anew");
         assertCode("NOT_PERMITTED", step(rival, "offer"));
         json(enrol(waiting(venue.console)).get(VIEW));
     }
@@ -140,7 +142,7 @@ class StaffFactorsTest
                 enrol(new Visitor(venue.console).logOn("olga"));
                 venue.now = venue.now.plusSeconds(30);
                 final List<Visitor> all =
-                    Stream.of(venue.console, second, venue.console, second).map(StaffFactorsTest::waiting).toList();
+                    Stream.of(venue.console, second, venue.console, second).map(this::waiting).toList();
                 final List<Integer> statuses = all.stream().map(each -> CompletableFuture
                     .supplyAsync(() -> prove(each).statusCode(), task -> new Thread(task).start())).toList()
                     .stream().map(CompletableFuture::join).toList();
@@ -153,9 +155,9 @@ class StaffFactorsTest
         }
     }
 
-    private static Visitor waiting(final Console console)
+    private Visitor waiting(final Console console)
     {
-        final JsonNode answer = json(new Visitor(console).tryLogOn("olga", PASSWORD));
+        final JsonNode answer = json(new Visitor(console).tryLogOn("olga", password));
         assertTrue(answer.path("needsFactor").asBoolean());
         return new Visitor(console).with("X-CSRF-Token", answer.get("token").asText());
     }

@@ -57,7 +57,8 @@ final class FactorLogons
             {
                 throw Sessions.wrongLogon();
             }
-            return new Claim(name, logon.role(), logon.factorId(), now -> Arrays.equals(now.salt(), logon.salt()));
+            return new Claim(
+                name, logon.role(), logon.factorId(), now -> Arrays.equals(now.keyStart(), logon.keyStart()));
         });
     }
 
