@@ -25,6 +25,12 @@ public record WorthUse(WorthLimit limit, int participantId, List<Share> shares)
     {
     }
 
+    /** Whether every shard has told its use. If not, {@link #used()} may be too low. */
+    public boolean isComplete()
+    {
+        return shares.stream().allMatch((share) -> share.used() != null);
+    }
+
     /** The sum over the shards that have answered. */
     public BigDecimal used()
     {

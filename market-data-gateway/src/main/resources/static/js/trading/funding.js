@@ -1,4 +1,4 @@
-/** The trader's deposits, withdrawals, destinations, debts and fees. */
+/** The trader's deposits, withdrawals, destinations, debts, fees and worth limits. */
 
 import {momentOf} from '../format.js';
 import {isUnanswered} from './api.js';
@@ -14,6 +14,8 @@ import {wordOf} from './words.js';
  *     approvalAbove?: string, withdrawnToday: string}} Terms
  * @typedef {{symbols: string[], makerRate: string, makerRebateRate: string, takerRate: string}} Rates
  * @typedef {{rates: Rates[], tier?: {level: number, asset: string, volume: string, nextVolume?: string}}} Fees
+ * @typedef {{limitType: string, accountId?: number, asset: string, value: string, used: string, complete: boolean,
+ *     shares?: {value: string, used?: string, blocked: boolean}[]}} WorthLimit
  */
 
 const REFRESH_MS = 5000;
@@ -55,6 +57,15 @@ function offer(name, options)
 {
     const chosen = field(name).value;
     field(name).replaceChildren(...options.map(([text, value]) => new Option(text, value, false, value === chosen)));
+}
+
+/** @param {WorthLimit} limit */
+function rowsOfLimit({limitType, accountId, asset, value, used, complete, shares = []})
+{
+    const bound = `${grouped(value)} ${asset} ${'MAX_DAY_WORTH' === limitType ? 'a day' : 'in open orders'}`;
+    return [[bound, String(accountId ?? 'All'), (complete ? '' : 'At least ') + grouped(used)],
+        ...shares.map((share, id) => [`  Shard ${id}: ${grouped(share.value)}`, '',
+            share.used ? grouped(share.used) + (share.blocked ? ', blocked by another shard' : '') : 'Unknown'])];
 }
 
 export class FundingDialog
@@ -104,7 +115,7 @@ export class FundingDialog
             this.drawn.clear();
             this.clientId = '';
             this.dialog.querySelectorAll('form').forEach(form => form.reset());
-            ['payments', 'destinations', 'rates'].forEach(name => fill(name, []));
+            ['payments', 'destinations', 'rates', 'limits'].forEach(name => fill(name, []));
             ['to', 'debts', 'tier', 'terms', 'note'].forEach(name => part(name).replaceChildren());
         }
         Object.assign(this, {api, accountId});
@@ -128,14 +139,15 @@ export class FundingDialog
         {
             return;
         }
-        const answers = await Promise.allSettled(['fees', 'accounts', 'funding', 'destinations', 'deposits', 'withdrawals']
-            .map(name => api.send('GET', '/v1/' + name)));
+        const answers = await Promise.allSettled(
+            ['fees', 'accounts', 'funding', 'destinations', 'deposits', 'withdrawals', 'worth-limits']
+                .map(name => api.send('GET', '/v1/' + name)));
         if (round !== this.round)
         {
             return;
         }
         // A venue that has not activated funding still has fees.
-        const [fees, accounts, terms, destinations, deposits, withdrawals] =
+        const [fees, accounts, terms, destinations, deposits, withdrawals, worth] =
             answers.map(answer => 'fulfilled' === answer.status ? answer.value : null);
         const failure = answers.find(answer => 'rejected' === answer.status);
         this.terms = terms?.assets ?? this.terms;
@@ -143,6 +155,7 @@ export class FundingDialog
             0 === this.terms.length ? 'No asset of this venue has a custodian. Its operator books your money.' :
             deposits.incomplete ?? withdrawals.incomplete ?? '';
         this.draw('fees', fees, () => this.drawFees(fees));
+        this.draw('limits', worth, () => fill('limits', worth.limits.flatMap(rowsOfLimit)));
         this.draw('debts', accounts, () => this.drawDebts(accounts.accounts));
         this.draw('terms', terms, () => offer('asset', this.terms.map(({asset}) => [asset, asset])));
         this.draw('destinations', destinations, () => this.drawDestinations(destinations.destinations));

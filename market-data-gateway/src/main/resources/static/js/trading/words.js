@@ -22,6 +22,8 @@ const ADVICE = {
     INVALID_EXPIRE_TIME: 'The order must expire in the future. The time is UTC.',
     NO_REFERENCE_PRICE: 'The market has no price yet to start from. Give the order a price.',
     QUANTITY_NOT_ABOVE_FILLED: 'The quantity includes what is filled, and must be above it.',
+    DAY_NOTIONAL_LIMIT: 'The order exceeds your limit for the day, in this market or in all. Funding shows the latter.',
+    OPEN_ORDERS_LIMIT: 'Your open orders would be too many, or worth too much. Cancel some.',
     UNKNOWN_ORDER: 'The order is no longer open.',
     NOT_PERMITTED: 'This key may not trade. Use one with the right “trade”.',
     UNKNOWN_KEY: 'The venue does not know this key. It may have been revoked.',

@@ -14,5 +14,7 @@ public enum Topic
     /** A split, a dividend or a change of symbol. */
     CORPORATE_ACTION,
     /** There is a new API key, or a new destination for withdrawals. */
-    API_KEY
+    API_KEY,
+    /** A trader has used 80% of a worth limit. */
+    LIMIT
 }

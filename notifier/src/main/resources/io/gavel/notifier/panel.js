@@ -22,7 +22,8 @@ const LINK = /^\S*(\/v1\/notifier\/(?:confirm|unsubscribe)\?token=[\w.-]+)$/;
 /** @type {Record<string, string>} */
 const NAMES = {
     ALERT: 'Price alerts', FILL: 'Fills', CANCEL: 'Cancels by the venue', FUNDS: 'Deposits and withdrawals',
-    CORPORATE_ACTION: 'Corporate actions', API_KEY: 'New API keys and destinations', EMAIL: 'E-mail', PUSH: 'Push',
+    CORPORATE_ACTION: 'Corporate actions', API_KEY: 'New API keys and destinations', LIMIT: 'Limits 80% used',
+    EMAIL: 'E-mail', PUSH: 'Push',
     WEBHOOK: 'Webhook'
 };
 

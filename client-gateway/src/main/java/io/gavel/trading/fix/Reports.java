@@ -8,6 +8,7 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.http.Errors;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
@@ -81,7 +82,8 @@ final class Reports
     {
         Refusal(final RejectReason reason, final long eventSeq)
         {
-            this(reason, reason.name().toLowerCase(Locale.ROOT).replace('_', ' '), eventSeq);
+            this(reason, reason.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Errors.limitAdvice(reason),
+                eventSeq);
         }
 
         static Refusal of(final Report answer)

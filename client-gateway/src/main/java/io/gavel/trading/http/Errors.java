@@ -247,6 +247,18 @@ public final class Errors
             case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait for the custodian or for staff";
             case TOO_MANY -> ". You have as many as one participant may, or the venue is full: ask its operator";
             case SHARD_NOT_READY -> ". Nothing was done, so send it again later";
+            default -> limitAdvice(reason);
+        };
+    }
+
+    /** Follows the name of a reason that several limits share. It is empty for other reasons. */
+    public static String limitAdvice(final RejectReason reason)
+    {
+        return switch (reason)
+        {
+            case DAY_NOTIONAL_LIMIT ->
+                ". Today's trades and open orders would be worth too much, in this instrument or in all together";
+            case OPEN_ORDERS_LIMIT -> ". Your open orders would be too many, or worth too much: cancel some";
             default -> "";
         };
     }

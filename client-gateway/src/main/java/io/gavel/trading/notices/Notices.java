@@ -3,13 +3,17 @@ package io.gavel.trading.notices;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.WorthLimit;
 import io.gavel.notifier.Notice;
 import io.gavel.notifier.Topic;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.schema.WorthType;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.LimitWarning;
 import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.Update;
 import io.gavel.trading.v1.Documents;
@@ -78,6 +82,23 @@ final class Notices
             ": if you did not ask for it, list your keys and revoke it at once.",
             JsonNodeFactory.instance.objectNode().put("type", "key").put("seq", eventId).put("keyId", keyId)
             .toString()));
+    }
+
+    OfEvent of(final LimitWarning warning)
+    {
+        final WorthLimit limit = warning.limit();
+        final Long accountId = Scope.ACCOUNT == limit.scope() ? limit.ownerId() : null;
+        final String share =
+            warning.share().equals(limit.amount()) ? "" : " of the " + number(warning.share()) + " that one shard has";
+        final String text = "You have used " + number(warning.used()) + share + " of your limit of " +
+            number(limit.amount()) + " " + limit.asset() +
+            (WorthType.MAX_DAY_WORTH == limit.type() ? " a day" : " in open orders") +
+            (null == accountId ? "." : " on account " + accountId + ".");
+        return new OfEvent(warning.eventId(), new Notice(person, Topic.LIMIT, "limit.near", cause(warning.eventId()),
+            Instant.EPOCH.plusNanos(warning.timeNs()), text, JsonNodeFactory.instance.objectNode().put("type", "limit")
+            .put("limitType", limit.type().name()).put("accountId", accountId).put("asset", limit.asset())
+            .put("value", limit.amount().toPlainString()).put("share", warning.share().toPlainString())
+            .put("used", warning.used().toPlainString()).toString()));
     }
 
     Notice ofSymbolChange(final CorporateActionNotice change)

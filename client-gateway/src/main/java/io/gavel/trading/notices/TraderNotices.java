@@ -11,6 +11,7 @@ import io.gavel.process.Threads;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.LimitWarning;
 import io.gavel.trading.records.NewDestination;
 import io.gavel.trading.records.NotKeptException;
 import io.gavel.trading.records.PaymentUpdate;
@@ -276,6 +277,12 @@ public final class TraderNotices implements AutoCloseable
         public void onNewDestination(final NewDestination added)
         {
             add(added.eventId(), List.of(payments.of(added)));
+        }
+
+        @Override
+        public void onLimitWarning(final LimitWarning warning)
+        {
+            add(warning.eventId(), List.of(words.of(warning)));
         }
 
         @Override

@@ -1,12 +1,14 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.Payment;
+import io.gavel.client.WorthLimit;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.DestinationChangedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,6 +19,7 @@ import java.nio.ByteBuffer;
  * How rows keep changes of payments and new destinations, so that older builds pass them over. Those builds know no
  * further kind of row. So a participant's payments lie under a <i>shadow id</i> below -1, which nobody asks them for.
  * A body begins as a {@link MovementBody} that moves nothing, in case that they undo it, and the event follows.
+ * Warnings of limits lie there too.
  */
 final class PaymentRows
 {
@@ -50,7 +53,12 @@ final class PaymentRows
 
     static boolean isDestination(final Row row)
     {
-        return DestinationChangedDecoder.TEMPLATE_ID ==
+        return has(row, DestinationChangedDecoder.TEMPLATE_ID);
+    }
+
+    static boolean has(final Row row, final int templateId)
+    {
+        return row.isPayment() && templateId ==
             new MessageHeaderDecoder().wrap(new UnsafeBuffer(row.body()), EVENT_OFFSET).templateId();
     }
 
@@ -60,6 +68,17 @@ final class PaymentRows
             .wrapAndApplyHeader(new UnsafeBuffer(row.body()), EVENT_OFFSET, new MessageHeaderDecoder());
         return new NewDestination(Epochs.id(MovementBody.of(row.body()).epoch(), row.eventSeq()), event.timeNs(),
             catalog.asset(event.assetId()), event.address(), event.tag());
+    }
+
+    static LimitWarning warning(final Row row)
+    {
+        final WorthLimitNearDecoder event = new WorthLimitNearDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(row.body()), EVENT_OFFSET, new MessageHeaderDecoder());
+        final Asset asset = new Asset(event.assetId(), event.symbol(), event.decimals());
+        final WorthLimit limit = new WorthLimit(
+            event.scope(), event.ownerId(), event.worthType(), asset.symbol(), asset.toDecimal(event.valueMinor()));
+        return new LimitWarning(Epochs.id(MovementBody.of(row.body()).epoch(), row.eventSeq()), event.timeNs(), limit,
+            asset.toDecimal(event.shareMinor()), asset.toDecimal(event.usedMinor()));
     }
 
     static PaymentUpdate update(final Row row, final Catalog catalog)

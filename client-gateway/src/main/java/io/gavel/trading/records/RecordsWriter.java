@@ -42,6 +42,7 @@ import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
+import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.YoungOrders.OpenOrder;
 import io.gavel.venue.Epochs;
@@ -212,6 +213,11 @@ final class RecordsWriter implements ProjectionWriter
         else if (PaymentChangedDecoder.TEMPLATE_ID == templateId)
         {
             onPayment(new PaymentChangedDecoder().wrapAndApplyHeader(buffer, offset, header),
+                PaymentRows.body(epoch, copy(buffer, offset, length)));
+        }
+        else if (WorthLimitNearDecoder.TEMPLATE_ID == templateId)
+        {
+            addShadowRow(new WorthLimitNearDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(),
                 PaymentRows.body(epoch, copy(buffer, offset, length)));
         }
         else if (DestinationChangedDecoder.TEMPLATE_ID == templateId)
@@ -559,10 +565,7 @@ final class RecordsWriter implements ProjectionWriter
     private void onPayment(final PaymentChangedDecoder event, final byte[] body)
     {
         final int custodianId = event.assetCustodianId();
-        if (participants.has(event.participantId()))
-        {
-            addRow(Tables.id(eventSeq), PaymentRows.shadow(event.participantId()), 0, body);
-        }
+        addShadowRow(event.participantId(), body);
         if (custodianId >= 0 && custodianId != event.participantId() && participants.has(custodianId))
         {
             addRow(Tables.lastId(eventSeq), PaymentRows.shadow(custodianId), 0, body);
@@ -571,9 +574,17 @@ final class RecordsWriter implements ProjectionWriter
 
     private void onDestination(final DestinationChangedDecoder event, final byte[] body)
     {
-        if (1 == event.registered() && participants.has(event.participantId()))
+        if (1 == event.registered())
         {
-            addRow(Tables.id(eventSeq), PaymentRows.shadow(event.participantId()), 0, body);
+            addShadowRow(event.participantId(), body);
+        }
+    }
+
+    private void addShadowRow(final int participantId, final byte[] body)
+    {
+        if (participants.has(participantId))
+        {
+            addRow(Tables.id(eventSeq), PaymentRows.shadow(participantId), 0, body);
         }
     }
 

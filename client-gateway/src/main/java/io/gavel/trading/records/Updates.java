@@ -2,6 +2,7 @@ package io.gavel.trading.records;
 
 import io.gavel.cache.RecentMap;
 import io.gavel.client.ExecutionReport;
+import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.venue.Sleeper;
@@ -123,6 +124,11 @@ public final class Updates implements AutoCloseable
 
         /** The participant has registered a destination. It comes in the same order too. */
         default void onNewDestination(final NewDestination added)
+        {
+        }
+
+        /** The participant is near a worth limit. It comes in the same order too. */
+        default void onLimitWarning(final LimitWarning warning)
         {
         }
 
@@ -568,7 +574,13 @@ public final class Updates implements AutoCloseable
             final List<Update> updates = new ArrayList<>();
             for (final Row row : rows)
             {
-                if (row.isPayment() && PaymentRows.isDestination(row))
+                if (PaymentRows.has(row, WorthLimitNearDecoder.TEMPLATE_ID))
+                {
+                    deliver(List.copyOf(updates), row.eventSeq());
+                    updates.clear();
+                    call(() -> listener.onLimitWarning(PaymentRows.warning(row)));
+                }
+                else if (PaymentRows.isDestination(row))
                 {
                     final NewDestination added = PaymentRows.destination(row, reader.catalog);
                     deliver(List.copyOf(updates), row.eventSeq());

@@ -11,6 +11,7 @@ import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.OutOfReachException;
+import io.gavel.client.WorthUse;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
@@ -18,6 +19,7 @@ import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 
 import java.util.ArrayList;
@@ -136,6 +138,13 @@ public final class Lookups
     public CompletableFuture<Optional<FeeStanding>> feeStanding(final int participantId)
     {
         return link.knowsFunding() ? link.onBehalfOf(participantId).feeStanding() : completedFuture(Optional.empty());
+    }
+
+    /** The worth limits of the participant and its accounts; empty on a venue that has not activated them. */
+    public CompletableFuture<List<WorthUse>> worthLimits(final int participantId)
+    {
+        return link.ask(participantId, trader -> trader.behaviourVersion() < Feature.WORTH_LIMITS.behaviour() ?
+            completedFuture(List.of()) : trader.worthLimits(participantId));
     }
 
     /** Who the participant is, and whether a kill switch stops him. */

@@ -6,6 +6,9 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.FeeStanding;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
+import io.gavel.client.WorthLimit;
+import io.gavel.client.WorthUse;
+import io.gavel.schema.Scope;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
@@ -116,6 +119,15 @@ public final class Documents
             "auctionRate", share(rates.auctionRate()))).toList(),
             "tier", standing.map(own -> of("level", own.tier(), "asset", own.asset().symbol(),
             "volume", own.volume(), "nextVolume", own.nextTierVolume())).orElse(null));
+    }
+
+    static Map<String, Object> worthLimit(final WorthUse use)
+    {
+        final WorthLimit limit = use.limit();
+        return of("limitType", limit.type(), "accountId", Scope.ACCOUNT == limit.scope() ? limit.ownerId() : null,
+            "asset", limit.asset(), "value", limit.amount(), "used", use.used(), "complete", use.isComplete(),
+            "shares", 1 == use.shares().size() ? null : use.shares().stream()
+            .map(share -> of("value", share.amount(), "used", share.used(), "blocked", share.isBlocked())).toList());
     }
 
     // The venue's rates are millionths.

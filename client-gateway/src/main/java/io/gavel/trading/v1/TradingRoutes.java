@@ -137,6 +137,8 @@ public final class TradingRoutes implements Dialect
             withAssetIds(call, Documents::transfer, movement -> movement.asset().assetId())));
         add(POST, "/v1/transfers", TRADE, "", this::transfer);
         add(GET, "/v1/fees", READ, "", this::fees);
+        add(GET, "/v1/worth-limits", READ, "",
+            call -> list("limits", Documents::worthLimit, service.lookups().worthLimits(call.participantId())));
         add(GET, "/v1/reports", READ, "", call -> completedFuture(Map.of("kinds", reports().kinds())));
         add(GET, REPORT, READ, "format rows day from to year at account symbol order asset currency washSales digital",
             this::report);

@@ -223,6 +223,7 @@ public final class Examples
         limit set account 5 MAX_DAY_NOTIONAL 1000000 --symbol AAPL --why "application 4711"
         limit clear account 5 MAX_DAY_NOTIONAL --symbol AAPL --why "application 4712"
         limit list account 5
+        limit use --of alice
         kill participant bob --participant risk --why "runaway algorithm"
         release participant bob --participant risk --why "bob fixed it, by phone"
         credential operator

@@ -3,16 +3,24 @@ package io.gavel.ops.risk;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.WorthLimit;
+import io.gavel.client.WorthUse;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.action.WorthLimits;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.Scope;
+import io.gavel.schema.WorthType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,6 +28,8 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
 
 /** Limits of accounts and participants. */
 @Command(
@@ -29,21 +39,44 @@ import java.math.BigDecimal;
         LimitCommand.Set.class,
         LimitCommand.Clear.class,
         LimitCommand.ListAll.class,
+        LimitCommand.Use.class,
     })
 public final class LimitCommand extends CommandGroup
 {
     private static final String TYPES = "MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL, MAX_DAY_LOTS, MAX_DAY_NOTIONAL, " +
-        "MAX_POSITION_LOTS, MAX_OPEN_ORDERS, ORDER_RATE, RESTRICTED or CL_ORD_ID_WINDOW.";
+        "MAX_POSITION_LOTS, MAX_OPEN_ORDERS, ORDER_RATE, RESTRICTED, CL_ORD_ID_WINDOW, MAX_DAY_WORTH or " +
+        "MAX_OPEN_WORTH.";
+    private static final String ASSET = "Of a WORTH: the quote asset whose instruments count together.";
 
     /** What is bounded, as people write it. */
     enum Type
     {
         MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL, MAX_DAY_LOTS, MAX_DAY_NOTIONAL, MAX_POSITION_LOTS, MAX_OPEN_ORDERS,
-        ORDER_RATE, RESTRICTED, CL_ORD_ID_WINDOW;
+        ORDER_RATE, RESTRICTED, CL_ORD_ID_WINDOW, MAX_DAY_WORTH, MAX_OPEN_WORTH;
 
-        private LimitType type()
+        private boolean isWorth()
         {
-            return LimitType.valueOf(name());
+            return this == MAX_DAY_WORTH || this == MAX_OPEN_WORTH;
+        }
+
+        private void check(final Output output, final String symbol, final String asset)
+        {
+            if (isWorth() && (asset == null || symbol != null))
+            {
+                throw output.wrongArgument(
+                    this + " is for all instruments of a quote asset: give --asset, such as USD, and no --symbol");
+            }
+            if (!isWorth() && asset != null)
+            {
+                throw output.wrongArgument(this + " takes no --asset: only MAX_DAY_WORTH and MAX_OPEN_WORTH do");
+            }
+        }
+
+        private Change change(
+            final Party owner, final String symbol, final String asset, final BigDecimal value, final int burst)
+        {
+            return isWorth() ? WorthLimits.change(owner, WorthType.valueOf(name()), asset, value) :
+                RiskChanges.limit(owner, LimitType.valueOf(name()), symbol, value, burst);
         }
     }
 
@@ -59,11 +92,14 @@ public final class LimitCommand extends CommandGroup
 
         @Parameters(index = "3", arity = "0..1", paramLabel = "VALUE",
             description = "Lots, orders, ids, or orders a second; none for RESTRICTED. For a NOTIONAL money with " +
-                "--symbol, else smallest units of what each instrument is paid in.")
+                "--symbol, else smallest units of what each instrument is paid in. For a WORTH an amount of --asset.")
         private BigDecimal value;
 
         @Option(names = "--symbol", paramLabel = "SYMBOL", description = "For this instrument (default: for each).")
         private String symbol;
+
+        @Option(names = "--asset", paramLabel = "ASSET", description = ASSET)
+        private String asset;
 
         @Option(names = "--burst", paramLabel = "ORDERS", description = "Of ORDER_RATE: orders at once.")
         private Integer burst;
@@ -80,7 +116,8 @@ public final class LimitCommand extends CommandGroup
                 throw output.wrongArgument(
                     type + (burst == null ? " needs --burst, the orders at once" : " takes no --burst"));
             }
-            return RiskChanges.limit(owner.party(output), type.type(), symbol,
+            type.check(output, symbol, asset);
+            return type.change(owner.party(output), symbol, asset,
                 type == Type.RESTRICTED ? BigDecimal.ONE : value, burst == null ? 0 : burst);
         }
     }
@@ -99,10 +136,14 @@ public final class LimitCommand extends CommandGroup
             description = "That of this instrument (default: that for each).")
         private String symbol;
 
+        @Option(names = "--asset", paramLabel = "ASSET", description = ASSET)
+        private String asset;
+
         @Override
         protected Change change()
         {
-            return RiskChanges.limit(owner.party(output), type.type(), symbol, null, 0);
+            type.check(output, symbol, asset);
+            return type.change(owner.party(output), symbol, asset, null, 0);
         }
     }
 
@@ -131,9 +172,60 @@ public final class LimitCommand extends CommandGroup
                         limit.burst() == 0 ? null : limit.burst());
                     shares.append(RiskChanges.shares(limit, client));
                 }
-                output.print(document, rows.isEmpty() ? party + " has no limits" : table.toString() + shares);
+                final List<WorthUse> uses = worthLimits(client, party.scope(), ownerId);
+                final String text = (rows.isEmpty() ? "" : table.toString() + shares) +
+                    (uses.isEmpty() ? "" : "\n\n" + show(uses, client, document));
+                output.print(document, text.isEmpty() ? party + " has no limits" : text.strip());
                 return 0;
             }
         }
+
+        private static List<WorthUse> worthLimits(final GavelClient client, final Scope scope, final long ownerId)
+            throws InterruptedException
+        {
+            final int participantId =
+                scope == Scope.ACCOUNT ? VenueOptions.await(client.account(ownerId)).participantId() : (int)ownerId;
+            return VenueOptions.await(WorthLimits.of(client, participantId)).stream()
+                .filter(use -> use.limit().scope() == scope && use.limit().ownerId() == ownerId).toList();
+        }
+    }
+
+    @Command(name = "use", description = "Show how much of each worth limit is used. A trader sees only his own.")
+    static final class Use extends VenueCommand
+    {
+        @Option(names = "--of", paramLabel = "NAME", description = "Only of this participant and its accounts.")
+        private String name;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            venue.allowGateways();
+            try (GavelClient client = venue.connectOperator(output))
+            {
+                final List<WorthUse> uses = VenueOptions.await(WorthLimits.of(client,
+                    name == null ? GavelOperator.NO_PARTICIPANT : Participants.idOf(client, name, output, "--of")));
+                final ObjectNode document = Output.object();
+                final Table table = show(uses, client, document);
+                output.print(document, uses.isEmpty() ? "no worth limits" : table.toString());
+                return 0;
+            }
+        }
+    }
+
+    /** Adds them to a document, and gives them as a table. */
+    private static Table show(final List<WorthUse> uses, final GavelClient client, final ObjectNode document)
+        throws InterruptedException
+    {
+        final Map<Integer, String> names = Participants.names(client);
+        final ArrayNode documents = document.putArray("worthLimits");
+        final Table table = new Table("PARTICIPANT", "ACCOUNT", "LIMIT", "VALUE", "USED");
+        for (final WorthUse use : uses)
+        {
+            final WorthLimit limit = use.limit();
+            documents.add(WorthLimits.document(use));
+            WorthLimits.rows(use).forEach(row -> table.row(Participants.shown(names, use.participantId()),
+                limit.scope() == Scope.ACCOUNT ? limit.ownerId() : "all", limit.type(), row.get(0), row.get(1)));
+        }
+        return table;
     }
 }

@@ -206,7 +206,7 @@ class FundingAndFeesTest
             .map(row -> row.volume() + " " + row.rates()).toList();
     }
 
-    private static void assertRefused(final Sandbox venue, final String yaml, final String cause)
+    static void assertRefused(final Sandbox venue, final String yaml, final String cause)
     {
         final long eventSeq = venue.eventSeq();
         final String message = assertThrows(Mistake.class, () -> apply(venue, yaml)).getMessage();
@@ -222,7 +222,7 @@ class FundingAndFeesTest
         return yaml.toString();
     }
 
-    private static Plan apply(final Sandbox to, final String yaml) throws Exception
+    static Plan apply(final Sandbox to, final String yaml) throws Exception
     {
         final Plan plan = Plan.withPassword(MarketFile.of(YamlFile.parse("market.yaml", yaml), Path.of("market.yaml")),
             to.operatorClient(), Sandbox.PASSWORD, null);

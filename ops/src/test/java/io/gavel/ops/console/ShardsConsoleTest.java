@@ -118,6 +118,26 @@ class ShardsConsoleTest
     }
 
     @Test
+    void shouldSetAWorthLimitAndShowItsSharesAndItsWarning()
+    {
+        olga.carryOut("worth-limit",
+            Map.of("participant", "ann", "type", "MAX_OPEN_WORTH", "asset", "USD", "value", "2000"), "new");
+        await(ann.placeOrder(NewOrder.limit("BBB", Side.SELL, 85, "10").account(selling)));
+
+        assertEquals(
+            List.of("2,000 USD in open orders|850 (42%)", "shard 0: 1,000|0 (0%)", "shard 1: 1,000|850 (85%)"),
+            olga.rows("participants?participant=ann", "Worth limits", 1, 2));
+        assertEquals(List.of("events on shard 1|value=2000.00, share=1000.00, used=850.00, participant=ann, " +
+            "asset=USD, scope=PARTICIPANT, worthType=MAX_OPEN_WORTH"),
+            olga.rows("audit?text=limit+warning", "Actions", 2, 4));
+        assertEquals(400, olga.act("worth-limit", Map.of("participant", "olga", "account", Long.toString(selling),
+            "type", "MAX_OPEN_WORTH", "asset", "USD"), "a slip", "").statusCode());
+
+        olga.carryOut("worth-limit", Map.of("participant", "ann", "type", "MAX_OPEN_WORTH", "asset", "USD"), "over");
+        assertEquals(List.of(), await(ann.worthLimits(-1)));
+    }
+
+    @Test
     void shouldNotBustAnotherTradeOfTheSameNumberAfterAMove()
     {
         trade("AAA", 10);

@@ -7,11 +7,16 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
 import io.gavel.client.Payment;
+import io.gavel.client.WorthLimit;
 import io.gavel.gateway.page.BrowserFixture;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import io.gavel.schema.WorthType;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.keys.NewKey;
@@ -108,6 +113,17 @@ class FundingPageTest extends BrowserFixture
         find("#funding-destinations button").click();
         until("Register a destination first.", () -> text("#funding-terms"));
         assertNothingFromElsewhereAndNoError();
+    }
+
+    @Test
+    void shouldShowHowMuchOfAWorthLimitIsUsed()
+    {
+        done(venue.operator().risk().setWorthLimit(new WorthLimit(
+            Scope.PARTICIPANT, trader.participantId(), WorthType.MAX_DAY_WORTH, "USD", new BigDecimal(1_000_000))));
+        trader.sdk().placeOrder(NewOrder.limit("AAPL", Side.BUY, 1_200, "1").account(trader.accountId())).join();
+        open(trader.keyId(), trader.secret());
+
+        assertEquals(List.of("1,000,000.0000 USD a day", "All", "1,200.0000"), texts("#funding-limits td"));
     }
 
     @Test

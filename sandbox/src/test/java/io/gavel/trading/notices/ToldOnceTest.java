@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
+import io.gavel.client.WorthLimit;
 import io.gavel.cluster.TestCluster;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
@@ -11,7 +12,9 @@ import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Passes;
+import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.schema.WorthType;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.SigningClient;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -205,6 +209,39 @@ class ToldOnceTest
         await().atMost(LONG).until(() ->
             2 == outbox.cursors("symbol changes of group:").values().stream().filter(id -> id > 0).count());
         assertEquals(List.of("AAPL, which you hold, has the new symbol APPLE."), told());
+    }
+
+    @Test
+    void shouldWarnOfALimitOnceThoughTheGatewayRestarts() throws Exception
+    {
+        start(new TradedVenue(new SandboxCore()));
+        try (ClientGateway first = launch("own"))
+        {
+            choose(first, "{\"LIMIT\":[\"WEBHOOK\"],\"FILL\":[\"WEBHOOK\"]}");
+        }
+        final boolean hasShards = venue.operatorClient().isSharded();
+        TradedVenue.done(venue.operator().risk().setWorthLimit(new WorthLimit(Scope.PARTICIPANT, buyer.participantId(),
+            WorthType.MAX_DAY_WORTH, "USD", new BigDecimal(hasShards ? 200 : 100))));
+        fill(79);
+        fill(1);
+        try (ClientGateway second = launch("own"))
+        {
+            await().atMost(LONG).until(() -> received.stream().anyMatch(each ->
+                "limit.near".equals(each.get("type").asText()) && "80.0000".equals(each.at("/data/used").asText())));
+            final JsonNode limit = send(second, "GET", "/v1/worth-limits", "").body().at("/limits/0");
+            assertEquals("80.0000", limit.path("used").textValue(), limit::toString);
+            assertEquals(hasShards ? 2 : 0, limit.path("shares").size());
+            assertTrue(send(second, "POST", "/v1/order", """
+                {"clOrdId":"a","symbol":"AAPL","side":"BUY","ordType":"LIMIT","orderQty":"21","price":"1"}""")
+                .body().toString().contains("or in all together"));
+        }
+        launch("blank");
+        fill(2);
+
+        await().atMost(LONG).until(() -> told().contains("You bought 2 AAPL at 1.00 USD."));
+        assertEquals(List.of(hasShards ? "You have used 80 of the 100 that one shard has of your limit of 200 USD a " +
+            "day." : "You have used 80 of your limit of 100 USD a day."),
+            told().stream().filter(text -> text.contains("limit")).toList());
     }
 
     @Test

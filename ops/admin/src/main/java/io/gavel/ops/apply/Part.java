@@ -33,7 +33,7 @@ interface Part
         final Fees fees = new Fees(client, people, accounts);
         return List.of(assets, new Days(client), instruments, people, accounts, fees, new Tiers(client, assets, fees),
             new Funding(client, assets, people, fees),
-            new RiskLimits(client, instruments, people, accounts), new FixSessions(fixDirectory, people));
+            new RiskLimits(client, assets, instruments, people, accounts), new FixSessions(fixDirectory, people));
     }
 
     /** The venue's answer about each thing, with many questions under way at a time. */

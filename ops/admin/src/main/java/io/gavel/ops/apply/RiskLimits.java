@@ -2,35 +2,46 @@ package io.gavel.ops.apply;
 
 import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.WorthLimit;
+import io.gavel.client.WorthUse;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.action.WorthLimits;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Pages;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
+import io.gavel.schema.WorthType;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The limits of participants and accounts. */
-record RiskLimits(GavelClient client, Instruments instruments, People people, Accounts accounts) implements Part
+record RiskLimits(GavelClient client, Assets assets, Instruments instruments, People people, Accounts accounts)
+    implements Part
 {
     private static final String NONE = "none";
     private static final int RATE_MAX = 1_000_000;
-    private static final Set<LimitType> TYPES = EnumSet.complementOf(EnumSet.of(LimitType.NULL_VAL));
+    private static final List<Enum<?>> TYPES = Stream.<Enum<?>>concat(Stream.of(LimitType.values()),
+        Stream.of(WorthType.values())).filter(type -> !"NULL_VAL".equals(type.name())).toList();
 
     private record Owner(Scope scope, String name, Id id)
     {
-        String title(final LimitType type, final String symbol)
+        String title(final Enum<?> type, final String symbol)
         {
             return type + (scope == Scope.ACCOUNT ? " of account " : " of participant ") + name +
                 (symbol == null ? "" : " for " + symbol);
@@ -44,11 +55,69 @@ record RiskLimits(GavelClient client, Instruments instruments, People people, Ac
         plan.checkEach(Section.LIMITS, entry -> owners.put(entry, owner(entry)));
         final Map<String, RiskLimit> limits =
             ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList());
+        final Map<String, WorthLimit> worths = owners.isEmpty() ? Map.of() : askWorths(owners.values());
         for (final Map.Entry<Entry, Owner> each : owners.entrySet())
         {
-            plan.check(each.getKey(), entry -> plan(plan, entry, each.getValue(), limits));
+            plan.check(each.getKey(), entry ->
+            {
+                if (type(entry) instanceof WorthType type)
+                {
+                    planWorth(plan, entry, each.getValue(), type, worths);
+                }
+                else
+                {
+                    plan(plan, entry, each.getValue(), limits);
+                }
+            });
         }
-        plan.noteOthers(Section.LIMITS, "limit", limits.keySet());
+        plan.noteOthers(Section.LIMITS, "limit",
+            Stream.concat(limits.keySet().stream(), worths.keySet().stream()).toList());
+    }
+
+    private static Enum<?> type(final Entry entry)
+    {
+        return TYPES.stream().filter(type -> type.name().equalsIgnoreCase(entry.text("type"))).findAny()
+            .orElseThrow(() -> entry.expected("type", "one of " + TYPES));
+    }
+
+    private Stream<WorthLimit> allWorths()
+    {
+        return VenueOptions.join(WorthLimits.of(client, GavelOperator.NO_PARTICIPANT)).stream().map(WorthUse::limit);
+    }
+
+    /** The worth limits of these owners by their titles. */
+    private Map<String, WorthLimit> askWorths(final Collection<Owner> owners)
+    {
+        final Map<Long, List<WorthLimit>> byOwnerId = allWorths().collect(Collectors.groupingBy(WorthLimit::ownerId));
+        final Map<String, WorthLimit> limits = new LinkedHashMap<>();
+        owners.stream().filter(owner -> !owner.id.isNew()).forEach(owner ->
+            byOwnerId.getOrDefault(owner.id.known(), List.of()).stream().filter(limit -> limit.scope() == owner.scope)
+            .forEach(limit -> limits.put(owner.title(limit.type(), limit.asset()), limit)));
+        return limits;
+    }
+
+    private void planWorth(final Plan plan, final Entry entry, final Owner owner, final WorthType type,
+        final Map<String, WorthLimit> limits)
+    {
+        plan.require(SchemaVersion.WORTH_LIMITS, entry, type.name());
+        if (entry.text("symbol") != null || entry.text("burst") != null)
+        {
+            throw entry.mistake(null, type + " is for all instruments of a quote asset, and takes no symbol or burst");
+        }
+        final Asset asset = assets.named(entry, "asset", entry.required("asset"));
+        final String title = owner.title(type, asset.symbol());
+        plan.once(entry, "limit " + title);
+        final BigDecimal amount = NONE.equalsIgnoreCase(entry.required("value")) ? null : entry.decimal("value", null);
+        WorthLimits.check(asset, amount);
+        final WorthLimit now = limits.get(title);
+        if (now == null ? amount != null : amount == null || amount.compareTo(now.amount()) != 0)
+        {
+            final String sentence = amount == null ? "take " + title + " away" :
+                "set " + owner.title(type, null) + " to " + WorthLimits.bound(type, asset.symbol(), amount);
+            plan.newLimits += now == null ? 1 : 0;
+            plan.add(Stage.LIMITS, entry, sentence, operator -> operator.risk()
+                .setWorthLimit(new WorthLimit(owner.scope, owner.id.get(), type, asset.symbol(), amount)));
+        }
     }
 
     private Owner owner(final Entry entry)
@@ -84,7 +153,11 @@ record RiskLimits(GavelClient client, Instruments instruments, People people, Ac
 
     private void plan(final Plan plan, final Entry entry, final Owner owner, final Map<String, RiskLimit> limits)
     {
-        final LimitType type = entry.choice("type", TYPES, null);
+        final LimitType type = (LimitType)type(entry);
+        if (entry.text("asset") != null)
+        {
+            throw entry.mistake("asset", "only MAX_DAY_WORTH and MAX_OPEN_WORTH have an asset");
+        }
         final String symbol = entry.text("symbol");
         if (symbol != null && (type == LimitType.MAX_OPEN_ORDERS || type == LimitType.ORDER_RATE))
         {
@@ -164,7 +237,11 @@ record RiskLimits(GavelClient client, Instruments instruments, People people, Ac
             final boolean isOfAccount = limit.scope() == Scope.ACCOUNT;
             export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
                 isOfAccount ? accounts.name(limit.ownerId()) : null, limit.symbol(),
-                new BigDecimal(RiskChanges.valueOf(limit, client)), limit.burst() == 0 ? null : limit.burst());
+                new BigDecimal(RiskChanges.valueOf(limit, client)), limit.burst() == 0 ? null : limit.burst(), null);
         }
+        allWorths().forEach(limit -> export.add(Section.LIMITS, limit.type(),
+            limit.scope() == Scope.ACCOUNT ? null : people.name((int)limit.ownerId()),
+            limit.scope() == Scope.ACCOUNT ? accounts.name(limit.ownerId()) : null,
+            null, limit.amount(), null, limit.asset()));
     }
 }

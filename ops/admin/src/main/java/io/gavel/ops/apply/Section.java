@@ -18,7 +18,7 @@ enum Section
     FEES("fees", "class", "participant maker taker auction makerRebate removed"),
     FEE_TIERS("feeTiers", "volume", "class maker taker auction makerRebate removed"),
     FUNDING("funding", "asset", "custodian minimum fee dayLimit approvalAbove destinationWait custodianDayLimit"),
-    LIMITS("limits", "type", "participant account symbol value burst"),
+    LIMITS("limits", "type", "participant account symbol value burst asset"),
     FIX_SESSIONS("fixSessions", "compId", "participant venueCompId dropCopy versions heartbeat resetTime " +
         "resetOnDisconnect cancelOnDisconnect addresses certificateSha256 apiKeyOnly removed");
 

@@ -24,6 +24,7 @@ import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.ShardsChangedDecoder;
+import io.gavel.schema.WorthLimitNearDecoder;
 import org.agrona.DirectBuffer;
 
 import java.time.Duration;
@@ -69,6 +70,7 @@ final class AuditAdapter
     /** A report says who sent a command, and why. What it was about is in the event behind it. */
     private static final class Answered
     {
+        // Null for the warning of a limit, which no command of staff causes.
         private ObjectNode report;
         private ObjectNode effect;
         private int effectTemplateId;
@@ -178,6 +180,12 @@ final class AuditAdapter
                 commands.add(open);
             }
         }
+        else if (templateId == WorthLimitNearDecoder.TEMPLATE_ID)
+        {
+            final Answered warning = new Answered();
+            warning.effect = events.read(buffer, offset, length);
+            commands.add(warning);
+        }
         else if (open != null)
         {
             onEffect(templateId, buffer, offset, length);
@@ -240,6 +248,10 @@ final class AuditAdapter
     private AuditTrail.Entry entry(final Answered command)
     {
         final ObjectNode report = command.report;
+        if (report == null)
+        {
+            return warning(command.effect);
+        }
         final String reason = report.path("rejectReason").asText();
         final boolean isDone = RejectReason.NONE.name().equals(reason);
         final String action = INNER_CAPITAL
@@ -252,6 +264,17 @@ final class AuditAdapter
             isDone && command.effect != null ? detail(command) : "", report.path("why").asText(),
             isDone ? Outcome.DONE : Outcome.REFUSED, isDone ? "Event " + report.path("eventSeq") : reason,
             report.path("eventSeq").asLong());
+    }
+
+    private AuditTrail.Entry warning(final ObjectNode near)
+    {
+        final ObjectNode shown = near.deepCopy().remove(List.of("participantId", "shardId", "decimals", "symbol"));
+        if (near.get("shareMinor").equals(near.get("valueMinor")))
+        {
+            shown.remove("shareMinor");
+        }
+        return new AuditTrail.Entry(near.path("timeNs").asLong(), "", from("events"), "Limit warning",
+            names.detail(shown), "", Outcome.DONE, "80% or more is used.", near.path("eventSeq").asLong());
     }
 
     private String from(final String source)

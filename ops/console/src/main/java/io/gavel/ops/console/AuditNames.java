@@ -44,7 +44,7 @@ final class AuditNames
         AssetRenamedDecoder.TEMPLATE_ID, InstrumentRenamedDecoder.TEMPLATE_ID);
 
     private static final Pattern UNIT = Pattern.compile("(Id|Ticks|Lots|Minor|Ns)$");
-    private static final Pattern LIMIT = Pattern.compile("value|(dayLimit|approvalAbove|custodianDayLimit)Minor");
+    private static final Pattern LIMIT = Pattern.compile("value|(value|dayLimit|approvalAbove|custodianDayLimit)Minor");
     private static final Pattern RATE = Pattern.compile("(maker|makerRebate|taker|auction)Rate");
     private static final Pattern SPAN = Pattern.compile("(pause|duration|destinationWait)Ns");
     private static final int ASKED_ROWS_MAX = 65_536;

@@ -8,10 +8,12 @@ import io.gavel.client.OpenOrder;
 import io.gavel.client.Participant;
 import io.gavel.client.ParticipantTerms;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.WorthUse;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.action.TermsChanges;
+import io.gavel.ops.action.WorthLimits;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Cell.Tone;
@@ -143,6 +145,7 @@ final class ParticipantsView implements View
         limits.forEach(limit -> panel.row(limit.type(), limit.scope(), Objects.toString(limit.symbol(), "Each"),
             RiskChanges.shown(limit, client)));
         keys(page, call, participant);
+        worthLimits(page, client, participant);
         return page;
     }
 
@@ -153,6 +156,20 @@ final class ParticipantsView implements View
             .fact("Required terms", required).buttons(
                 Cell.button("Set the LEI", "lei", "participant", terms.name(), "lei", terms.lei()),
                 Cell.button("Require terms", "required-terms", "participant", terms.name(), "terms", required));
+    }
+
+    private static void worthLimits(final Page page, final GavelClient client, final Participant participant)
+    {
+        final Page.Panel panel = page.panel("Worth limits").columns("Account", "Limit", "Used")
+            .buttons(Cell.button("Set a worth limit", "worth-limit", "participant", participant.name()));
+        final List<WorthUse> uses = Call.await(WorthLimits.of(client, participant.participantId()));
+        uses.stream().sorted(Comparator.comparing(use -> use.limit().scope() == Scope.ACCOUNT)).limit(ROWS)
+            .forEach(use -> WorthLimits.rows(use).forEach(row ->
+            panel.row(use.limit().scope() == Scope.ACCOUNT ? use.limit().ownerId() : "All", row.get(0), row.get(1))));
+        if (uses.size() > ROWS)
+        {
+            panel.note("These are the first of " + uses.size() + ". ./gavel limit use has all.");
+        }
     }
 
     private static void account(final Page page, final Account account)

@@ -4,16 +4,20 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.WorthLimit;
+import io.gavel.client.WorthUse;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.action.WorthLimits;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
+import io.gavel.schema.WorthType;
 
 import java.math.BigDecimal;
 import java.util.EnumSet;
@@ -81,6 +85,11 @@ final class RiskActions
                 EnumSet.range(LimitType.MAX_ORDER_LOTS, LimitType.MAX_OPEN_ORDERS).toArray()),
                 Field.text("symbol", "Instrument", "empty for each; a notional needs one"),
                 Field.text("value", "Lots, orders or money", "empty to clear the limit")), RiskActions::limit),
+            new Action("worth-limit", "Set a worth limit", Role.RISK_OFFICER, List.of(
+                Field.choice("type", "Limit", (Object[])WorthType.values()),
+                Field.text("account", "Account", "empty for all accounts together"),
+                Field.text("asset", "Quote asset", "such as USD"),
+                Field.text("value", "Amount", "empty to clear the limit")), RiskActions::worthLimit),
             new Action("revoke-key", "Revoke a key", Role.OPERATOR, List.of(), RiskActions::revokeKey));
     }
 
@@ -147,6 +156,23 @@ final class RiskActions
             counted == Call.await(call.client().limits(Scope.PARTICIPANT, owner.participantId())).stream()
                 .filter(each -> each.type() == type && Objects.equals(each.symbol(), symbol))
                 .mapToLong(RiskLimit::value).findAny().orElse(RiskLimit.NONE), outcome));
+    }
+
+    private static Plan worthLimit(final Call call)
+    {
+        final Participant owner = participant(call);
+        final boolean isOfAccount = call.has("account");
+        final long id = isOfAccount ? accountId(call) : owner.participantId();
+        ApiException.check(!isOfAccount || accountsOf(call.client(), owner).contains(id),
+            "account " + id + " is not one of " + owner.name());
+        final Party party = isOfAccount ? Party.account(id) : Party.of(owner);
+        final BigDecimal value = call.has("value") ? call.decimal("value") : null;
+        final WorthLimit key =
+            new WorthLimit(party.scope(), id, call.choice("type", WorthType.class), call.text("asset"), null);
+        return call.plan(WorthLimits.change(party, key.type(), key.asset(), value), null, outcome -> Call.verified(
+            Call.await(call.client().worthLimits(owner.participantId())).stream().map(WorthUse::limit)
+                .filter(each -> each.cleared().equals(key)).findAny()
+                .map(now -> value != null && value.compareTo(now.amount()) == 0).orElse(value == null), outcome));
     }
 
     private static Plan revokeKey(final Call call)

@@ -1,0 +1,156 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.NewOrder;
+import io.gavel.ops.Run;
+import io.gavel.ops.action.WorthLimits;
+import io.gavel.sandbox.Market;
+import io.gavel.sandbox.Sandbox;
+import io.gavel.sandbox.ShardedVenue;
+import io.gavel.sandbox.Trader;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import static io.gavel.ops.apply.FundingAndFeesTest.apply;
+import static io.gavel.ops.apply.FundingAndFeesTest.assertRefused;
+import static io.gavel.ops.apply.FundingAndFeesTest.export;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Worth limits in the market file and on the command line. */
+class WorthLimitToolsTest
+{
+    private static final String MARKET = """
+        assets: [{symbol: EUR, decimals: 2}]
+        participants: [{name: bob}]
+        accounts: [{name: bob}]
+        limits:
+          - {participant: bob, type: MAX_DAY_WORTH, asset: EUR, value: 1000000}
+          - {account: bob, type: max_open_worth, asset: EUR, value: 0.5}
+          - {account: bob, type: MAX_OPEN_ORDERS, value: 5}
+        """;
+
+    @TempDir
+    private Path folder;
+    private final Sandbox sandbox = Sandbox.start();
+
+    @BeforeEach
+    void fill() throws Exception
+    {
+        apply(sandbox, MARKET);
+    }
+
+    @AfterEach
+    void close()
+    {
+        sandbox.close();
+    }
+
+    @Test
+    void shouldApplyOnceExportAndRemove() throws Exception
+    {
+        final String exported = export(sandbox);
+        assertTrue(exported.contains("MAX_DAY_WORTH, participant: bob, value: 1000000.00, asset: EUR}"), exported);
+        assertEquals(0, apply(sandbox, MARKET).size());
+        try (Sandbox blank = Sandbox.start())
+        {
+            apply(blank, exported);
+            assertEquals(exported, export(blank));
+        }
+        assertEquals(1, apply(sandbox, MARKET.replace("0.5", "none")).size());
+        assertEquals(0, apply(sandbox, MARKET.replace("0.5", "none")).size());
+        assertEquals(1, sandbox.operatorClient().worthLimits(-1).join().size());
+    }
+
+    @Test
+    void shouldSetListAndClearAndShowATraderOnlyHisOwn() throws Exception
+    {
+        sandbox.list(Market.of("ACME"));
+        final Trader ann = sandbox.trader("ann", Map.of("USD", new BigDecimal(10_000)));
+        assertEquals("participant ann: MAX_DAY_WORTH is 10,000 USD a day",
+            done("operator", "set participant ann MAX_DAY_WORTH 10000 --asset USD --why new"));
+        ann.place(NewOrder.limit("ACME", Side.BUY, 100, "25")).join();
+
+        final String table =
+            "PARTICIPANT ACCOUNT LIMIT VALUE USED ann all MAX_DAY_WORTH 10,000 USD a day 2,500 (25%)";
+        assertEquals(table, done("ann", "use"));
+        assertEquals(table, done("operator", "use --of ann"));
+        assertEquals(table, done("operator", "list participant ann"));
+        assertTrue(done("operator", "list account 1").endsWith("bob 1 MAX_OPEN_WORTH 0.5 EUR in open orders 0 (0%)"));
+        assertEquals(3, limit(sandbox, "operator", "use --json").json().get("worthLimits").size());
+        done("operator", "clear participant ann MAX_DAY_WORTH --asset USD --why over");
+        assertEquals("no worth limits", done("ann", "use"));
+        assertTrue(done("operator", "set account 1 MAX_DAY_WORTH 0 --asset ACME --why slip").contains("warning"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAX_DAY_WORTH, GBP, 1, there is no asset GBP", "MAX_DAY_WORTH, EUR, -1, expected 0 to",
+        "MAX_DAY_WORTH, EUR, 50000000000000000, expected 0 to", "MAX_OPEN_WORTH, EUR, 0.001, 0.001",
+        "MAX_DAY_LOTS, EUR, 1, only MAX_DAY_WORTH"})
+    void shouldNameAMistake(final String type, final String asset, final String value, final String cause)
+        throws Exception
+    {
+        assertRefused(sandbox,
+            "limits: [{account: bob, type: %s, asset: %s, value: %s}]".formatted(type, asset, value), cause);
+        final Run run =
+            limit(sandbox, "operator", "set account 1 %s %s --asset %s --why slip".formatted(type, value, asset));
+        assertNotEquals(0, run.status());
+        assertTrue(run.err().contains(cause), run.err());
+    }
+
+    @Test
+    void shouldAskForTheActivation() throws Exception
+    {
+        try (Sandbox old = Sandbox.start(Sandbox.START, 0, 19))
+        {
+            assertRefused(old, MARKET, "needs behaviour 20");
+            assertTrue(limit(old, "operator", "set account 1 MAX_DAY_WORTH 1 --asset EUR --why new").err()
+                .contains("./gavel activate 20"));
+            assertEquals("no worth limits", limit(old, "operator", "use").out().strip());
+        }
+    }
+
+    @Test
+    void shouldNotTakeAShardWithoutAnAnswerForUnused() throws Exception
+    {
+        try (ShardedVenue venue = new ShardedVenue())
+        {
+            apply(venue.shards.get(0), MARKET);
+            venue.addShard();
+            venue.stopCourier();
+            venue.shards.get(1).close();
+
+            final List<List<String>> rows = ShardedVenue.await(WorthLimits.of(venue.operator, -1)).stream()
+                .flatMap(use -> WorthLimits.rows(use).stream()).toList();
+            assertTrue(rows.containsAll(List.of(List.of("1,000,000 EUR a day", "at least 0 (0%)"),
+                List.of("shard 1: 500,000", "unknown: no answer"))), rows::toString);
+        }
+    }
+
+    private String done(final String who, final String line) throws IOException
+    {
+        final Run run = limit(sandbox, who, line);
+        assertEquals(0, run.status(), run.err());
+        return run.out().strip().replaceAll("\\s+", " ");
+    }
+
+    private Run limit(final Sandbox venue, final String who, final String line) throws IOException
+    {
+        return Run.connected(asked -> GavelClient.connect(venue.context(who).connectionId(5)),
+            Run.words("limit " + line + " --participant " + who + " --members 127.0.0.1:20000 --password-file " +
+            Files.writeString(folder.resolve("password"), Sandbox.PASSWORD)));
+    }
+}
