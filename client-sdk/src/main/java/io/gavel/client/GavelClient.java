@@ -371,11 +371,14 @@ public final class GavelClient implements AutoCloseable
     public CommandFuture<ExecutionReport> replaceOrder(final ReplaceOrder replace)
     {
         replace.check();
-        final Listing instrument = replace.symbol() != null ?
-            core.instrument(replace.symbol()) : route.instrumentOfOrder(replace.orderId());
+        final Listing known = replace.orderId() == 0 ? null : route.instrumentOfOrder(replace.orderId());
+        final Listing instrument = replace.symbol() != null ? core.instrument(replace.symbol()) : known;
         if (instrument != null)
         {
-            return submit(replace.encode(instrument, core.cache().hasPredecessor(instrument)), instrument);
+            // The venue refuses ticks and lots of another instrument only if the request names that.
+            final boolean isInDoubt = (known == null || known.instrumentId() != instrument.instrumentId()) &&
+                behaviourVersion() >= SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
+            return submit(replace.encode(instrument, isInDoubt || core.cache().hasPredecessor(instrument)), instrument);
         }
         final CommandFuture<ExecutionReport> future = core.newCommandFuture();
         final ReplaceOrder terms = replace.copy();

@@ -90,6 +90,7 @@ public final class ReplaceOrder
     /**
      * The order's symbol. It is needed only where this client has not seen the order: to turn prices into ticks, the
      * client must know what the order trades, and it remembers that of the orders it got reports of or asked for.
+     * From behaviour 5, another symbol than the order's is rejected with {@code INSTRUMENT_CHANGED}.
      */
     public ReplaceOrder symbol(final String symbol)
     {
@@ -225,7 +226,7 @@ public final class ReplaceOrder
         return symbol;
     }
 
-    /** Checks the request, and writes it. It names the instrument where its symbol has had others. */
+    /** Checks the request, and writes it. It names the instrument if the venue is to check that. */
     OrderCancelReplaceRequestEncoder encode(final Listing instrument, final boolean isNamed)
     {
         check();

@@ -262,7 +262,7 @@
         <validValue name="DUPLICATE_CL_ORD_ID" description="The participant has used the clOrdId today, or an open order has it.">21</validValue>
         <validValue name="UNKNOWN_INSTRUMENT" description="No instrument has this id.">22</validValue>
         <validValue name="INSTRUMENT_DELISTED" description="The instrument is delisted.">130</validValue>
-        <validValue name="INSTRUMENT_CHANGED" description="The symbol has another instrument id, tick or lot than the command counts in. Or a replace or a correction does not say what it counts in, where that is in doubt.">131</validValue>
+        <validValue name="INSTRUMENT_CHANGED" description="The symbol has another instrument id, tick or lot than the command counts in. Or a replace or a correction does not say what it counts in, where that is in doubt. Or a replace names another symbol than its order has.">131</validValue>
         <validValue name="UNKNOWN_ACCOUNT" description="No account has this id.">23</validValue>
         <validValue name="ACCOUNT_NOT_OWNED" description="The account belongs to another participant.">24</validValue>
         <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows. A newer one was for one of its assets, or freed the symbol that the asset has now. Or a payment counts, or may count, in the shares before an action.">136</validValue>

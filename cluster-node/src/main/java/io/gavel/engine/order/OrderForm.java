@@ -65,6 +65,7 @@ final class OrderForm
         new NewOrderSingleDecoder().wrap(new UnsafeBuffer(UNSET_ORDER), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
     private final NewOrderSingleDecoder newOrder = new NewOrderSingleDecoder();
     private final OrderCancelReplaceRequestDecoder replace = new OrderCancelReplaceRequestDecoder();
+    private final UnsafeBuffer namedReplace = new UnsafeBuffer(UNSET_REPLACE.clone());
     private final BracketDecoder bracket = new BracketDecoder();
     private boolean knowsConditions;
     private RejectReason reason;
@@ -292,7 +293,7 @@ final class OrderForm
         priceTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
         lots = command.field(OrderCancelReplaceRequestDecoder.orderQtyLotsEncodingOffset());
         if (order.isPlain && isPrice(priceTicks) && isQuantity(lots) && lots > order.cumQty &&
-            command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, UNSET_REPLACE))
+            (command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, UNSET_REPLACE) || namesOnlyInstrument(command, order)))
         {
             makePlain();
             return RejectReason.NONE;
@@ -300,6 +301,13 @@ final class OrderForm
         isPlain = false;
         hasSpareLot = false;
         return amend(command.decode(replace), orders, order.slot, nowNs);
+    }
+
+    private boolean namesOnlyInstrument(final InboundMessage command, final Order order)
+    {
+        namedReplace.putInt(OrderCancelReplaceRequestDecoder.instrumentIdEncodingOffset(), order.instrumentId(),
+            OrderCancelReplaceRequestDecoder.BYTE_ORDER);
+        return command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, namedReplace.byteArray());
     }
 
     private RejectReason amend(
