@@ -3,10 +3,8 @@ package io.gavel.ops.apply;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
 import io.gavel.ops.Run;
-import io.gavel.ops.action.WorthLimits;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Sandbox;
-import io.gavel.sandbox.ShardedVenue;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +18,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 import static io.gavel.ops.apply.FundingAndFeesTest.apply;
@@ -120,23 +117,6 @@ class WorthLimitToolsTest
             assertTrue(limit(old, "operator", "set account 1 MAX_DAY_WORTH 1 --asset EUR --why new").err()
                 .contains("./gavel activate 20"));
             assertEquals("no worth limits", limit(old, "operator", "use").out().strip());
-        }
-    }
-
-    @Test
-    void shouldNotTakeAShardWithoutAnAnswerForUnused() throws Exception
-    {
-        try (ShardedVenue venue = new ShardedVenue())
-        {
-            apply(venue.shards.get(0), MARKET);
-            venue.addShard();
-            venue.stopCourier();
-            venue.shards.get(1).close();
-
-            final List<List<String>> rows = ShardedVenue.await(WorthLimits.of(venue.operator, -1)).stream()
-                .flatMap(use -> WorthLimits.rows(use).stream()).toList();
-            assertTrue(rows.containsAll(List.of(List.of("1,000,000 EUR a day", "at least 0 (0%)"),
-                List.of("shard 1: 500,000", "unknown: no answer"))), rows::toString);
         }
     }
 

@@ -109,9 +109,17 @@ class ShardsOnNodesTest
         await().atMost(PATIENCE)
             .until(() -> operator.rows("audit?text=on+shard+1", "Actions", 3).contains("Adjust balance"));
 
+        gavel("limit set participant bob MAX_DAY_WORTH 1000 --asset USD --why new");
+        assertTrue(gavel("limit use").contains("400 (80%)"));
         second.cluster().stop(0);
         assertOnlyOn(operator, Map.of("scope", "ACCOUNT", "account", "1"), "kill account 1", "shard 1");
         assertTrue(operator.get("/api/views/participants?participant=bob").body().contains("only those on shard 0"));
+        assertEquals(List.of("at least 0 (0%)", "0 (0%)", "unknown"),
+            operator.rows("participants?participant=bob", "Worth limits", 2));
+        assertTrue(gavel("limit use").matches("(?s).*at least 0.*shard 1: 500 +unknown.*"));
+        assertTrue(run("limit clear participant bob MAX_DAY_WORTH --asset USD --why over").toString()
+            .contains("shard 1"));
+        assertEquals("no worth limits", gavel("limit use").strip());
         assertTrue(operator.get("/api/views/overview").body().contains("Start node 0 of shard 1"));
         operator.carryOut("start-node", Map.of("shard", "1", "node", "0"), "it has died");
         await().atMost(PATIENCE).until(() -> !operator.get("/api/views/markets").body().contains("no answer"));

@@ -81,7 +81,7 @@ public final class WorthLimits
         if (use.shares().size() > 1)
         {
             use.shares().forEach(share -> rows.add(List.of("shard " + share.shardId() + ": " + grouped(share.amount()),
-                share.used() == null ? "unknown: no answer" :
+                share.used() == null ? "unknown" :
                 used(share.used(), share.amount()) + (share.isBlocked() ? ", blocked by another shard" : ""))));
         }
         return rows;

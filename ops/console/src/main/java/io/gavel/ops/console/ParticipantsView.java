@@ -145,7 +145,7 @@ final class ParticipantsView implements View
         limits.forEach(limit -> panel.row(limit.type(), limit.scope(), Objects.toString(limit.symbol(), "Each"),
             RiskChanges.shown(limit, client)));
         keys(page, call, participant);
-        worthLimits(page, client, participant);
+        worthLimits(page, reader, participant);
         return page;
     }
 
