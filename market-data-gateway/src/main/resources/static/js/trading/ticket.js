@@ -91,7 +91,9 @@ export class Ticket
             kind.endsWith('LIMIT') && RESTING.includes(time) && 'displayQty',
             !isPair && 'AMOUNT' !== kind && [...RESTING, 'IOC'].includes(time) && 'minQty'];
         const exits = part('bracket').checked && !isPair ? ['takeProfitPrice', 'stopLossPrice', 'stopLossLimitPrice'] : [];
-        const shown = ['timeInForce', ...needs, ...KINDS[kind].may ?? [], ...options, ...exits];
+        const parties = part('parties').checked ?
+            ['capacity', 'client', 'decisionMaker', 'executor', !this.isBuy() && 'shortSale'] : [];
+        const shown = ['timeInForce', ...needs, ...KINDS[kind].may ?? [], ...options, ...exits, ...parties];
         part('bracket').parentElement.hidden = isPair;
         for (const field of this.terms)
         {
@@ -208,12 +210,13 @@ export class Ticket
             this.say('error', wrong.closest('.field').firstElementChild.textContent + ' ' + faultOf(wrong));
             return null;
         }
-        const {trail, ...terms} = Object.fromEntries(
+        const {trail, capacity, client, decisionMaker, executor, shortSale, ...terms} = Object.fromEntries(
             shown.filter(field => field.value.trim()).map(field => [field.name, valueOf(field)]));
         const kind = part('kind').value;
         return {
             accountId: this.account.accountId, symbol: this.market.symbol, side: this.fields.side.value,
             ordType: KINDS[kind].ordType ?? kind, ...terms,
+            ...part('parties').checked && {parties: {capacity, client, decisionMaker, executor, shortSale}},
             ...trail && ('trail' === part('trail-unit').value ? {trail} : {trailBps: Number(trail)})
         };
     }

@@ -24,6 +24,7 @@ const ADVICE = {
     QUANTITY_NOT_ABOVE_FILLED: 'The quantity includes what is filled, and must be above it.',
     DAY_NOTIONAL_LIMIT: 'The order exceeds your limit for the day, in this market or in all. Funding shows the latter.',
     OPEN_ORDERS_LIMIT: 'Your open orders would be too many, or worth too much. Cancel some.',
+    PARTIES_REQUIRED: 'The venue requires a capacity or short codes of you. Fill them in under “Whose order it is”.',
     UNKNOWN_ORDER: 'The order is no longer open.',
     NOT_PERMITTED: 'This key may not trade. Use one with the right “trade”.',
     UNKNOWN_KEY: 'The venue does not know this key. It may have been revoked.',
@@ -66,6 +67,7 @@ export function termsOf(order)
     return [
         wordOf(order.timeInForce) + (order.expireTime ? ' ' + order.expireTime.slice(0, 16).replace('T', ' ') : ''),
         order.postOnly && 'NONE' !== order.postOnly && 'post-only', order.parentOrderId && 'exit',
+        wordOf(order.parties?.shortSale).toLowerCase(), order.parties?.client && 'client ' + order.parties.client,
         named('shows', order.displayQty), named('at least', order.minQty), named('trails', order.trail),
         named('trails', order.trailBps && order.trailBps + ' bp'), named('stop limit', order.stopLimitPrice),
         named('TP', order.takeProfitPrice), named('SL', order.stopLossPrice), named('SL limit', order.stopLossLimitPrice)

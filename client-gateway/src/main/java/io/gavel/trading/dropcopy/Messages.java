@@ -3,7 +3,10 @@ package io.gavel.trading.dropcopy;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ExecutionReport;
+import io.gavel.trading.http.TradingJson;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.service.Parties;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
@@ -25,8 +28,9 @@ final class Messages
         return of("error").put("error", code).put("message", message);
     }
 
-    static ObjectNode execution(final Execution execution)
+    static ObjectNode execution(final Attributed attributed)
     {
+        final Execution execution = attributed.execution();
         final ExecutionReport report = execution.report();
         final ObjectNode json = of("execution")
             .put("eventSeq", report.eventSeq())
@@ -52,16 +56,20 @@ final class Messages
             .put("rejectReason", EnumNames.of(report.rejectReason()))
             .put("instrumentId", execution.origin().instrumentId());
         putAmounts(json, report);
+        if (!attributed.parties().isEmpty())
+        {
+            json.set("parties", TradingJson.MAPPER.valueToTree(Parties.of(attributed.parties())));
+        }
         return json.put("liquidity", EnumNames.of(report.liquidity()));
     }
 
     /** The same with the order's shard, where the venue has some. The SDK's reports count for each shard. */
-    static ObjectNode execution(final Execution execution, final ShardMap shards)
+    static ObjectNode execution(final Attributed attributed, final ShardMap shards)
     {
-        final long orderId = execution.report().orderId();
+        final long orderId = attributed.execution().report().orderId();
 
-        return null == shards || !shards.isSharded() || orderId <= 0 ? execution(execution) :
-            execution(execution).put("shard", shards.shardOfOrder(orderId));
+        return null == shards || !shards.isSharded() || orderId <= 0 ? execution(attributed) :
+            execution(attributed).put("shard", shards.shardOfOrder(orderId));
     }
 
     private static void putAmounts(final ObjectNode json, final ExecutionReport report)

@@ -1,6 +1,7 @@
 package io.gavel.trading.dropcopy;
 
 import io.gavel.trading.groups.NotServedException;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.NotKeptException;
 import io.gavel.trading.records.Records;
@@ -13,10 +14,11 @@ import org.agrona.CloseHelper;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** One reader's subscription to the records. It lasts for the epoch in which the reader has logged on. */
-final class ReaderSession implements Updates.Listener
+final class ReaderSession implements Updates.PartiesListener
 {
     /** To begin with whatever comes next. */
     static final long FROM_NOW = -1;
@@ -114,11 +116,11 @@ final class ReaderSession implements Updates.Listener
     }
 
     @Override
-    public void onUpdates(final List<Update> updates)
+    public void onUpdates(final List<Update> updates, final Function<Execution, Attributed> attribution)
     {
         for (final Update update : updates)
         {
-            connection.send(Messages.execution((Execution)update, venue.map()));
+            connection.send(Messages.execution(attribution.apply((Execution)update), venue.map()));
             lastId = update.eventId();
         }
         connection.flush();

@@ -117,6 +117,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             }
             try
             {
+                reports.mifid("Y".equals(message.getOptionalString(UserTags.MIFID_REPORTS).orElse("N")));
                 orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC));
                 orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW));
             }

@@ -6,6 +6,7 @@ import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
 import quickfix.field.NextExpectedMsgSeqNum;
+import quickfix.field.OrderCapacity;
 import quickfix.field.Password;
 import quickfix.field.Username;
 
@@ -20,7 +21,10 @@ import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** The versions that are served. Their dictionaries are the standard's with {@link UserTags}, read at first use. */
+/**
+ * The versions that are served. Their dictionaries are the standard's with {@link UserTags} and the fields that FIX
+ * added for MiFID II, read at first use.
+ */
 public enum FixVersion
 {
     FIX42("FIX.4.2"), FIX44("FIX.4.4"), FIX50SP2("FIXT.1.1");
@@ -65,6 +69,34 @@ public enum FixVersion
         return message;
     }
 
+    private String withMifidFields(final String standard)
+    {
+        final String withParties = this != FIX42 ? standard : add(standard, """
+            <field name="NoPartyIDs" number="453" type="NUMINGROUP"/><field name="PartyID" number="448" type="STRING"/>
+            <field name="PartyIDSource" number="447" type="CHAR"/><field name="PartyRole" number="452" type="INT"/>
+            """, "D|G|F|H|8", """
+            <group name="NoPartyIDs" required="N"><field name="PartyID" required="N"/>
+            <field name="PartyIDSource" required="N"/><field name="PartyRole" required="N"/></group>""");
+        return add(withParties, """
+            <field name="PartyRoleQualifier" number="2376" type="INT">
+            <value enum="22"/><value enum="23"/><value enum="24"/></field>
+            <field name="NoOrderAttributes" number="2593" type="NUMINGROUP"/>
+            <field name="OrderAttributeType" number="2594" type="INT"/>
+            <field name="OrderAttributeValue" number="2595" type="STRING"/>""", "D|G|8", """
+            <group name="NoOrderAttributes" required="N"><field name="OrderAttributeType" required="N"/>
+            <field name="OrderAttributeValue" required="N"/></group>""")
+            .replaceAll("name=.PartyRole. required=.N./>", "$0<field name='PartyRoleQualifier' required='N'/>")
+            .replaceAll("name=.PartyIDSource. type=.CHAR.>", "$0<value enum='P' description='SHORT_CODE'/>")
+            .replaceAll("name=.PartyRole. type=.INT.>", "$0<value enum='122' description='DECISION_MAKER'/>");
+    }
+
+    /** Defines fields, and puts members into the messages whose types match a pattern. */
+    private static String add(final String xml, final String fields, final String msgTypes, final String members)
+    {
+        return xml.replace("<fields>", "<fields>" + fields)
+            .replaceAll("msgtype=\"(" + msgTypes + ")\"[^>]*>", "$0" + members);
+    }
+
     private DataDictionary read(final String name)
     {
         final List<UserTags.Tag> tags = new ArrayList<>(UserTags.ALL);
@@ -73,16 +105,16 @@ public enum FixVersion
             tags.add(new UserTags.Tag(Username.FIELD, "Username", "STRING", "A"));
             tags.add(new UserTags.Tag(Password.FIELD, "Password", "STRING", "A"));
             tags.add(new UserTags.Tag(NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", "INT", "A"));
+            tags.add(new UserTags.Tag(OrderCapacity.FIELD, "OrderCapacity", "CHAR", "D|G"));
         }
         try (InputStream in = DataDictionary.class.getResourceAsStream("/" + name + ".xml"))
         {
-            String xml = new String(in.readAllBytes(), ISO_8859_1);
+            String xml = withMifidFields(new String(in.readAllBytes(), ISO_8859_1));
             for (final UserTags.Tag tag : tags)
             {
                 final String field = "<field name='" + tag.name() + "' ";
-                xml = xml.replace("<fields>",
-                    "<fields>" + field + "number='" + tag.number() + "' type='" + tag.type() + "'/>")
-                    .replaceAll("msgtype=\"(" + tag.msgTypes() + ")\"[^>]*>", "$0" + field + "required='N'/>");
+                xml = add(xml, field + "number='" + tag.number() + "' type='" + tag.type() + "'/>", tag.msgTypes(),
+                    field + "required='N'/>");
             }
             return new DataDictionary(new ByteArrayInputStream(xml.getBytes(ISO_8859_1)));
         }

@@ -10,6 +10,9 @@ import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.OrderParties.Capacity;
+import io.gavel.venue.OrderParties.Kind;
+import io.gavel.venue.OrderParties.ShortSale;
 import quickfix.DataDictionary;
 import quickfix.FieldMap;
 
@@ -22,10 +25,18 @@ import java.util.stream.Stream;
 /**
  * The values of one of the venue's enums in one tag. A row has FIX's value and the names that it stands for, of which
  * the first is meant where the value comes in. Of {@code 16/99/0} a version takes the first that its dictionary has.
+ * A name goes out as its first row says.
  */
 final class Mapping<E extends Enum<E>>
 {
-    static final Mapping<Side> SIDE = new Mapping<>(Side.class, 54, "1 BUY; 2 SELL");
+    static final Mapping<Side> SIDE = new Mapping<>(Side.class, 54, "1 BUY; 2 SELL; 5 SELL; 6 SELL");
+    static final Mapping<ShortSale> SHORT_SALE = new Mapping<>(ShortSale.class, 54, "5 SHORT; 6 SHORT_EXEMPT");
+    static final Mapping<Capacity> CAPACITY =
+        new Mapping<>(Capacity.class, 528, "A AGENCY; W AGENCY; P PRINCIPAL; G PRINCIPAL; R RISKLESS_PRINCIPAL");
+    /** R is read as in OrderCapacity, which took this tag's place. */
+    static final Mapping<Capacity> RULE_80A =
+        new Mapping<>(Capacity.class, 47, "A AGENCY; W AGENCY; P PRINCIPAL; R RISKLESS_PRINCIPAL");
+    static final Mapping<Kind> PARTY_KIND = new Mapping<>(Kind.class, 2376, "22 ALGORITHM; 23 FIRM; 24 PERSON");
     /** FIX 4.2 lacks J, and its reports of such an order have no OrdType. */
     static final Mapping<OrdType> ORD_TYPE = new Mapping<>(OrdType.class, 40,
         "1 MARKET; 2 LIMIT ONE_CANCELS_OTHER; 3 STOP; 4 STOP_LIMIT; J MARKET_IF_TOUCHED LIMIT_IF_TOUCHED");
@@ -101,7 +112,7 @@ final class Mapping<E extends Enum<E>>
             final String[] words = row.strip().split("\\s+");
             final List<String> choices = List.of(words[0].split("/"));
             meanings.put(choices.get(0), Enum.valueOf(type, words[1]));
-            Stream.of(words).skip(1).forEach(name -> values.put(Enum.valueOf(type, name), choices));
+            Stream.of(words).skip(1).forEach(name -> values.putIfAbsent(Enum.valueOf(type, name), choices));
         }
     }
 
@@ -114,6 +125,12 @@ final class Mapping<E extends Enum<E>>
             throw new IllegalArgumentException(tag + "=" + value + " is not supported: expected one of " + meanings);
         }
         return value == null ? null : meanings.get(value);
+    }
+
+    /** Null also for a value that the venue does not have. */
+    E find(final FieldMap fields)
+    {
+        return meanings.get(fields.getOptionalString(tag).orElse(""));
     }
 
     /** Sets the tag, unless the version has no value for it. */

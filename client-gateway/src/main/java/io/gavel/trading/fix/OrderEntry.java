@@ -17,6 +17,7 @@ import io.gavel.client.query.Futures;
 import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.fix.Reports.Refusal;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsBehindException;
@@ -28,6 +29,8 @@ import io.gavel.trading.service.OrderId;
 import io.gavel.trading.service.Trading;
 import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.OrderParties.ShortSale;
 import quickfix.Message;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
@@ -78,7 +81,7 @@ final class OrderEntry
     private final Reports reports;
     private final RequestFields fields;
     // The open orders that this connection has reported, by ClOrdID. Their replaces need no look-up.
-    private final Map<String, OrderRecord> open = new HashMap<>();
+    private final Map<String, Attributed> open = new HashMap<>();
 
     /** Without messages, the report of the event is the answer. Else they are, once the event was reported. */
     record Outcome(long eventSeq, List<Message> messages)
@@ -88,9 +91,9 @@ final class OrderEntry
             this(eventSeq, List.of());
         }
 
-        Outcome(final OrderRecord order, final Message message)
+        Outcome(final Attributed newest, final Message message)
         {
-            this(order == null ? 0 : order.last().eventSeq(), List.of(message));
+            this(newest == null ? 0 : newest.order().last().eventSeq(), List.of(message));
         }
     }
 
@@ -104,10 +107,11 @@ final class OrderEntry
         this.reports = reports;
     }
 
-    void onReported(final OrderRecord order)
+    void onReported(final Attributed newest)
     {
+        final OrderRecord order = newest.order();
         open.remove(order.last().origClOrdId());
-        open.compute(order.last().clOrdId(), (id, before) -> order.isOpen() ? order : null);
+        open.compute(order.last().clOrdId(), (id, before) -> order.isOpen() ? newest : null);
     }
 
     /**
@@ -153,16 +157,37 @@ final class OrderEntry
             case MsgType.ORDER_SINGLE -> place(request, deadline);
             case MsgType.ORDER_CANCEL_REQUEST -> cancel(request, deadline);
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(request, deadline);
-            default -> trading.send(participantId,
+            default -> Mapping.SHORT_SALE.find(request.message()) != null ? cancelShortSales(request, deadline) :
+                trading.send(participantId,
                 MassCancel.all().symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()), deadline);
         };
         return sent.handle((answer, failure) -> outcome(request, answer, failure, afterSeq))
             .thenCompose(outcome -> outcome);
     }
 
+    /**
+     * The venue's mass cancel knows only buys and sells, so these go one by one.
+     *
+     * @return the first refusal, or null.
+     */
+    private CompletableFuture<Report> cancelShortSales(final Request request, final Instant deadline)
+    {
+        return openOrders(request, MassCancelRequestType.FIELD).thenCompose(orders ->
+        {
+            CompletableFuture<Report> refusal = completedFuture(null);
+            for (final Attributed each : orders)
+            {
+                refusal = refusal.thenCompose(before -> before != null ? completedFuture(before) :
+                    trading.send(participantId, OrderId.of(each.order().orderId()), deadline).thenApply(answer ->
+                    answer.isRejected() && answer.rejectReason() != RejectReason.UNKNOWN_ORDER ? answer : null));
+            }
+            return refusal;
+        });
+    }
+
     private CompletableFuture<? extends Report> place(final Request request, final Instant deadline)
     {
-        final NewOrder order = terms(request).newOrder(lookups.knowsConditions());
+        final NewOrder order = terms(request).newOrder(lookups.knowsConditions()).parties(parties(request));
         final long accountId = request.accountId();
         order.account(accountId != 0 ? accountId : OrderFlow.await(lookups.mainAccountId(participantId)));
         return unlessIdIsTaken(request, () -> trading.send(participantId, order, deadline));
@@ -193,7 +218,7 @@ final class OrderEntry
     private CompletableFuture<? extends Report> cancel(final Request request, final Instant deadline)
     {
         final OrderId id = request.target();
-        final OrderRecord namesake = open.get(request.text(ClOrdID.FIELD));
+        final OrderRecord namesake = orderOf(open.get(request.text(ClOrdID.FIELD)));
         if (namesake != null && namesake.orderId() != id.orderId() && !namesake.last().clOrdId().equals(id.clOrdId()))
         {
             throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
@@ -213,15 +238,25 @@ final class OrderEntry
     private ReplaceOrder replace(final Request request)
     {
         final OrderId id = request.target();
-        final OrderRecord known = open.get(request.text(OrigClOrdID.FIELD));
-        final OrderRecord order = known != null && (id.clOrdId() != null || id.orderId() == known.orderId()) ? known :
-            OrderFlow.await(lookups.order(participantId, id));
+        final Attributed known = open.get(request.text(OrigClOrdID.FIELD));
+        final Attributed newest = known != null && (id.clOrdId() != null || id.orderId() == known.order().orderId()) ?
+            known : OrderFlow.await(lookups.attributedOrder(participantId, id));
+        final OrderRecord order = newest.order();
         final String name = request.given(OrigClOrdID.FIELD).orElse(null);
         if (id.clOrdId() == null && name != null && !name.equals(order.last().clOrdId()))
         {
             throw new CommandRejectedException("the two ids do not fit", RejectReason.ORDER_MISMATCH);
         }
-        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order, lookups.knowsConditions());
+        // Every replace has a Side, so a plain sell takes a short sale's mark back.
+        final OrderParties given = parties(request);
+        final boolean endsMark = given.shortSale() == null && newest.parties().shortSale() != null;
+        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order, lookups.knowsConditions())
+            .parties(endsMark ? given.withShortSale(ShortSale.LONG) : given);
+    }
+
+    private OrderParties parties(final Request request)
+    {
+        return new PartyFields(request.message(), lookups.knowsParties()).checked();
     }
 
     private OrderTerms terms(final Request request)
@@ -280,7 +315,7 @@ final class OrderEntry
         {
             return CompletableFuture.failedFuture(stallOr(cause));
         }
-        if (answer.isRejected())
+        if (answer != null && answer.isRejected())
         {
             return refuse(request, Refusal.of(answer), afterSeq);
         }
@@ -291,7 +326,8 @@ final class OrderEntry
                 read(reader -> done(reader, request, afterSeq).orElseThrow(), READ_TRIES) :
                 completedFuture(new Outcome(report.eventSeq()));
         }
-        return completedFuture(new Outcome(null, reports.massCancelled(request, answer.eventSeq())));
+        return completedFuture(
+            new Outcome(null, reports.massCancelled(request, answer == null ? 0 : answer.eventSeq())));
     }
 
     CompletableFuture<Outcome> refuse(final Request request, final Refusal refusal, final long afterSeq)
@@ -307,10 +343,11 @@ final class OrderEntry
         return read(reader -> (request.isInDoubt() ? done(reader, request, afterSeq) : Optional.<Outcome>empty())
             .orElseGet(() ->
             {
-                final OrderRecord order = order(reader, request);
+                final Attributed newest = newest(reader, request);
+                final OrderRecord order = orderOf(newest);
                 if (request.isPossResend() && done(reader, request, 0).isPresent())
                 {
-                    return status(request, order);
+                    return status(request, newest);
                 }
                 if (refusal.eventSeq() == 0 && !request.isMass() && (request.isInDoubt() || request.isPossResend()))
                 {
@@ -325,7 +362,7 @@ final class OrderEntry
                 }
                 final boolean isTold = order != null && (order.isOpen() || request.isAboutAnother() ||
                     order.orderId() > 0 && refusal.reason() == RejectReason.DUPLICATE_CL_ORD_ID);
-                final OrderRecord told = isTold ? order : null;
+                final Attributed told = isTold ? newest : null;
                 return new Outcome(told, reports.refused(request, refusal, told));
             }));
     }
@@ -360,9 +397,17 @@ final class OrderEntry
 
     private OrderRecord order(final RecordsReader reader, final Request request)
     {
-        final OrderId id = request.target();
-        return (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
-            reader.order(participantId, id.clOrdId())).orElse(null);
+        return orderOf(newest(reader, request));
+    }
+
+    private Attributed newest(final RecordsReader reader, final Request request)
+    {
+        return request.target().findIn(reader, participantId).orElse(null);
+    }
+
+    private static OrderRecord orderOf(final Attributed newest)
+    {
+        return newest == null ? null : newest.order();
     }
 
     private CompletableFuture<Outcome> status(final Request request)
@@ -370,10 +415,14 @@ final class OrderEntry
         final Predicate<OrderRecord> isDescribed = request.description();
         final var absence = lookups.absence(request.text(Symbol.FIELD));
         return read(reader ->
-            status(request, Optional.ofNullable(order(reader, request)).or(absence).filter(isDescribed).orElse(null)));
+        {
+            final Attributed newest = newest(reader, request);
+            final boolean isFound = Optional.ofNullable(orderOf(newest)).or(absence).filter(isDescribed).isPresent();
+            return status(request, isFound ? newest : null);
+        });
     }
 
-    private Outcome status(final Request request, final OrderRecord order)
+    private Outcome status(final Request request, final Attributed order)
     {
         return new Outcome(order, order != null ? reports.status(request, order) :
             reports.refused(request, new Refusal(RejectReason.UNKNOWN_ORDER, 0), null));
@@ -381,18 +430,23 @@ final class OrderEntry
 
     private CompletableFuture<Outcome> massStatus(final Request request)
     {
-        final String symbol = request.scope(MassStatusReqType.FIELD);
+        return openOrders(request, MassStatusReqType.FIELD).thenApply(orders -> new Outcome(
+            orders.stream().mapToLong(each -> each.order().last().eventSeq()).max().orElse(0),
+            reports.massStatus(request, orders)));
+    }
+
+    /** Those that a mass request means, whose type is in this tag. */
+    private CompletableFuture<List<Attributed>> openOrders(final Request request, final int typeTag)
+    {
+        final ShortSale mark = Mapping.SHORT_SALE.find(request.message());
+        final String symbol = request.scope(typeTag);
         final RecordsQuery query = new RecordsQuery(participantId, request.accountId()).open(true).oldestFirst()
             .instrument(symbol == null ? 0 : instrument(symbol).instrumentId())
             .side(request.side()).limit(RecordsQuery.LIMIT_MAX);
-        return read(reader ->
-        {
-            final List<OrderRecord> orders = Stream.iterate(reader.orders(query.after(null)), Objects::nonNull,
-                page -> page.next() == null ? null : reader.orders(query.after(page.next())))
-                .flatMap(page -> page.rows().stream()).toList();
-            return new Outcome(orders.stream().mapToLong(order -> order.last().eventSeq()).max().orElse(0),
-                reports.massStatus(request, orders));
-        });
+        return read(reader -> Stream.iterate(reader.attributedOrders(query.after(null)), Objects::nonNull,
+            page -> page.next() == null ? null : reader.attributedOrders(query.after(page.next())))
+            .flatMap(page -> page.rows().stream()).filter(each -> mark == null || mark == each.parties().shortSale())
+            .toList());
     }
 
     /** Asks the records, and again where they are busy or the venue elects a leader. */

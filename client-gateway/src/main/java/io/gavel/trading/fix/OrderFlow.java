@@ -9,6 +9,7 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.fix.OrderEntry.Outcome;
 import io.gavel.trading.fix.SessionStore.Mark;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
@@ -49,6 +50,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,7 +61,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  * Answers each request of a session once, and reports each event of its orders once and in order. A request is stored
  * before the venue sees it, and leaves the store in the commit that has its answer. For the link's thread.
  */
-final class OrderFlow implements AccountListener, AutoCloseable
+final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoCloseable
 {
     private static final int UNANSWERED_MAX = 2_048;
     private static final int COMMANDS_MAX = 256;
@@ -79,7 +81,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private final OrderEntry entry;
     private final Semaphore sharedCommands;
     private final AtomicInteger commands = new AtomicInteger();
-    private final Queue<Execution> events = new LinkedBlockingQueue<>();
+    private final Queue<Attributed> events = new LinkedBlockingQueue<>();
     // A request waits, is submitted, and then stays in one of the last two until the events have come that far.
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final Queue<Submitted> submitted = new ArrayDeque<>();
@@ -410,7 +412,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         // What is in doubt behind a barrier was never submitted.
         final boolean isDoubtful = barrier == null ? inDoubt > 0 : barrier.isInDoubt() && !submitted.isEmpty();
         sendReplies();
-        while (!isDoubtful && !events.isEmpty() && isKnown(events.element()))
+        while (!isDoubtful && !events.isEmpty() && isKnown(events.element().execution()))
         {
             onEvent(events.remove());
             sendReplies();
@@ -491,8 +493,9 @@ final class OrderFlow implements AccountListener, AutoCloseable
         }
     }
 
-    private void onEvent(final Execution execution)
+    private void onEvent(final Attributed attributed)
     {
+        final Execution execution = attributed.execution();
         final ExecutionReport event = execution.report();
         if (!parked.isEmpty() && event.eventSeq() > reportedSeq())
         {
@@ -506,7 +509,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         }
         if (request != null || link.definition().isDropCopy || isOwn(execution.order()) || mayBeOwn(execution))
         {
-            final Message report = reports.execution(execution, request);
+            final Message report = reports.execution(attributed, request);
             if (event.execType() == ExecType.TRADE_CANCEL || event.execType() == ExecType.TRADE_CORRECT)
             {
                 entry.reversed(event).ifPresent(execId -> report.setString(ExecRefID.FIELD, execId.toString()));
@@ -518,7 +521,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             final Route asker = request == null ? Route.NONE : Route.backTo(request.message());
             final Route route = route(execution.order());
             link.send(asker.or(route).address(report));
-            entry.onReported(execution.order());
+            entry.onReported(attributed);
             keepWhileOpen(execution, route);
         }
         store.set(Mark.REPORTED_SEQ, event.eventSeq());
@@ -577,13 +580,13 @@ final class OrderFlow implements AccountListener, AutoCloseable
     }
 
     @Override
-    public void onUpdates(final List<Update> updates)
+    public void onUpdates(final List<Update> updates, final Function<Execution, Attributed> attribution)
     {
         for (final Update update : updates)
         {
             if (update instanceof Execution execution)
             {
-                events.add(execution);
+                events.add(attribution.apply(execution));
                 heardSeq = execution.eventSeq();
             }
         }

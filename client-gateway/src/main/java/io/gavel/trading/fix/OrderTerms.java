@@ -82,6 +82,8 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
                 timeInForce();
                 reason = RejectReason.INVALID_POST_ONLY;
                 postOnly();
+                reason = RejectReason.INVALID_PARTIES;
+                new PartyFields(message(), false).checked();
                 reason = RejectReason.UNKNOWN_INSTRUMENT;
                 final Listing instrument = instrument();
                 reason = RejectReason.INVALID_QUANTITY;

@@ -10,7 +10,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.link.VenueLink;
-import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
 import io.gavel.venue.Epochs;
@@ -76,14 +76,16 @@ final class Reports
     private final Clock clock;
     // In which the session has logged on, and so of the answers to its requests.
     private volatile int epoch;
+    private volatile boolean isMifid;
 
     /** Why a request was not done. {@code eventSeq} is 0 where the gateway refused it. */
     record Refusal(RejectReason reason, String text, long eventSeq)
     {
         Refusal(final RejectReason reason, final long eventSeq)
         {
-            this(reason, reason.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Errors.limitAdvice(reason),
-                eventSeq);
+            this(reason, reason == RejectReason.PARTIES_REQUIRED ?
+                "the order lacks a capacity (528, 47) or a short code (453) that the venue requires of you" :
+                reason.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Errors.limitAdvice(reason), eventSeq);
         }
 
         static Refusal of(final Report answer)
@@ -105,6 +107,12 @@ final class Reports
         epoch = ofSession;
     }
 
+    /** Whether the Logon has asked for parties in the fields that FIX added for MiFID II. */
+    void mifid(final boolean isAsked)
+    {
+        isMifid = isAsked;
+    }
+
     static Message message(final String type)
     {
         final Message message = new Message();
@@ -113,14 +121,14 @@ final class Reports
     }
 
     /** The report of an event, which answers a request unless that is null. */
-    Message execution(final Execution execution, final Request request)
+    Message execution(final Attributed attributed, final Request request)
     {
-        final ExecutionReport event = execution.report();
+        final ExecutionReport event = attributed.execution().report();
         // A change that came by another way, and kept the ClOrdID, answers no replace request.
         final boolean isUnsolicited = event.execType() == ExecType.REPLACED &&
             (event.origClOrdId().isEmpty() || event.origClOrdId().equals(event.clOrdId()));
         final Message report = order(
-            execution.order(), isUnsolicited ? ExecType.RESTATED : event.execType(), Long.toString(event.execId()));
+            attributed, isUnsolicited ? ExecType.RESTATED : event.execType(), Long.toString(event.execId()));
         setTime(report, TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
         if (request != null && request.is(MsgType.ORDER_CANCEL_REQUEST))
         {
@@ -130,6 +138,10 @@ final class Reports
         else if (!event.origClOrdId().isEmpty() && !isUnsolicited)
         {
             report.setString(OrigClOrdID.FIELD, event.origClOrdId());
+        }
+        if (request != null && !request.is(MsgType.ORDER_CANCEL_REQUEST))
+        {
+            new PartyFields(request.message(), !attributed.parties().isEmpty()).tellNotRecorded(report);
         }
         if (event.matchId() != 0)
         {
@@ -156,18 +168,18 @@ final class Reports
         return report;
     }
 
-    Message status(final Request request, final OrderRecord order)
+    Message status(final Request request, final Attributed newest)
     {
-        final Message report = order(order, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
+        final Message report = order(newest, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
         echo(request, report, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
         // The order may have been replaced since it had the id that is asked for.
-        request.given(ClOrdID.FIELD).filter(asked -> !asked.equals(order.last().clOrdId()))
+        request.given(ClOrdID.FIELD).filter(asked -> !asked.equals(newest.order().last().clOrdId()))
             .filter(asked -> request.target().clOrdId() != null)
             .ifPresent(asked -> report.setString(OrigClOrdID.FIELD, asked));
         return report;
     }
 
-    List<Message> massStatus(final Request request, final List<OrderRecord> orders)
+    List<Message> massStatus(final Request request, final List<Attributed> orders)
     {
         final List<Message> all = orders.isEmpty() ?
             List.of(noOrder(request, new Refusal(RejectReason.UNKNOWN_ORDER, "no open orders", 0))) :
@@ -194,12 +206,12 @@ final class Reports
     }
 
     /** The refusal of any request. {@code order} is the one that it names, or null. */
-    Message refused(final Request request, final Refusal refusal, final OrderRecord order)
+    Message refused(final Request request, final Refusal refusal, final Attributed order)
     {
         return switch (request.type())
         {
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
-                cancelReject(request, refusal, order);
+                cancelReject(request, refusal, order == null ? null : order.order());
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
             {
                 final Message report = massCancelled(request, refusal.eventSeq);
@@ -254,7 +266,7 @@ final class Reports
     }
 
     /** The refusal of a request with the ClOrdID of an order. Brokers take its status for that order's. */
-    private Message besideOrder(final Request request, final Refusal refusal, final OrderRecord order)
+    private Message besideOrder(final Request request, final Refusal refusal, final Attributed order)
     {
         final Message report = request.is(MsgType.ORDER_SINGLE) ?
             order(order, ExecType.REJECTED, rejectionId(refusal.eventSeq)) : status(request, order);
@@ -271,14 +283,20 @@ final class Reports
             blank(ExecType.ORDER_STATUS, OrdStatus.REJECTED, STATUS_EXEC_ID);
         echo(request, report, ClOrdID.FIELD, Account.FIELD, Symbol.FIELD, Mapping.SIDE.tag, Mapping.ORD_TYPE.tag,
             OrderQty.FIELD, CashOrderQty.FIELD, Price.FIELD, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
+        if (request.is(MsgType.ORDER_SINGLE))
+        {
+            final PartyFields given = new PartyFields(request.message(), true);
+            PartyFields.write(given.parties(), report, version, isMifid);
+            given.tellNotRecorded(report);
+        }
         setTime(report, TransactTime.FIELD, clock.instant());
         Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
         return explained(report, refusal);
     }
 
-    private Message order(final OrderRecord recorded, final ExecType type, final String execId)
+    private Message order(final Attributed recorded, final ExecType type, final String execId)
     {
-        final OrderRecord order = recorded.standing();
+        final OrderRecord order = recorded.order().standing();
         final ExecutionReport last = order.last();
         // Only the bust of a trade whose order the records have forgotten has no status.
         final Message report =
@@ -293,6 +311,7 @@ final class Reports
         report.setString(Account.FIELD, Long.toString(last.accountId()));
         report.setString(Symbol.FIELD, last.instrument() == null ? NO_SYMBOL : last.symbol());
         setTerms(report, last, order.terms());
+        PartyFields.write(recorded.parties(), report, version, isMifid);
         report.setDecimal(LeavesQty.FIELD, last.leavesQty());
         report.setDecimal(CumQty.FIELD, last.cumQty());
         setUnlessZero(report, AvgPx.FIELD, order.averagePrice());

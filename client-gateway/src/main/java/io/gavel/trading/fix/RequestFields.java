@@ -38,9 +38,9 @@ final class RequestFields
     /** What the gateway acts on, or checks against the order, by MsgType. */
     static final Map<String, Set<Integer>> HONOURED = Map.of(
         MsgType.ORDER_SINGLE, Set.of(1, 11, 15, 18, 38, 40, 44, 54, 55, 59, 99, 110, 111, 126, 152, 168, 432, 1138,
-            20004, 20005, 20006, 20007, 20008, 20009, 20010, 20011, 20012, 20013),
+            20004, 20005, 20006, 20007, 20008, 20009, 20010, 20011, 20012, 20013, 20016, 20017, 20018),
         MsgType.ORDER_CANCEL_REPLACE_REQUEST, Set.of(1, 11, 15, 18, 37, 38, 40, 41, 44, 54, 55, 59, 99, 110, 111, 126,
-            168, 432, 1138, 20004, 20005, 20006, 20007),
+            168, 432, 1138, 20004, 20005, 20006, 20007, 20016, 20017, 20018),
         MsgType.ORDER_CANCEL_REQUEST, Set.of(1, 11, 37, 41, 54, 55),
         MsgType.ORDER_STATUS_REQUEST, Set.of(1, 11, 37, 54, 55, 790),
         MsgType.ORDER_MASS_CANCEL_REQUEST, Set.of(11, 54, 55, 530),
@@ -50,10 +50,13 @@ final class RequestFields
         MsgType.SECURITY_DEFINITION_REQUEST, Set.of(55, 320, 321),
         MsgType.TRADING_SESSION_STATUS_REQUEST, Set.of(263, 335));
 
-    /** Texts, times, what tells of the sender or the issuer, and the units of fields that are checked. */
+    /**
+     * What changes nothing of how an order trades: texts, times, the units of fields that are checked, and what tells
+     * of the issuer or the sender. {@link PartyFields} records some of the last.
+     */
     static final Set<Integer> INERT = Set.of(21, 22, 47, 58, 60, 75, 76, 77, 106, 107, 109, 140, 204, 207, 225, 229,
         255, 348, 349, 350, 351, 354, 355, 376, 377, 453, 456, 470, 471, 472, 479, 481, 526, 528, 529, 581, 582, 583,
-        586, 660, 768, 1028, 1029, 1030, 1032, 1091, 1133);
+        586, 660, 768, 1028, 1029, 1030, 1032, 1091, 1133, 2593, 20019);
 
     /** A cancel repeats the order's size, and ends all that is left. */
     static final Set<Integer> INERT_IN_CANCEL = Set.of(38, 152);

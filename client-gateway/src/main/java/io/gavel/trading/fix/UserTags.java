@@ -22,6 +22,12 @@ public final class UserTags
     public static final int STOP_LOSS_LIMIT_PX = 20013;
     public static final int MATCH_ID = 20014;
     public static final int GROUP_ID = 20015;
+    public static final int CLIENT_CODE = 20016;
+    public static final int DECISION_MAKER_CODE = 20017;
+    public static final int EXECUTOR_CODE = 20018;
+    public static final int ALGORITHMIC = 20019;
+    public static final int NOT_RECORDED = 20020;
+    public static final int MIFID_REPORTS = 20021;
 
     static final List<Tag> ALL = List.of(
         new Tag(LAST_EXEC_ID, "LastExecID", "STRING", "A"),
@@ -38,7 +44,13 @@ public final class UserTags
         new Tag(STOP_LOSS_PX, "StopLossPx", "PRICE", "D"),
         new Tag(STOP_LOSS_LIMIT_PX, "StopLossLimitPx", "PRICE", "D"),
         new Tag(MATCH_ID, "MatchID", "STRING", "8"),
-        new Tag(GROUP_ID, "GroupID", "INT", "h"));
+        new Tag(GROUP_ID, "GroupID", "INT", "h"),
+        new Tag(CLIENT_CODE, "ClientCode", "STRING", "D|G|8"),
+        new Tag(DECISION_MAKER_CODE, "DecisionMakerCode", "STRING", "D|G|8"),
+        new Tag(EXECUTOR_CODE, "ExecutorCode", "STRING", "D|G|8"),
+        new Tag(ALGORITHMIC, "Algorithmic", "BOOLEAN", "D|G|8"),
+        new Tag(NOT_RECORDED, "NotRecorded", "STRING", "8"),
+        new Tag(MIFID_REPORTS, "MifidReports", "BOOLEAN", "A"));
 
     public static final Map<Integer, String> NAMES =
         ALL.stream().collect(Collectors.toUnmodifiableMap(Tag::number, Tag::name));

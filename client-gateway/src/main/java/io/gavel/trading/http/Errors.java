@@ -237,6 +237,9 @@ public final class Errors
     {
         return switch (reason)
         {
+            case PARTIES_REQUIRED -> ". Your orders must have the capacity and short codes that the operator " +
+                "requires. Only POST /v1/order, FIX and the SDK can carry them";
+            case INVALID_PARTIES -> ". Only a sell can be marked as a short sale";
             case FUNDING_NOT_OFFERED -> ". The asset has no custodian";
             case UNKNOWN_DESTINATION -> ". This address and tag are not registered for the asset, or were removed";
             case DESTINATION_TOO_NEW -> ". The waiting time since its registration is not over";
@@ -298,7 +301,7 @@ public final class Errors
             return Arrays.stream(type.getEnumConstants()).map(Object::toString)
                 .filter(name -> !"NULL_VAL".equals(name)).collect(Collectors.joining(", "));
         }
-        if (type == Boolean.class || type != null && Map.class.isAssignableFrom(type))
+        if (type == Boolean.class || type != null && (type.isRecord() || Map.class.isAssignableFrom(type)))
         {
             return type == Boolean.class ? "true or false" : "an object";
         }

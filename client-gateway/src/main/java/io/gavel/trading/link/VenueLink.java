@@ -224,6 +224,11 @@ public final class VenueLink
         return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.CONDITIONS;
     }
 
+    public boolean knowsParties()
+    {
+        return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.ORDER_PARTIES;
+    }
+
     public boolean knowsIncludedFees()
     {
         return client.behaviourVersion() >= Feature.INCLUDED_FEES.behaviour();

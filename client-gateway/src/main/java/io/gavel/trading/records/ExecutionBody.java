@@ -7,6 +7,7 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -103,16 +104,24 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
 
     Execution execution(final Catalog catalog)
     {
+        return attributed(catalog).execution();
+    }
+
+    Attributed attributed(final Catalog catalog)
+    {
         final ExecutionReportDecoder event = decode(report);
         final ExecutionReport told = report(event, catalog);
         final Listing instrument = told.instrument();
+        // The report of a bust or a correction has no parties.
+        final ExecutionReportDecoder last = 0 == orderReport.length ? event : decode(orderReport);
         final OrderRecord order = new OrderRecord(orderId(told), placedNs,
-            0 == orderReport.length ? told : report(decode(orderReport), catalog), value, feeMinor,
+            last == event ? told : report(last, catalog), value, feeMinor,
             0 == terms.length ? Terms.NONE : Terms.of(decodeTerms(terms), instrument), reversed, isCostKnown);
-        return new Execution(told, order,
+        final Execution execution = new Execution(told, order,
             Holdings.UNKNOWN == baseMinor ? null : instrument.base().toDecimal(baseMinor),
             Holdings.UNKNOWN == quoteMinor ? null : instrument.quote().toDecimal(quoteMinor),
             new Execution.Origin(event.senderId(), event.connectionId(), event.instrumentId()));
+        return new Attributed(execution, OrderParties.of(last));
     }
 
     static ExecutionReportDecoder decode(final byte[] event)

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +43,10 @@ public final class RecordsReader
      */
     public record Page<T>(List<T> rows, Cursor next)
     {
+        <R> Page<R> map(final Function<T, R> change)
+        {
+            return new Page<>(rows.stream().map(change).toList(), next);
+        }
     }
 
     /**
@@ -64,11 +69,15 @@ public final class RecordsReader
     /** An order by the venue's id. */
     public Optional<OrderRecord> order(final int participantId, final long orderId)
     {
-        return 0 == orderId ? Optional.empty() : store.newest(participantId, orderId)
-            .map(row -> execution(row).order())
+        return attributedOrder(participantId, orderId).map(Attributed::order);
+    }
+
+    public Optional<Attributed> attributedOrder(final int participantId, final long orderId)
+    {
+        return 0 == orderId ? Optional.empty() : store.newest(participantId, orderId).map(this::attributed)
             // Of an order that is forgotten there may still be the bust of a trade, which does not tell its status.
-            .filter(order -> participantId == order.last().participantId() &&
-                OrdStatus.NULL_VAL != order.last().ordStatus());
+            .filter(newest -> participantId == newest.order().last().participantId() &&
+                OrdStatus.NULL_VAL != newest.order().last().ordStatus());
     }
 
     /** The newest order that ever had a client's id; a rejected one only where no other has had it. */
@@ -77,9 +86,19 @@ public final class RecordsReader
         return order(participantId, clOrdId, 0, Long.MAX_VALUE);
     }
 
+    public Optional<Attributed> attributedOrder(final int participantId, final String clOrdId)
+    {
+        return attributedOrder(participantId, orderId(participantId, clOrdId, 0, Long.MAX_VALUE));
+    }
+
     /** The same, among orders that were given the id in a time: log time, nanoseconds since 1970, the end exclusive. */
     public Optional<OrderRecord> order(
         final int participantId, final String clOrdId, final long fromNs, final long toNs)
+    {
+        return order(participantId, orderId(participantId, clOrdId, fromNs, toNs));
+    }
+
+    private long orderId(final int participantId, final String clOrdId, final long fromNs, final long toNs)
     {
         final long[] orderId = {0};
         store.index.scan(participantId, Set.of(OrderIndex.ofClient(clOrdId)), store.blocks.during(fromNs, toNs, false),
@@ -92,7 +111,7 @@ public final class RecordsReader
                 }
                 return orderId[0] <= 0;
             });
-        return order(participantId, orderId[0]);
+        return orderId[0];
     }
 
     /** The exit of a bracket, once the venue has placed it. */
@@ -106,8 +125,13 @@ public final class RecordsReader
     /** Lists orders in the order in which they were placed. */
     public Page<OrderRecord> orders(final RecordsQuery wanted)
     {
+        return attributedOrders(wanted).map(Attributed::order);
+    }
+
+    public Page<Attributed> attributedOrders(final RecordsQuery wanted)
+    {
         requireKept(wanted.closedFromNs());
-        return new RowLists(store, wanted).orders(row -> execution(row).order());
+        return new RowLists(store, wanted).orders(this::attributed);
     }
 
     /** Lists all reports but those of trades. Among them are the ones by which orders were placed and replaced. */
@@ -120,9 +144,14 @@ public final class RecordsReader
     /** Lists trades, and what was said of them later: each TRADE, TRADE_CANCEL and TRADE_CORRECT. */
     public Page<Execution> trades(final RecordsQuery wanted)
     {
+        return attributedTrades(wanted).map(Attributed::execution);
+    }
+
+    public Page<Attributed> attributedTrades(final RecordsQuery wanted)
+    {
         requireKept(wanted.closedFromNs());
-        final Page<Execution> page =
-            new RowLists(store, wanted).page(Blocks.HAS_TRADE, row -> row.matchId() > 0, this::execution);
+        final Page<Attributed> page =
+            new RowLists(store, wanted).page(Blocks.HAS_TRADE, row -> row.matchId() > 0, this::attributed);
         completeFrom().ifPresent(time ->
         {
             if (wanted.fromMatchId > 1 && !isKeptFrom(wanted.fromMatchId, wanted.instrumentIds) ||
@@ -165,6 +194,17 @@ public final class RecordsReader
      */
     public List<Execution> executions(final int participantId, final long orderId, final long afterSeq, final int limit)
     {
+        return ofOrder(participantId, orderId, afterSeq, limit).map(this::execution).toList();
+    }
+
+    /** The first report of an order behind an event. */
+    public Optional<Attributed> firstAfter(final int participantId, final long orderId, final long afterSeq)
+    {
+        return ofOrder(participantId, orderId, afterSeq, 1).findFirst().map(this::attributed);
+    }
+
+    private Stream<Row> ofOrder(final int participantId, final long orderId, final long afterSeq, final int limit)
+    {
         final List<Row> rows = new ArrayList<>();
         if (0 != orderId && limit > 0)
         {
@@ -173,7 +213,7 @@ public final class RecordsReader
                 Span.from(Tables.lastId(afterSeq) + 1).within(newest.firstId(), newest.id()),
                 collect(rows, row -> orderId == row.orderId(), limit)));
         }
-        return rows.stream().map(this::execution).toList();
+        return rows.stream();
     }
 
     /** A trade as it stands: its newest correction, or the trade itself. Empty where it is busted. */
@@ -199,17 +239,21 @@ public final class RecordsReader
     /** The orders that a mass cancel took out at once, by the eventSeq of its answer; none where that is 0. */
     public List<OrderRecord> massCancelled(final int participantId, final long answerSeq)
     {
-        return 0 == answerSeq ? List.of() : rows(participantId, answerSeq, RecordsQuery.LIMIT_MAX).stream()
-            .takeWhile(row -> 0 != row.orderId()).map(row -> ((Execution)update(row)).order())
-            .takeWhile(order -> CancelReason.MASS_CANCEL == order.last().cancelReason()).toList();
+        return attributedCancels(participantId, answerSeq, false).stream().map(Attributed::order).toList();
     }
 
     /** The same by the earliest of several shards' answers. Other events may lie between their cancels. */
     public List<OrderRecord> massCancelledOnShards(final int participantId, final long answerSeq)
     {
+        return attributedCancels(participantId, answerSeq, true).stream().map(Attributed::order).toList();
+    }
+
+    public List<Attributed> attributedCancels(final int participantId, final long answerSeq, final boolean isOnShards)
+    {
+        final Predicate<Attributed> isCancel = each -> CancelReason.MASS_CANCEL == each.order().last().cancelReason();
         return 0 == answerSeq ? List.of() : rows(participantId, answerSeq, RecordsQuery.LIMIT_MAX).stream()
-            .filter(row -> 0 != row.orderId()).map(row -> ((Execution)update(row)).order())
-            .filter(order -> CancelReason.MASS_CANCEL == order.last().cancelReason()).toList();
+            .takeWhile(row -> isOnShards || 0 != row.orderId()).filter(row -> 0 != row.orderId())
+            .map(this::attributed).takeWhile(each -> isOnShards || isCancel.test(each)).filter(isCancel).toList();
     }
 
     /** The open positions of an account, or of each account where it is 0. */
@@ -347,6 +391,11 @@ public final class RecordsReader
     {
         return 0 != row.orderId() ? execution(row) :
             MovementBody.of(row.body()).movement(row, catalog);
+    }
+
+    Attributed attributed(final Row row)
+    {
+        return ExecutionBody.of(row.body()).attributed(catalog);
     }
 
     private Execution execution(final Row row)

@@ -18,11 +18,13 @@ import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.schema.SnapshotFundsDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
+import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder.OrdersDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.OrderParties;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -51,6 +53,7 @@ final class SnapshotImport
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Map<Long, Bracket> brackets = new HashMap<>();
+    private final Map<Long, OrderParties> parties = new HashMap<>();
     private final Map<Integer, List<Lot>> lotsByAsset = new HashMap<>();
     private final LongHashSet entrySeqs = new LongHashSet();
     private final List<ExecutionBody> orders = new ArrayList<>();
@@ -88,6 +91,8 @@ final class SnapshotImport
                 .computeIfAbsent(record.baseAssetId(), id -> new ArrayList<>())
                 .add(new Lot(record.instrumentId(), record.lotSize())))
             .on(new SnapshotBracketsDecoder(), record -> record.orders().forEach(this::onBracket))
+            .on(new SnapshotOrderPartiesDecoder(), record -> record.orders()
+                .forEach(row -> parties.put(row.orderId(), new OrderParties(row.first(), row.second()))))
             .on(new SnapshotOrdersDecoder(), record -> record.orders().forEach(row ->
             {
                 entrySeqs.add(firstSeq + row.entrySeq());
@@ -157,6 +162,8 @@ final class SnapshotImport
         final long eventSeq = firstSeq + row.entrySeq() + (hadTerms ? 1 : 0);
 
         final ExecutionReportEncoder report = acceptance(instrumentId, eventSeq, row);
+        parties.getOrDefault(row.orderId(), OrderParties.NONE)
+            .write(buffer, report.offset() + ExecutionReportEncoder.clientCodeEncodingOffset());
         final byte[] accepted = bytes(report);
         report.execType(0 == (row.flags() & TRIGGERED) ? ExecType.NEW : ExecType.TRIGGERED)
             .ordStatus(0 == row.cumQtyLots() ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED)

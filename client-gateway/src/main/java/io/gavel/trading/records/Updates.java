@@ -5,8 +5,10 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 
@@ -31,6 +33,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
@@ -75,6 +78,10 @@ public final class Updates implements AutoCloseable
     private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
     private final Queue<Subscriber> behind = new ArrayDeque<>();
     private final Set<Subscriber> caughtUp = new HashSet<>();
+    // By event, those of the rows that are being delivered.
+    private final Long2ObjectHashMap<OrderParties> parties = new Long2ObjectHashMap<>();
+    private final Function<Execution, Attributed> attribution =
+        execution -> new Attributed(execution, parties.getOrDefault(execution.eventSeq(), OrderParties.NONE));
     private volatile Connection connection;
     private RecordsReader reader;
     private Extent extent;
@@ -114,6 +121,12 @@ public final class Updates implements AutoCloseable
         /** The next updates, about 100 at most. Those of one event come in one call. */
         void onUpdates(List<Update> updates);
 
+        /** The same with a function that adds an execution's parties, during this call only. */
+        default void onUpdates(final List<Update> updates, final Function<Execution, Attributed> attribution)
+        {
+            onUpdates(updates);
+        }
+
         /**
          * A payment has changed: one of the participant's, or for a custodian one of its assets. It comes in the same
          * order of events as the updates.
@@ -147,6 +160,19 @@ public final class Updates implements AutoCloseable
 
         /** The subscription has ended; with a {@link NotKeptException} where its next updates are not kept. */
         void onFailure(Throwable failure);
+    }
+
+    /** A listener that needs the parties of orders. */
+    public interface PartiesListener extends Listener
+    {
+        @Override
+        void onUpdates(List<Update> updates, Function<Execution, Attributed> attribution);
+
+        @Override
+        default void onUpdates(final List<Update> updates)
+        {
+            onUpdates(updates, execution -> new Attributed(execution, OrderParties.NONE));
+        }
     }
 
     /** A listener that also hears what no {@link Update} tells, in the same order of events. */
@@ -248,14 +274,19 @@ public final class Updates implements AutoCloseable
      */
     public CompletableFuture<Optional<Execution>> executionOf(final ExecutionReport answer)
     {
+        return attributedOf(answer).thenApply(found -> found.map(Attributed::execution));
+    }
+
+    public CompletableFuture<Optional<Attributed>> attributedOf(final ExecutionReport answer)
+    {
         // The records' own catalog may wait for the venue, whose thread this may be.
         final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
         return hold(live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
             Optional.ofNullable(live.find(answer.eventSeq()))
                 .filter(row -> row.orderId() == answer.orderId() && null != answer.instrument())
-                .map(row -> ExecutionBody.of(row.body()).execution(catalog))
+                .map(row -> ExecutionBody.of(row.body()).attributed(catalog))
                 // The row may be of another epoch.
-                .filter(execution -> execution.eventId() == answer.execId()));
+                .filter(found -> found.execution().eventId() == answer.execId()));
     }
 
     /** Any thread: completes once the rows up to an event were read, and after 100 ms at the latest. */
@@ -368,6 +399,7 @@ public final class Updates implements AutoCloseable
         final List<Row> rows = page.rows();
         final long endSeq = cutToWholeEvents(page, TAIL_ROWS);
         final Map<Integer, List<Update>> news = new LinkedHashMap<>();
+        parties.clear();
         for (final Row row : rows)
         {
             seenIds.onRow(row);
@@ -386,7 +418,7 @@ public final class Updates implements AutoCloseable
             }
             else if (subscribers.containsKey(row.participantId()))
             {
-                news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(reader.update(row));
+                news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(update(row));
             }
         }
         crowdSeq = news.size() > CROWD_PARTICIPANTS ? endSeq : 0;
@@ -395,6 +427,20 @@ public final class Updates implements AutoCloseable
         // The live rows may have been ahead of the database.
         tailSeq = Math.max(tailSeq, endSeq);
         return rows.size();
+    }
+
+    private Update update(final Row row)
+    {
+        if (row.isMovement())
+        {
+            return reader.update(row);
+        }
+        final Attributed read = reader.attributed(row);
+        if (!read.parties().isEmpty())
+        {
+            parties.put(row.eventSeq(), read.parties());
+        }
+        return read.execution();
     }
 
     /** Everybody's rows behind the tail; null where nothing has changed. */
@@ -572,6 +618,7 @@ public final class Updates implements AutoCloseable
         private void deliverRows(final List<Row> rows, final long endSeq)
         {
             final List<Update> updates = new ArrayList<>();
+            parties.clear();
             for (final Row row : rows)
             {
                 if (PaymentRows.has(row, WorthLimitNearDecoder.TEMPLATE_ID))
@@ -604,7 +651,7 @@ public final class Updates implements AutoCloseable
                 }
                 else if (!row.isKeyChange())
                 {
-                    updates.add(reader.update(row));
+                    updates.add(update(row));
                 }
             }
             deliver(Collections.unmodifiableList(updates), endSeq);
@@ -628,7 +675,7 @@ public final class Updates implements AutoCloseable
             afterSeq = Math.max(afterSeq, endSeq);
             if (!updates.isEmpty())
             {
-                call(() -> listener.onUpdates(updates));
+                call(() -> listener.onUpdates(updates, attribution));
             }
         }
 

@@ -3,6 +3,7 @@ package io.gavel.trading.service;
 import io.gavel.client.BackPressureException;
 import io.gavel.client.GavelClient;
 import io.gavel.client.OutOfReachException;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.PaymentUpdate;
@@ -15,9 +16,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Hands updates on, and asks for the accounts that they changed: only the venue knows what is held. */
-final class BalanceWatch implements Updates.Listener
+final class BalanceWatch implements Updates.PartiesListener
 {
     private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -36,9 +38,9 @@ final class BalanceWatch implements Updates.Listener
     }
 
     @Override
-    public void onUpdates(final List<Update> updates)
+    public void onUpdates(final List<Update> updates, final Function<Execution, Attributed> attribution)
     {
-        listener.onUpdates(updates);
+        listener.onUpdates(updates, attribution);
         for (final Update update : updates)
         {
             if (update instanceof Movement movement)

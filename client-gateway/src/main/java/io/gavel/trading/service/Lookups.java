@@ -14,7 +14,7 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.client.WorthUse;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
-import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
@@ -66,6 +66,12 @@ public final class Lookups
     public boolean knowsConditions()
     {
         return link.knowsConditions();
+    }
+
+    /** Whether the venue records whose an order is. */
+    public boolean knowsParties()
+    {
+        return link.knowsParties();
     }
 
     public boolean hasShards()
@@ -174,10 +180,15 @@ public final class Lookups
     /** How an order stands, open or closed. It fails with {@code UNKNOWN_ORDER} where the participant has none such. */
     public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
     {
-        final Supplier<Optional<OrderRecord>> absence = absence(null);
+        return attributedOrder(participantId, id).thenApply(Attributed::order);
+    }
 
-        return read(participantId, reader -> (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
-            reader.order(participantId, id.clOrdId())).or(absence).orElseThrow(() -> reader.completeFrom()
+    public CompletableFuture<Attributed> attributedOrder(final int participantId, final OrderId id)
+    {
+        final Supplier<Optional<Attributed>> absence = link.absence(null);
+
+        return read(participantId, reader -> id.findIn(reader, participantId).or(absence)
+            .orElseThrow(() -> reader.completeFrom()
             .map(time -> new CommandRejectedException(ORDER_NOT_KEPT + time, RejectReason.UNKNOWN_ORDER))
             .orElseGet(() -> rejected(RejectReason.UNKNOWN_ORDER))));
     }
@@ -188,10 +199,10 @@ public final class Lookups
         return link.absence(symbol);
     }
 
-    CompletableFuture<Execution> execution(final int participantId, final ExecutionReport report)
+    CompletableFuture<Attributed> execution(final int participantId, final ExecutionReport report)
     {
         return records.askBehind(report.eventSeq(), patienceNs,
-            reader -> reader.executions(participantId, report.orderId(), report.eventSeq() - 1, 1).get(0));
+            reader -> reader.firstAfter(participantId, report.orderId(), report.eventSeq() - 1).orElseThrow());
     }
 
     /**

@@ -3,7 +3,10 @@ package io.gavel.trading.service;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ReplaceOrder;
+import io.gavel.trading.records.Attributed;
+import io.gavel.trading.records.RecordsReader;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -36,6 +39,13 @@ public record OrderId(long orderId, String clOrdId)
     public String toString()
     {
         return clOrdId == null ? "orderId " + orderId : "clOrdId " + clOrdId;
+    }
+
+    /** Finds a participant's order in the records. */
+    public Optional<Attributed> findIn(final RecordsReader reader, final int participantId)
+    {
+        return clOrdId == null ? reader.attributedOrder(participantId, orderId) :
+            reader.attributedOrder(participantId, clOrdId);
     }
 
     CompletableFuture<ExecutionReport> cancelBy(final GavelClient trader)

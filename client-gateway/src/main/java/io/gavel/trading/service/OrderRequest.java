@@ -10,6 +10,7 @@ import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
 import io.gavel.venue.Listing;
@@ -51,6 +52,7 @@ public class OrderRequest
     public BigDecimal takeProfitPrice;
     public BigDecimal stopLossPrice;
     public BigDecimal stopLossLimitPrice;
+    public Parties parties;
     /** By this machine's clock. The venue does not place the order after it, nor after the gateway's patience. */
     public Instant deadline;
 
@@ -136,7 +138,7 @@ public class OrderRequest
         {
             throw new InvalidOrderException("a limit order needs a price");
         }
-        final NewOrder order = ofType().clOrdId(clOrdId).expireTime(expireTime);
+        final NewOrder order = ofType().clOrdId(clOrdId).expireTime(expireTime).parties(Parties.read(parties));
         if (timeInForce != null)
         {
             order.timeInForce(timeInForce);
@@ -204,15 +206,16 @@ public class OrderRequest
     }
 
     /** Whether an order, as it was first reported, can be the one that this asks for. */
-    boolean isAnsweredBy(final OrderRecord order)
+    boolean isAnsweredBy(final Attributed accepted)
     {
+        final OrderRecord order = accepted.order();
         final ExecutionReport first = order.last();
         return first.execType() == ExecType.NEW && clOrdId.equals(first.clOrdId()) && symbol.equals(first.symbol()) &&
             side == first.side() && ordType == first.ordType() &&
             (timeInForce == null || timeInForce == first.timeInForce()) &&
             isSame(orderQty, first.orderQty()) && isSame(stopPrice, first.stopPrice()) &&
             (postOnly == PostOnly.REPRICE || isSame(price, first.price())) &&
-            terms(first.instrument()).equals(order.terms());
+            terms(first.instrument()).equals(order.terms()) && Parties.read(parties).equals(accepted.parties());
     }
 
     private Terms terms(final Listing instrument)

@@ -5,7 +5,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
-import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.venue.Listing;
 
@@ -27,7 +27,7 @@ record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId,
     }
 
     /** The newest order that had the client's id: as it was accepted, and as it stands. */
-    private record Holder(OrderRecord first, OrderRecord now)
+    private record Holder(Attributed first, OrderRecord now)
     {
     }
 
@@ -73,10 +73,10 @@ record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId,
         return holder().thenCompose(found ->
         {
             final Holder holder = found.orElseThrow(Placing::notKept);
-            final boolean isSame =
-                holder.first.last().accountId() == target.accountId && request.isAnsweredBy(holder.first);
+            final ExecutionReport first = holder.first.order().last();
+            final boolean isSame = first.accountId() == target.accountId && request.isAnsweredBy(holder.first);
             // A snapshot has an order's terms as they were by then, and not as they were sent.
-            if (!isSame && holder.first.last().isReconstructed() && !(mayReuseId && holder.now.isWithdrawn()))
+            if (!isSame && first.isReconstructed() && !(mayReuseId && holder.now.isWithdrawn()))
             {
                 throw notKept();
             }
@@ -89,7 +89,7 @@ record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId,
             {
                 throw rejected(RejectReason.DUPLICATE_CL_ORD_ID);
             }
-            return completedFuture(new Placed(holder.first.last(), isTaken));
+            return completedFuture(new Placed(first, isTaken));
         });
     }
 
@@ -111,7 +111,6 @@ record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId,
     private CompletableFuture<Optional<Holder>> holder()
     {
         return lookups.readAtOnce(participantId, reader -> reader.order(participantId, request.clOrdId)
-            .flatMap(now -> reader.executions(participantId, now.orderId(), 0, 1).stream().findFirst()
-                .map(Execution::order).map(first -> new Holder(first, now))));
+            .flatMap(now -> reader.firstAfter(participantId, now.orderId(), 0).map(first -> new Holder(first, now))));
     }
 }

@@ -11,12 +11,14 @@ import io.gavel.client.Report;
 import io.gavel.schema.Liquidity;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.Updates;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.time.Clock;
@@ -174,6 +176,12 @@ public final class Trading
     /** The same with a deadline that the client has asked for. */
     public CompletableFuture<Execution> cancel(final int participantId, final OrderId id, final Instant deadline)
     {
+        return attributedCancel(participantId, id, deadline).thenApply(Attributed::execution);
+    }
+
+    public CompletableFuture<Attributed> attributedCancel(
+        final int participantId, final OrderId id, final Instant deadline)
+    {
         return link.send(participantId, deadline, id::cancelBy)
             .thenCompose(answer -> recorded(participantId, id, answer));
     }
@@ -203,12 +211,20 @@ public final class Trading
     public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change,
         final Instant deadline, final Convention... conventions)
     {
+        return attributedChange(participantId, id, change, OrderParties.NONE, deadline, conventions)
+            .thenApply(Attributed::execution);
+    }
+
+    /** The same with new parties. Those that are not given stay. */
+    public CompletableFuture<Attributed> attributedChange(final int participantId, final OrderId id,
+        final OrderChange change, final OrderParties parties, final Instant deadline, final Convention... conventions)
+    {
         final boolean mustStopWait =
             link.knowsConditions() && List.of(conventions).contains(Convention.STOP_MUST_WAIT);
         return link.send(participantId, deadline, trader ->
             (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
             .thenCompose(order -> replace(participantId, trader, order.instrument(), change.clOrdId(),
-            mustStopWait ? change.of(id, order).requireStopToWait() : change.of(id, order))))
+            (mustStopWait ? change.of(id, order).requireStopToWait() : change.of(id, order)).parties(parties))))
             .exceptionallyCompose(failure -> link.failed(failure, deadline))
             .thenCompose(answer -> recorded(participantId, id, answer));
     }
@@ -234,11 +250,11 @@ public final class Trading
         return ids.use(participantId, clOrdId, instrument, 0, command);
     }
 
-    private CompletableFuture<Execution> recorded(
+    private CompletableFuture<Attributed> recorded(
         final int participantId, final OrderId id, final ExecutionReport answer)
     {
         return (accepted(answer).isReconstructed() ? lookups.order(participantId, id).thenApply(OrderRecord::last) :
-            completedFuture(answer)).thenCompose(report -> updates.executionOf(report).thenCompose(live ->
+            completedFuture(answer)).thenCompose(report -> updates.attributedOf(report).thenCompose(live ->
             live.map(CompletableFuture::completedFuture).orElseGet(() -> lookups.execution(participantId, report))));
     }
 
@@ -260,13 +276,18 @@ public final class Trading
     public CompletableFuture<List<OrderRecord>> cancelAll(
         final int participantId, final long accountId, final String symbol, final Instant deadline)
     {
+        return attributedCancelAll(participantId, accountId, symbol, deadline)
+            .thenApply(all -> all.stream().map(Attributed::order).toList());
+    }
+
+    public CompletableFuture<List<Attributed>> attributedCancelAll(
+        final int participantId, final long accountId, final String symbol, final Instant deadline)
+    {
         return link.send(participantId, deadline, trader -> trader.massCancel(
             MassCancel.all().account(accountId).symbol(symbol == null ? null : listings.instrument(symbol).symbol())))
             .thenApply(VenueLink::accepted)
-            .thenCompose(answer ->
-                lookups.readAtOnce(participantId, reader -> symbol == null && link.hasShards() ?
-                reader.massCancelledOnShards(participantId, answer.eventSeq()) :
-                reader.massCancelled(participantId, answer.eventSeq())));
+            .thenCompose(answer -> lookups.readAtOnce(participantId, reader ->
+                reader.attributedCancels(participantId, answer.eventSeq(), symbol == null && link.hasShards())));
     }
 
     /**

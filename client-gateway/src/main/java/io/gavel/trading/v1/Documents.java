@@ -10,11 +10,14 @@ import io.gavel.client.WorthLimit;
 import io.gavel.client.WorthUse;
 import io.gavel.schema.Scope;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.records.Terms;
+import io.gavel.trading.service.Parties;
+import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -34,11 +37,17 @@ public final class Documents
     {
     }
 
-    /** The private stream's message about a report. */
+    /** The private stream's message about a report, without the order's parties. */
     public static Map<String, Object> message(final Execution execution)
     {
-        return of("type", "execution", "seq", execution.eventId(), "execution", execution(execution),
-            "order", execution.order() == null ? null : order(execution.order()));
+        return message(new Attributed(execution, OrderParties.NONE));
+    }
+
+    static Map<String, Object> message(final Attributed attributed)
+    {
+        final Execution execution = attributed.execution();
+        return of("type", "execution", "seq", execution.eventId(), "execution", execution(attributed),
+            "order", execution.order() == null ? null : order(attributed));
     }
 
     /** The private stream's message about the movements of one event. */
@@ -48,7 +57,12 @@ public final class Documents
             "transfers", movements.stream().map(Documents::transfer).toList());
     }
 
-    static Map<String, Object> order(final OrderRecord order)
+    static Map<String, Object> order(final Attributed newest)
+    {
+        return order(newest.order(), newest.parties());
+    }
+
+    static Map<String, Object> order(final OrderRecord order, final OrderParties parties)
     {
         final ExecutionReport last = order.last();
         final Terms terms = order.terms();
@@ -64,16 +78,18 @@ public final class Documents
             "trailBps", terms.trailBps(), "displayQty", terms.displayQty(), "minQty", terms.minQty(),
             "expireTime", terms.expireTime(), "postOnly", terms.postOnly(),
             "takeProfitPrice", terms.takeProfitPrice(), "stopLossPrice", terms.stopLossPrice(),
-            "stopLossLimitPrice", terms.stopLossLimitPrice(), "parentOrderId", text(terms.parentOrderId()));
+            "stopLossLimitPrice", terms.stopLossLimitPrice(), "parentOrderId", text(terms.parentOrderId()),
+            "parties", Parties.of(parties));
     }
 
-    static Map<String, Object> execution(final Execution execution)
+    static Map<String, Object> execution(final Attributed attributed)
     {
+        final Execution execution = attributed.execution();
         final ExecutionReport report = execution.report();
         final Map<String, Object> document = of("eventSeq", report.eventSeq(), "timeNs", text(report.timeNs()),
             "execType", report.execType(), "orderId", text(report.orderId()), "clOrdId", report.clOrdId(),
             "accountId", report.accountId(), "symbol", report.symbol(), "side", report.side(),
-            "execId", report.epoch() == 0 ? null : report.execId());
+            "execId", report.epoch() == 0 ? null : report.execId(), "parties", Parties.of(attributed.parties()));
         if (report.matchId() != 0)
         {
             document.putAll(of("matchId", report.matchId(), "lastPx", report.lastPx(), "lastQty", report.lastQty(),

@@ -7,10 +7,12 @@ import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.PaymentUpdate;
 import io.gavel.trading.records.Update;
+import io.gavel.trading.records.Updates;
 import io.gavel.trading.service.AccountListener;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.Trading;
@@ -21,9 +23,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** One WebSocket that tells a participant of his orders, executions and balances. */
-final class PrivateStream implements Consumer<String>, AccountListener
+final class PrivateStream implements Consumer<String>, AccountListener, Updates.PartiesListener
 {
     static final String PATH = "/v1/private";
 
@@ -108,7 +111,7 @@ final class PrivateStream implements Consumer<String>, AccountListener
     }
 
     @Override
-    public void onUpdates(final List<Update> updates)
+    public void onUpdates(final List<Update> updates, final Function<Execution, Attributed> attribution)
     {
         for (int i = 0; i < updates.size(); i++)
         {
@@ -116,7 +119,7 @@ final class PrivateStream implements Consumer<String>, AccountListener
             seq = update.eventId();
             if (update instanceof Execution execution)
             {
-                peer.send(Documents.message(execution));
+                peer.send(Documents.message(attribution.apply(execution)));
             }
             else if (i == 0 || updates.get(i - 1).eventSeq() != update.eventSeq())
             {

@@ -17,12 +17,12 @@ import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Keys;
 import io.gavel.trading.keys.NewKey;
-import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.service.OrderChange;
 import io.gavel.trading.service.OrderId;
 import io.gavel.trading.service.OrderRequest;
+import io.gavel.trading.service.Parties;
 import io.gavel.trading.service.TradingService;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -67,6 +67,11 @@ public final class TradingRoutes implements Dialect
     private final TraderReports reports;
     private Supplier<String> notifierWarning = () -> "";
     private final List<Route> routes = new ArrayList<>();
+
+    record ChangeRequest(BigDecimal price, BigDecimal orderQty, BigDecimal stopPrice, BigDecimal displayQty,
+        Instant expireTime, String clOrdId, Parties parties)
+    {
+    }
 
     record TransferRequest(Long requestKey, Long fromAccountId, Long toAccountId, String asset, BigDecimal amount)
     {
@@ -117,19 +122,19 @@ public final class TradingRoutes implements Dialect
         add(POST, "/v1/order", TRADE, "", call -> place(call.participantId(), call.body()));
         Map.of("/v1/order", "clOrdId", "/v1/order/{orderId}", "").forEach((path, id) ->
         {
-            add(GET, path, READ, id, call -> service.lookups().order(call.participantId(), call.orderId())
+            add(GET, path, READ, id, call -> service.lookups().attributedOrder(call.participantId(), call.orderId())
                 .thenApply(Documents::order));
-            add(PATCH, path, TRADE, id, call -> service.trading().change(call.participantId(), call.orderId(),
-                call.body(OrderChange.class)).thenApply(changed -> Documents.order(changed.order())));
-            add(DELETE, path, TRADE, id, call -> service.trading().cancel(call.participantId(), call.orderId())
-                .thenApply(cancelled -> Documents.order(cancelled.order())));
+            add(PATCH, path, TRADE, id, this::change);
+            add(DELETE, path, TRADE, id, call -> service.trading()
+                .attributedCancel(call.participantId(), call.orderId(), null).thenApply(Documents::order));
         });
         add(GET, "/v1/orders", READ, PAGED + " symbol status assetIds", this::orders);
         add(DELETE, "/v1/orders", TRADE, "accountId symbol", call -> list("orders", Documents::order,
-            service.trading().cancelAll(call.participantId(), call.number("accountId", 0), call.text("symbol"))));
+            service.trading().attributedCancelAll(
+                call.participantId(), call.number("accountId", 0), call.text("symbol"), service.trading().deadline())));
         add(GET, "/v1/executions", READ, PAGED + " symbol orderId assetIds",
-            call -> page("executions", query(call), RecordsReader::trades,
-            withAssetIds(call, Documents::execution, execution -> Documents.assetId(execution.report()))));
+            call -> page("executions", query(call), RecordsReader::attributedTrades,
+            withAssetIds(call, Documents::execution, trade -> Documents.assetId(trade.execution().report()))));
         add(GET, "/v1/accounts", READ, "",
             call -> list("accounts", Documents::account, service.lookups().accounts(call.participantId())));
         add(GET, "/v1/transfers", READ, PAGED + " assetIds",
@@ -296,12 +301,23 @@ public final class TradingRoutes implements Dialect
         final OrderRequest request = TradingJson.read(body, OrderRequest.class);
         return service.trading().place(participantId, request).thenCompose(placed ->
         {
-            final OrderRecord accepted = request.acceptedBy(placed.acceptance());
+            final Map<String, Object> accepted =
+                Documents.order(request.acceptedBy(placed.acceptance()), Parties.read(request.parties));
             // Who has cancelled it may mean a new order, and must not take this one for open.
             return !placed.isRepeat() ? CompletableFuture.completedFuture(accepted) :
-                service.lookups().order(participantId, OrderId.of(accepted.orderId()))
-                .thenApply(now -> now.isWithdrawn() ? now : accepted);
-        }).thenApply(Documents::order);
+                service.lookups().attributedOrder(participantId, OrderId.of(placed.acceptance().orderId()))
+                .thenApply(now -> now.order().isWithdrawn() ? Documents.order(now) : accepted);
+        });
+    }
+
+    private CompletableFuture<?> change(final Call call)
+    {
+        final OrderId id = call.orderId();
+        final ChangeRequest asked = call.body(ChangeRequest.class);
+        final OrderChange change = new OrderChange(
+            asked.price, asked.orderQty, asked.stopPrice, asked.displayQty, asked.expireTime, asked.clOrdId);
+        return service.trading().attributedChange(call.participantId(), id, change, Parties.read(asked.parties),
+            service.trading().deadline()).thenApply(Documents::order);
     }
 
     private CompletableFuture<?> orders(final Call call)
@@ -313,8 +329,8 @@ public final class TradingRoutes implements Dialect
             case "all" -> query(call);
             default -> throw ApiException.invalidParameter("status: expected open, closed or all");
         };
-        return page("orders", query, RecordsReader::orders,
-            withAssetIds(call, Documents::order, order -> Documents.assetId(order.last())));
+        return page("orders", query, RecordsReader::attributedOrders,
+            withAssetIds(call, Documents::order, newest -> Documents.assetId(newest.order().last())));
     }
 
     private RecordsQuery query(final Call call)

@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
+import quickfix.Group;
 import quickfix.MemoryStore;
 import quickfix.Message;
 import quickfix.MessageUtils;
@@ -105,6 +106,24 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
             case "q|" -> "60=20260130-12:00:00|";
             default -> "";
         } + fields);
+    }
+
+    /** Each party is its id, source, role and perhaps qualifier, such as {@code 17/P/3/24}. */
+    static Message withParties(final String fields, final String... parties)
+    {
+        final Message message = message(fields);
+        final int[] tags = {448, 447, 452, 2376};
+        for (final String party : parties)
+        {
+            final Group entry = new Group(453, 448);
+            final String[] values = party.split("/");
+            for (int i = 0; i < values.length; i++)
+            {
+                entry.setString(tags[i], values[i]);
+            }
+            message.addGroup(entry);
+        }
+        return message;
     }
 
     static String inSeconds(final long seconds)

@@ -71,6 +71,7 @@ class SnapshotStartTest
         place("dated", "'ordType':'LIMIT','price':'92','timeInForce':'GTD','expireTime':'" +
             Instant.now().plusSeconds(3_600) + "'");
         place("bracket", "'ordType':'LIMIT','price':'93','takeProfitPrice':'120','stopLossPrice':'70'");
+        place("whose", "'ordType':'LIMIT','price':'89','parties':{'capacity':'AGENCY','client':'firm:17'}");
         place("stop", "'ordType':'STOP','stopPrice':'150'");
         place("trailing", "'ordType':'STOP','stopPrice':'150','trailBps':5000");
         place("pair", "'ordType':'ONE_CANCELS_OTHER','price':'60','stopPrice':'160','stopLimitPrice':'161'");
@@ -123,7 +124,7 @@ class SnapshotStartTest
         assertTrue(expected.size() >= 8, expected::toString);
         assertEquals(expected, openOrders(begun));
 
-        for (final String id : List.of("plain", "dated"))
+        for (final String id : List.of("plain", "dated", "whose"))
         {
             assertEquals(order(whole, id), order(begun, id));
         }

@@ -3,8 +3,8 @@ package io.gavel.trading.v1;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.notices.NotifierRoutes;
 import io.gavel.trading.service.Custody;
-import io.gavel.trading.service.OrderChange;
 import io.gavel.trading.service.OrderRequest;
+import io.gavel.trading.service.Parties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,16 +41,18 @@ class OpenApiTest
     }
 
     @ParameterizedTest
-    @ValueSource(classes = { OrderRequest.class, OrderChange.class, TradingRoutes.TransferRequest.class,
+    @ValueSource(classes = { OrderRequest.class, TradingRoutes.ChangeRequest.class, Parties.class,
+        TradingRoutes.TransferRequest.class,
         TradingRoutes.KeyRequest.class, TradingRoutes.KillSwitch.class, TradingRoutes.DeadMansTimer.class,
         FundingRoutes.DestinationRequest.class, FundingRoutes.WithdrawalRequest.class,
         Custody.DepositReport.class, CustodianRoutes.WithdrawalOutcome.class, Custody.Restatement.class,
         CustodianRoutes.Reconciliation.class, OnboardingRoutes.SignUp.class, OnboardingRoutes.IdentityCheck.class })
     void shouldListEveryFieldOfABody(final Class<?> body)
     {
+        final String name = body == TradingRoutes.ChangeRequest.class ? "OrderChange" : body.getSimpleName();
         assertEquals(Arrays.stream(body.isRecord() ? body.getDeclaredFields() : body.getFields())
             .map(field -> field.getName()).sorted().toList(),
-            OpenApi.DOCUMENT.at("/components/schemas/" + body.getSimpleName() + "/properties").properties().stream()
+            OpenApi.DOCUMENT.at("/components/schemas/" + name + "/properties").properties().stream()
                 .map(Map.Entry::getKey).sorted().toList());
     }
 }

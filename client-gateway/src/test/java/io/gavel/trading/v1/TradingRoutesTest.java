@@ -222,6 +222,43 @@ class TradingRoutesTest
     }
 
     @Test
+    void shouldKeepWhoseAnOrderIsInEveryAnswer() throws Exception
+    {
+        final String bid = "`side`:`BUY`,`ordType`:`LIMIT`,`orderQty`:10,`price`:7";
+        final String whose = "{`capacity`:`AGENCY`,`client`:`firm:17`,`executor`:`NORE`,`algorithmic`:true}";
+        final Answer placed = done(order("a", bid + ",`parties`:" + whose));
+        assertParties(whose, placed, "");
+        sell(1, "7");
+        final String changed = whose.replace("firm:17", "18");
+        assertParties(changed, done("PATCH /v1/order?clOrdId=a {`parties`:{`client`:18}}"), "");
+        assertParties(changed, done("PATCH /v1/order?clOrdId=a {`price`:6}"), "");
+
+        assertEquals(placed, done(order("a", bid + ",`parties`:" + whose)));
+        refused(409, "DUPLICATE_CL_ORD_ID", send(alice, order("a", bid + ",`parties`:" + changed)));
+        refused(409, "DUPLICATE_CL_ORD_ID", send(alice, order("a", bid)));
+        assertParties(whose, done("GET /v1/executions"), "/executions/0");
+        assertParties(changed, done("GET /v1/orders"), "/orders/0");
+        assertParties(changed, done("DELETE /v1/order?clOrdId=a"), "");
+        assertParties(changed, done("GET /v1/order?clOrdId=a"), "");
+        done(order("b", bid + ",`parties`:" + whose));
+        assertParties(whose, done("DELETE /v1/orders"), "/orders/0");
+
+        for (final String wrong : List.of("{`client`:`Ann`}", "{`client`:-1}", "{`client`:4294967296}", "17", "[]",
+            "{`executor`:`firm:5`}", "{`capacity`:`A`}", "{`name`:5}", "{`shortSale`:`SHORT`}"))
+        {
+            refused(400, "INVALID_PARAMETER", send(alice, order("c", bid + ",`parties`:" + wrong)));
+        }
+        assertParties("", done(order("c", bid + ",`parties`:{}")), "");
+        refused(422, "INVALID_PARTIES", send(alice, "PATCH /v1/order?clOrdId=c {`parties`:{`shortSale`:`SHORT`}}"));
+        done("DELETE /v1/orders");
+    }
+
+    private static void assertParties(final String expected, final Answer answer, final String path)
+    {
+        assertEquals(expected.replace('`', '"'), answer.body().at(path + "/parties").toString());
+    }
+
+    @Test
     void shouldSayWhatIsWrongWithARequest() throws Exception
     {
         refused(422, "INSUFFICIENT_BALANCE", send(alice, buy("a", 9_000, "900.00")));

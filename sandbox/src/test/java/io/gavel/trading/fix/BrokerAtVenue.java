@@ -40,13 +40,24 @@ abstract class BrokerAtVenue extends TwoTradersOnASandbox
         CloseHelper.close(broker);
     }
 
-    Broker logOn(final FixVersion version) throws IOException, ConfigError
+    static int port()
+    {
+        return acceptor.port();
+    }
+
+    /** Returns its CompID. */
+    String addSession() throws IOException
     {
         final SessionDefinition session = new SessionDefinition();
         session.compId = "BROKER" + trader.participantId();
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);
-        broker = new Broker(version, session.compId);
+        return session.compId;
+    }
+
+    Broker logOn(final FixVersion version) throws IOException, ConfigError
+    {
+        broker = new Broker(version, addSession());
 
         return logOnAgain();
     }

@@ -107,6 +107,13 @@ class TradingPageTest extends BrowserFixture
     }
 
     @Test
+    void shouldSayWhoseAnOrderIs()
+    {
+        find("#ticket-parties").click();
+        assertRests("LIMIT", "orderQty=1 price=95 capacity=AGENCY client=firm:17", "Limit", "client firm:17");
+    }
+
+    @Test
     void shouldPlaceEveryKindOfOrderAndCancelAll() throws IOException
     {
         find("#ticket-options").click();

@@ -1,0 +1,267 @@
+package io.gavel.trading.fix;
+
+import io.gavel.venue.OrderParties;
+import io.gavel.venue.OrderParties.Capacity;
+import io.gavel.venue.OrderParties.Kind;
+import io.gavel.venue.OrderParties.Party;
+import io.gavel.venue.OrderParties.Term;
+import quickfix.FieldMap;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.NoPartyIDs;
+import quickfix.field.OrderRestrictions;
+import quickfix.field.PartyID;
+import quickfix.field.PartyIDSource;
+import quickfix.field.PartyRole;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import static io.gavel.trading.fix.SessionDefinition.expect;
+
+/**
+ * The fields that say whose an order is. Some <em>demand</em> to be recorded, such as a party with the source P: the
+ * request is refused where they can't be. Engines send the others to any venue, and may put names into them. Those are
+ * only <em>offered</em>: the venue takes what fits, and the answer lists the rest.
+ */
+final class PartyFields
+{
+    private static final int ATTRIBUTES = 2593;
+    private static final int ATTRIBUTE_TYPE = 2594;
+    private static final int ATTRIBUTE_VALUE = 2595;
+    private static final String ALGORITHMIC_ORDER = "4";
+    private static final String SHORT_CODE = "P";
+    private static final String PROPRIETARY = "D";
+    private static final int LISTED_MAX = 16;
+    // A member's own client number 1 does not mean AGGR, and 007 may be somebody else than 7.
+    private static final Pattern PROPRIETARY_CODE = Pattern.compile("[4-9]|[1-9]\\d{1,9}|NONE|AGGR|PNAL|NORE");
+    private static final Role DECISION_MAKER =
+        new Role("122", UserTags.DECISION_MAKER_CODE, OrderParties::decisionMaker, OrderParties::withDecisionMaker);
+    private static final List<Role> ROLES = List.of(
+        new Role("3", UserTags.CLIENT_CODE, OrderParties::client, OrderParties::withClient), DECISION_MAKER,
+        new Role("12", UserTags.EXECUTOR_CODE, OrderParties::executor, OrderParties::withExecutor));
+
+    private final List<String> notRecorded = new ArrayList<>();
+    private final boolean takesOffers;
+    private OrderParties parties = OrderParties.NONE;
+    private String fault;
+
+    private record Role(String number, int userTag, Function<OrderParties, Party> getter,
+        BiFunction<OrderParties, Party, OrderParties> setter)
+    {
+        OrderParties add(final OrderParties to, final Party party)
+        {
+            final Party before = getter.apply(to);
+            expect(before == null || before.equals(party) || party.equals(new Party(before.code(), Kind.UNSPECIFIED)),
+                "the order has another party in this role");
+            return before == null ? setter.apply(to, party) : to;
+        }
+    }
+
+    /** Reads an order or a replace. A venue that does not know parties yet takes no offers. */
+    PartyFields(final Message message, final boolean takesOffers)
+    {
+        this.takesOffers = takesOffers;
+        if (Mapping.SHORT_SALE.find(message) != null)
+        {
+            parties = parties.withShortSale(Mapping.SHORT_SALE.find(message));
+        }
+        for (final Role role : ROLES)
+        {
+            message.getOptionalString(role.userTag)
+                .ifPresent(code -> demand("tag " + role.userTag, to -> role.add(to, Party.parse(code))));
+        }
+        if (message.isSetField(NoPartyIDs.FIELD))
+        {
+            // An offer must not take the place of a demand.
+            final List<Group> entries = message.getGroups(NoPartyIDs.FIELD);
+            entries.stream().filter(PartyFields::isDemand).forEach(this::readParty);
+            entries.stream().filter(entry -> !isDemand(entry)).forEach(this::readParty);
+        }
+        readCapacity(message, Mapping.CAPACITY);
+        readCapacity(message, Mapping.RULE_80A);
+        readAlgorithmic(message);
+    }
+
+    /** Those that could be read. */
+    OrderParties parties()
+    {
+        return parties;
+    }
+
+    /** The same, unless an IllegalArgumentException says why the request is refused. */
+    OrderParties checked()
+    {
+        expect(fault == null, fault);
+        return parties;
+    }
+
+    /** Lists in an answer what was passed over. */
+    void tellNotRecorded(final Message answer)
+    {
+        if (!notRecorded.isEmpty())
+        {
+            answer.setString(UserTags.NOT_RECORDED,
+                notRecorded.stream().distinct().limit(LISTED_MAX).collect(Collectors.joining(" ")));
+        }
+    }
+
+    private static boolean isDemand(final Group entry)
+    {
+        return SHORT_CODE.equals(text(entry, PartyIDSource.FIELD));
+    }
+
+    private void readParty(final Group entry)
+    {
+        final String number = text(entry, PartyRole.FIELD);
+        final String id = text(entry, PartyID.FIELD);
+        final String name = PartyRole.FIELD + ":" + number;
+        final Role role = ROLES.stream().filter(each -> each.number.equals(number)).findAny().orElse(null);
+        final UnaryOperator<OrderParties> change = to -> role.add(to, entry.isSetField(Mapping.PARTY_KIND.tag) ?
+            new Party(Party.parse(id).code(), Mapping.PARTY_KIND.read(entry)) : Party.parse(id));
+        if (role != null && isDemand(entry))
+        {
+            demand("PartyRole (452) " + number, change);
+        }
+        else
+        {
+            offer(name, role != null && PROPRIETARY.equals(text(entry, PartyIDSource.FIELD)) &&
+                PROPRIETARY_CODE.matcher(id).matches(), change);
+        }
+    }
+
+    private void readCapacity(final Message message, final Mapping<Capacity> field)
+    {
+        if (message.isSetField(field.tag))
+        {
+            final Capacity capacity = field.find(message);
+            final boolean fits = capacity != null && (parties.capacity() == null || parties.capacity() == capacity);
+            offer(field.tag + ":" + text(message, field.tag), fits, to -> to.withCapacity(capacity));
+        }
+    }
+
+    private void readAlgorithmic(final Message message)
+    {
+        message.getOptionalString(UserTags.ALGORITHMIC)
+            .ifPresent(flag -> demand("tag " + UserTags.ALGORITHMIC, to -> marked(to, flag)));
+        for (final Group entry : message.isSetField(ATTRIBUTES) ? message.getGroups(ATTRIBUTES) : List.<Group>of())
+        {
+            if (ALGORITHMIC_ORDER.equals(text(entry, ATTRIBUTE_TYPE)))
+            {
+                demand("OrderAttributeValue (2595)", to -> marked(to, text(entry, ATTRIBUTE_VALUE)));
+            }
+            else
+            {
+                notRecorded.add(ATTRIBUTE_TYPE + ":" + text(entry, ATTRIBUTE_TYPE));
+            }
+        }
+        if (message.isSetField(OrderRestrictions.FIELD))
+        {
+            for (final String value : text(message, OrderRestrictions.FIELD).split(" "))
+            {
+                offer(OrderRestrictions.FIELD + ":" + value, "E".equals(value) || "D".equals(value),
+                    to -> marked(to, "E".equals(value) ? "Y" : "N"));
+            }
+        }
+    }
+
+    private static OrderParties marked(final OrderParties to, final String flag)
+    {
+        expect("Y".equals(flag) || "N".equals(flag), "expected Y or N");
+        expect(!to.has(Term.ALGORITHMIC) || to.isAlgorithmic() == "Y".equals(flag), "another field says the opposite");
+        return to.withAlgorithmic("Y".equals(flag));
+    }
+
+    private void demand(final String name, final UnaryOperator<OrderParties> change)
+    {
+        try
+        {
+            parties = change.apply(parties);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            fault = name + ": " + e.getMessage();
+        }
+    }
+
+    private void offer(final String name, final boolean fits, final UnaryOperator<OrderParties> change)
+    {
+        if (!takesOffers || !fits)
+        {
+            notRecorded.add(name);
+            return;
+        }
+        try
+        {
+            parties = change.apply(parties);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            notRecorded.add(name);
+        }
+    }
+
+    /**
+     * Adds an order's parties to its report.
+     *
+     * @param isMifid whether the reader knows the source P, the role 122 and the tags 2376 and 2593. The standard's
+     *                dictionaries of these versions don't.
+     */
+    static void write(final OrderParties parties, final Message report, final FixVersion version, final boolean isMifid)
+    {
+        if (parties.isEmpty())
+        {
+            return;
+        }
+        Mapping.SHORT_SALE.write(report, parties.shortSale(), version);
+        (version == FixVersion.FIX42 ? Mapping.RULE_80A : Mapping.CAPACITY).write(report, parties.capacity(), version);
+        for (final Role role : ROLES)
+        {
+            final Party party = role.getter.apply(parties);
+            if (party != null)
+            {
+                report.setString(role.userTag, party.toString());
+                if (isMifid || version != FixVersion.FIX42 && role != DECISION_MAKER)
+                {
+                    report.addGroup(entry(role, party, version, isMifid));
+                }
+            }
+        }
+        if (parties.has(Term.ALGORITHMIC))
+        {
+            report.setBoolean(UserTags.ALGORITHMIC, parties.isAlgorithmic());
+            if (version == FixVersion.FIX50SP2)
+            {
+                report.setString(OrderRestrictions.FIELD, parties.isAlgorithmic() ? "E" : "D");
+            }
+            if (isMifid)
+            {
+                final Group attribute = new Group(ATTRIBUTES, ATTRIBUTE_TYPE);
+                attribute.setString(ATTRIBUTE_TYPE, ALGORITHMIC_ORDER);
+                attribute.setBoolean(ATTRIBUTE_VALUE, parties.isAlgorithmic());
+                report.addGroup(attribute);
+            }
+        }
+    }
+
+    private static Group entry(final Role role, final Party party, final FixVersion version, final boolean isMifid)
+    {
+        final Group entry = new Group(NoPartyIDs.FIELD, PartyID.FIELD);
+        final boolean isWord = !isMifid && party.code() <= Party.NORE.code();
+        entry.setString(PartyID.FIELD, isWord ? party.toString() : Long.toString(party.code()));
+        entry.setString(PartyIDSource.FIELD, isMifid ? SHORT_CODE : PROPRIETARY);
+        entry.setString(PartyRole.FIELD, role.number);
+        Mapping.PARTY_KIND.write(entry, isMifid ? party.kind() : null, version);
+        return entry;
+    }
+
+    private static String text(final FieldMap fields, final int tag)
+    {
+        return fields.getOptionalString(tag).orElse("");
+    }
+}

@@ -1,0 +1,11 @@
+package io.gavel.trading.fix;
+
+import io.gavel.trading.OnTwoShards;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@Tag("long")
+@ExtendWith(OnTwoShards.class)
+class PartiesOnShardsTest extends PartiesTest
+{
+}
