@@ -38,6 +38,8 @@ class PartiesOnNodesTest
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final String WHOSE = "|54=5|528=A|448=17|452=3|20016=firm:17|20017=person:18|20019=Y";
     private static final String REPLACED = WHOSE + "|448=20|452=12|20018=algorithm:20";
+    private static final List<String> COLUMNS =
+        List.of("event", "capacity", "client", "decision_maker", "algorithmic", "short_sale", "executor");
 
     @TempDir
     private Path directory;
@@ -153,7 +155,8 @@ class PartiesOnNodesTest
         {
             rows.add(String.join(" ", COLUMNS.stream().map(table.get(0)::indexOf).map(row::get).toList()));
         }
-        assertEquals(EXPECTED, rows);
+        final String whose = " AGENCY firm:17 person:18 true SHORT algorithm:";
+        assertEquals(List.of("NEWO" + whose + 19, "REME" + whose + 20, "PARF" + whose + 20, "PARF" + whose + 20), rows);
     }
 
     private ClientGateway launch(final TradedVenue venue)

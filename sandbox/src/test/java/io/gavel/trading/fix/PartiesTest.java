@@ -1,7 +1,10 @@
 package io.gavel.trading.fix;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.schema.Side;
+import io.gavel.trading.ClientGateway;
+import io.gavel.trading.DialectClient;
 import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TextSocket;
 import io.gavel.venue.OrderParties.Term;
@@ -113,7 +116,7 @@ class PartiesTest extends BrokerAtVenue
     @Test
     void shouldTellInEveryDialectThatTermsAreRequired() throws Exception
     {
-        done(venue.operator().requireTerms(trader.participantId(), Set.of(Term.CLIENT), "a broker"));
+        done(venue.operator().requireTerms(trader.participantId(), Set.of(Term.CLIENT)));
         logOn(FixVersion.FIX44).send(withParties("35=D|11=a|44=9", "Ann/D/3"))
             .expect("150=8|20002=PARTIES_REQUIRED|20020=452:3");
         broker.send(withParties("35=D|11=a|44=9", "0/P/3")).expect("150=0|20016=NONE");
@@ -148,6 +151,21 @@ class PartiesTest extends BrokerAtVenue
             assertEquals("SHORT", told.at("/order/parties/shortSale").asText());
             assertNoPartiesUpTo("TRADE", others);
             assertNoPartiesUpTo("77.31", trades);
+        }
+    }
+
+    @Test
+    void shouldKeepThemInPostgres() throws Exception
+    {
+        logOn(FixVersion.FIX44).send("35=D|11=a|44=9|20016=17").expect("150=0");
+        try (PostgresServer server = new PostgresServer())
+        {
+            final String url = server.newSchema();
+            try (ClientGateway gateway = venue.launch(settings -> settings.recordsUrl = url))
+            {
+                final JsonNode order = ok(new DialectClient(gateway.url(), trader).v1("GET", "/v1/orders", ""));
+                assertEquals("17", order.at("/orders/0/parties/client").asText());
+            }
         }
     }
 
