@@ -98,8 +98,8 @@ class PartiesOnNodesTest
             broker.send("35=D|11=c|44=99|54=5").send(withParties("35=D|11=c|44=9", "17/P/3"))
                 .expect("20002=UNSUPPORTED_VERSION", "20002=UNSUPPORTED_VERSION");
 
-            venue.cluster().stop(0);
-            venue.cluster().start(0);
+            venue.cluster().stopAll();
+            venue.cluster().startAll();
             done(venue.operator().activateBehaviour(20, 20));
             await().atMost(LONG).until(gateway.service().lookups()::knowsParties);
             broker.send(withParties("35=G|11=d|41=b|44=8|528=A", "17/D/3")).expect("150=5|528=A|448=17");

@@ -135,7 +135,8 @@ class PartiesTest extends BrokerAtVenue
     @Test
     void shouldShowThemToTheOwnerAndNobodyElse() throws Exception
     {
-        try (TextSocket own = TextSocket.privateStream(venue.url(), trader.keyId(), trader.secret(), "");
+        try (TextSocket own =
+            TextSocket.privateStream(venue.url(), trader.keyId(), trader.secret(), ",`balances`:false");
             TextSocket others = TextSocket.privateStream(venue.url(), other.keyId(), other.secret(), "");
             TextSocket trades = subscribe("trades");
             TextSocket book = subscribe("book.l3"))
