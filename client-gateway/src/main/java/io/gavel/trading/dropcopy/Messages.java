@@ -6,7 +6,6 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
-import io.gavel.trading.service.Parties;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
@@ -58,7 +57,7 @@ final class Messages
         putAmounts(json, report);
         if (!attributed.parties().isEmpty())
         {
-            json.set("parties", TradingJson.MAPPER.valueToTree(Parties.of(attributed.parties())));
+            json.set("parties", TradingJson.MAPPER.valueToTree(attributed.parties().fields()));
         }
         return json.put("liquidity", EnumNames.of(report.liquidity()));
     }

@@ -1,28 +1,15 @@
 package io.gavel.trading.service;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gavel.client.InvalidOrderException;
 import io.gavel.venue.OrderParties;
 import io.gavel.venue.OrderParties.Capacity;
 import io.gavel.venue.OrderParties.Party;
 import io.gavel.venue.OrderParties.ShortSale;
-import io.gavel.venue.OrderParties.Term;
 
-import java.util.Objects;
-
-/** {@link OrderParties} as JSON has them, in requests and answers. Null is what is left out. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** {@link OrderParties} as a client writes them in JSON. Null is what is left out. */
 public record Parties(
     Capacity capacity, String client, String decisionMaker, String executor, Boolean algorithmic, ShortSale shortSale)
 {
-    /** Null where the order has none. */
-    public static Parties of(final OrderParties parties)
-    {
-        return parties.isEmpty() ? null : new Parties(parties.capacity(), Objects.toString(parties.client(), null),
-            Objects.toString(parties.decisionMaker(), null), Objects.toString(parties.executor(), null),
-            parties.has(Term.ALGORITHMIC) ? parties.isAlgorithmic() : null, parties.shortSale());
-    }
-
     /** Takes null too. An IllegalArgumentException says which short code is wrong. */
     public static OrderParties read(final Parties given)
     {

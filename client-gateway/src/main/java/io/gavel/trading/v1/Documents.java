@@ -16,7 +16,6 @@ import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.records.Terms;
-import io.gavel.trading.service.Parties;
 import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
@@ -79,7 +78,7 @@ public final class Documents
             "expireTime", terms.expireTime(), "postOnly", terms.postOnly(),
             "takeProfitPrice", terms.takeProfitPrice(), "stopLossPrice", terms.stopLossPrice(),
             "stopLossLimitPrice", terms.stopLossLimitPrice(), "parentOrderId", text(terms.parentOrderId()),
-            "parties", Parties.of(parties));
+            "parties", parties(parties));
     }
 
     static Map<String, Object> execution(final Attributed attributed)
@@ -89,7 +88,7 @@ public final class Documents
         final Map<String, Object> document = of("eventSeq", report.eventSeq(), "timeNs", text(report.timeNs()),
             "execType", report.execType(), "orderId", text(report.orderId()), "clOrdId", report.clOrdId(),
             "accountId", report.accountId(), "symbol", report.symbol(), "side", report.side(),
-            "execId", report.epoch() == 0 ? null : report.execId(), "parties", Parties.of(attributed.parties()));
+            "execId", report.epoch() == 0 ? null : report.execId(), "parties", parties(attributed.parties()));
         if (report.matchId() != 0)
         {
             document.putAll(of("matchId", report.matchId(), "lastPx", report.lastPx(), "lastQty", report.lastQty(),
@@ -97,6 +96,11 @@ public final class Documents
                 "baseBalance", execution.baseBalance(), "quoteBalance", execution.quoteBalance()));
         }
         return document;
+    }
+
+    private static Map<String, ?> parties(final OrderParties parties)
+    {
+        return parties.isEmpty() ? null : parties.fields();
     }
 
     // A rejected order may name an instrument that does not exist.

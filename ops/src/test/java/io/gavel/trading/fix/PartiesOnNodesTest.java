@@ -171,6 +171,8 @@ class PartiesOnNodesTest
 
     private Broker logOn(final ClientGateway gateway, final Trader trader, final String compId) throws Exception
     {
+        // A session that logs on before blank records have their snapshot is logged out when it comes.
+        gateway.service().lookups().read(records -> true).join();
         final SessionDefinition session = new SessionDefinition();
         session.compId = compId;
         session.participantId = trader.participantId();
