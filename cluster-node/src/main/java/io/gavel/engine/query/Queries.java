@@ -116,7 +116,8 @@ public final class Queries
     private final Directory directory;
     private final EngineOutput output;
     private final SessionReplies replies;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PAGE_BYTES_MAX]);
+    // An id is written in whole words, so zeros may follow the end of a full page.
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PAGE_BYTES_MAX + Long.BYTES]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Parties parties = new Parties();
     private final ClOrdId clOrdId = new ClOrdId();
