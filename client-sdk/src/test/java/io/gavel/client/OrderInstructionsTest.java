@@ -149,7 +149,7 @@ class OrderInstructionsTest
     @Test
     void shouldReplaceWhatAnOrderSays()
     {
-        // The client has not seen the order, so the venue is to check its instrument.
+        // Until the client has seen the order, the venue is to check its instrument.
         final String named = "|postOnly=0|selfTradePrevention=0|selfTradeScope=0|endsIfFilled=0|stopMustWait=0|" +
             "instrumentId=2|origClOrdId=''|clOrdId=''";
         client.now(client.client().replaceOrder(ReplaceOrder.of(42).symbol("LOTS").quantity(500).stopPrice("2.00")
@@ -158,8 +158,7 @@ class OrderInstructionsTest
             "displayQtyLots=1|expireTimeNs=1893553445000000006" + named,
             venue.lastCommand(new OrderCancelReplaceRequestDecoder()));
         client.now(client.client().replaceOrder(ReplaceOrder.of(42).symbol("LOTS").quantity(500).price("2.00")));
-        assertEquals("clientSeq=2|orderId=42|priceTicks=40|orderQtyLots=5|stopPriceTicks=0|displayQtyLots=0|" +
-            "expireTimeNs=0" + named,
+        assertEquals("clientSeq=2|orderId=42|priceTicks=40|orderQtyLots=5|origClOrdId=''|clOrdId=''",
             venue.lastCommand(new OrderCancelReplaceRequestDecoder()));
     }
 

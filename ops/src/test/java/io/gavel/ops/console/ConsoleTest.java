@@ -92,6 +92,7 @@ class ConsoleTest
         all.put("kill", account);
         all.put("release", account);
         all.put("limit", Map.of("participant", name(of), "type", "MAX_DAY_NOTIONAL", "symbol", "AAPL", "value", "9.5"));
+        all.put("worth-limit", Map.of("participant", name(of), "type", "MAX_DAY_WORTH", "asset", "USD", "value", "9"));
         all.put("account-status", Map.of("account", "" + of.accountId(), "status", "SUSPENDED"));
         all.put("revoke-key", Map.of("key", of.keyId()));
         all.put("phase", Map.of("group", "0", "phase", "PRE_OPEN"));
@@ -141,6 +142,8 @@ class ConsoleTest
         // One smallest unit below zero is the number by which the venue takes a limit away.
         assertNoPlan("limit", "expected 0 or more",
             Map.of("participant", name, "type", "MAX_DAY_NOTIONAL", "symbol", "AAPL", "value", "-0.0001"));
+        assertNoPlan("worth-limit", "expected 0 to",
+            Map.of("participant", name, "type", "MAX_DAY_WORTH", "asset", "USD", "value", "-0.0001"));
         assertNoPlan("limit", "expected a whole number",
             Map.of("participant", name, "type", "MAX_ORDER_LOTS", "value", "1.5"));
         assertNoPlan("role", "takes no participant", Map.of("participant", name, "role", "TRADER", "of", "rita"));
@@ -160,7 +163,7 @@ class ConsoleTest
     {
         final Set<String> ofRiskOfficers = Set.of(
             "halt", "resume", "halt-market", "resume-market", "kill", "release", "account-status", "limit",
-            "password", "approve-withdrawal", "decline-withdrawal");
+            "worth-limit", "password", "approve-withdrawal", "decline-withdrawal");
         final long before = eventSeq();
         final Visitor stranger = new Visitor(rig.console);
         final List<String> expected = new ArrayList<>();

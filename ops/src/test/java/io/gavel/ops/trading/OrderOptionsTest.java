@@ -151,17 +151,18 @@ class OrderOptionsTest
         answerOrder(OrderQueryDecoder.TEMPLATE_ID, OrdType.STOP_LIMIT, 31);
         Run.against(venue, "order", "replace", "42", "--display", "100");
         assertReplaced("orderId=42|priceTicks=31|orderQtyLots=10|stopPriceTicks=30|" +
-            "displayQtyLots=1|expireTimeNs=0|origClOrdId=''|clOrdId=''");
+            "displayQtyLots=1|expireTimeNs=0");
         answerOrder(OrderQueryDecoder.TEMPLATE_ID, OrdType.STOP, 0);
         Run.against(venue, "order", "replace", "42", "--stop", "1.60", "--expire", "1970-01-01T00:00:09Z");
         assertReplaced("orderId=42|priceTicks=0|orderQtyLots=10|stopPriceTicks=32|" +
-            "displayQtyLots=0|expireTimeNs=9000000000|origClOrdId=''|clOrdId=''");
+            "displayQtyLots=0|expireTimeNs=9000000000");
     }
 
     private void assertReplaced(final String expected)
     {
         final String fields = venue.lastCommand(new OrderCancelReplaceRequestDecoder());
-        assertEquals(expected, fields.substring(fields.indexOf('|') + 1));
+        assertEquals(expected + "|postOnly=0|selfTradePrevention=0|selfTradeScope=0|endsIfFilled=0|stopMustWait=0|" +
+            "instrumentId=2|origClOrdId=''|clOrdId=''", fields.substring(fields.indexOf('|') + 1));
     }
 
     @Test

@@ -35,9 +35,7 @@ public final class WorthLimits
         return new Change(type + " of " + owner + " will be " + bound + ".", List.of("Open orders stay."), actor ->
         {
             final GavelClient client = actor.client();
-            Behaviours.require(client, SchemaVersion.WORTH_LIMITS, type.name());
-            check(VenueOptions.await(client.assets()).stream().filter(each -> each.symbol().equals(asset)).findAny()
-                .orElseThrow(() -> new IllegalArgumentException("there is no asset " + asset)), amount);
+            check(client, type, asset, amount);
             final boolean isIdle = amount != null && VenueOptions.await(client.listings()).stream()
                 .noneMatch(each -> each.listing().quote().symbol().equals(asset));
             final WorthLimit limit = new WorthLimit(owner.scope(), owner.lookup().id(client), type, asset, amount);
@@ -46,6 +44,15 @@ public final class WorthLimits
                 (amount != null && client.isSharded() ? ", of which each shard allows an equal share" : "") +
                 (isIdle ? "\nwarning: no instrument is priced in " + asset + ", so it limits nothing yet" : ""));
         });
+    }
+
+    /** Throws if the venue can't take such a limit. */
+    public static void check(
+        final GavelClient client, final WorthType type, final String asset, final BigDecimal amount)
+    {
+        Behaviours.require(client, SchemaVersion.WORTH_LIMITS, type.name());
+        check(VenueOptions.join(client.assets()).stream().filter(each -> each.symbol().equals(asset)).findAny()
+            .orElseThrow(() -> new IllegalArgumentException("there is no asset " + asset)), amount);
     }
 
     /** @throws IllegalArgumentException if a limit can't have this amount. Null passes. */

@@ -169,6 +169,7 @@ final class RiskActions
         final BigDecimal value = call.has("value") ? call.decimal("value") : null;
         final WorthLimit key =
             new WorthLimit(party.scope(), id, call.choice("type", WorthType.class), call.text("asset"), null);
+        WorthLimits.check(call.client(), key.type(), key.asset(), value);
         return call.plan(WorthLimits.change(party, key.type(), key.asset(), value), null, outcome -> Call.verified(
             Call.await(call.client().worthLimits(owner.participantId())).stream().map(WorthUse::limit)
                 .filter(each -> each.cleared().equals(key)).findAny()
