@@ -32,6 +32,7 @@ class FrozenFilesTest
         "broker/" + FROZEN + "/format-3",
         "broker/" + FROZEN + "/format-4",
         "broker/" + FROZEN + "/format-5",
+        "broker/" + FROZEN + "/format-6",
         "client-gateway/" + FROZEN + "/113992e2",
         "client-gateway/" + FROZEN + "/12bf51e5",
         "client-gateway/" + FROZEN + "/2c664aef",

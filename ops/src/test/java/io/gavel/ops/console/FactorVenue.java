@@ -19,13 +19,15 @@ final class FactorVenue implements AutoCloseable
 {
     private static final String KEY = "a-key-for-the-factors-of-32-or-more";
 
-    final ConsoleVenue rig = ConsoleVenue.onASandbox();
-    final StaffDesk staff = rig.venue.operator().staff();
+    final ConsoleVenue rig;
+    final StaffDesk staff;
     volatile Instant now = Instant.now().plus(1, ChronoUnit.HOURS);
     Console console;
 
-    FactorVenue() throws IOException
+    FactorVenue(final ConsoleVenue rig) throws IOException
     {
+        this.rig = rig;
+        staff = rig.venue.operator().staff();
         add("console", Role.MARKET_DATA_READER, LogonKind.CONSOLE);
         add("sealed", Role.OPERATOR, LogonKind.EMERGENCY);
         TradedVenue.done(staff.setKind(staff.find("operator").join().orElseThrow().participantId(), LogonKind.SERVICE));

@@ -5,20 +5,24 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.gateway.page.Oathtool;
 import io.gavel.gateway.projection.PostgresServer;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.trading.TradedVenue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
@@ -42,7 +46,7 @@ class StaffFactorsTest
     @BeforeEach
     void start() throws IOException
     {
-        venue = new FactorVenue();
+        venue = new FactorVenue(ConsoleVenue.onASandbox());
     }
 
     @AfterEach
@@ -152,6 +156,22 @@ class StaffFactorsTest
                 venue.now = venue.now.plusSeconds(30);
                 json(prove(waiting(second)));
             }
+        }
+    }
+
+    @Test
+    void shouldTakeOnlyOptionsThatCanWork() throws IOException
+    {
+        final String key = "--factor-key-file=" +
+            Files.writeString(venue.rig.venue.directory().resolve("key"), "\uFEFF" + "k".repeat(32) + " \r\n");
+        final Consumer<List<String>> apply = options -> CommandLine
+            .populateCommand(new FactorOptions(), options.toArray(String[]::new)).applyTo(venue.settings(5));
+
+        apply.accept(List.of(key, "--factor-origin=https://console.example.com:8070/"));
+        for (final List<String> wrong : List.of(List.of("--factor-origin=http://localhost"),
+            List.of(key, "--factor-origin=console.example.com"), List.of(key, "--factor-database=factors.db")))
+        {
+            assertThrows(CommandFailure.class, () -> apply.accept(wrong), wrong::toString);
         }
     }
 

@@ -22,7 +22,7 @@ class StaffPasskeyTest extends FactorFixture
     @Test
     void shouldLetStaffInOnlyWithTheirOwnFactors() throws IOException
     {
-        try (FactorVenue venue = new FactorVenue())
+        try (FactorVenue venue = new FactorVenue(ConsoleVenue.onANode()))
         {
             final String origin = venue.console.url().replace("127.0.0.1", "localhost");
             venue.allowPasskeysAt(origin);
