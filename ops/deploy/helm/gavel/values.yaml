@@ -108,6 +108,8 @@ clientGateways:
 
 console:
   enabled: true
+  # A Secret whose files appear in /etc/console, for args such as --sso and --own-password-file.
+  secret: ""
   tlsSecret: ""
   hosts: []
   service: {type: ClusterIP, annotations: {}}

@@ -13,10 +13,14 @@
 {{- with include "gavel.notifierFile" . }}
 {{- $args = concat $args (list "--notifier" .) }}
 {{- end }}
+{{- $mounts := dict "/etc/tls" (.Values.console.tlsSecret | default (print $name "-console-tls")) }}
+{{- with .Values.console.secret }}
+{{- $_ := set $mounts "/etc/console" . }}
+{{- end }}
 ---
 {{ include "gavel.server" (merge (dict "component" "console" "values" .Values.console "usesNotifier" true
   "args" (concat $args $metrics (list "9103") .Values.console.args) "restartOn" (include "gavel.venue" .)
-  "mounts" (dict "/etc/tls" (.Values.console.tlsSecret | default (print $name "-console-tls")))
+  "mounts" $mounts
   "secretEnv" $follower "usesDatabase" $database "ports" (dict "https" 8070 "metrics" 9103)) $common) }}
 ---
 # Staff need the console most while the venue is not well.

@@ -164,6 +164,18 @@ class ChartTest
             name -> objects.get(name).findValuesAsText("secretName").containsAll(List.of("mail", "pgpass"))).toList());
     }
 
+    @Test
+    void shouldGiveTheConsoleAloneItsSecret() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("console.secret=staff",
+            "console.args={--sso=/etc/console/sso.properties,--own-password-file=/etc/console/console.password}");
+
+        assertTrue(arguments(objects, "console").contains("--sso=/etc/console/sso.properties"));
+        assertTrue(objects.get("StatefulSet v-console").findValuesAsText("mountPath").contains("/etc/console"));
+        assertEquals(List.of("StatefulSet v-console"), objects.keySet().stream()
+            .filter(name -> objects.get(name).findValuesAsText("secretName").contains("staff")).toList());
+    }
+
     /** Of a StatefulSet's command, which must know them. */
     private static List<String> arguments(final Map<String, JsonNode> objects, final String name)
     {

@@ -43,6 +43,7 @@ import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.Role;
+import io.gavel.settings.Settings;
 import io.gavel.text.HttpBodies;
 
 import java.io.IOException;
@@ -123,8 +124,8 @@ final class Provider
     /** The query is that of the address to which the provider has sent the browser back. */
     Identity finish(final Attempt attempt, final String query) throws IOException, ParseException, InterruptedException
     {
-        final AuthorizationResponse answer =
-            AuthorizationResponse.parse(settings.consoleUrl, URLUtils.parseParameters(query));
+        final AuthorizationResponse answer = AuthorizationResponse.parse(settings.consoleUrl,
+            Settings.parsed(() -> URLUtils.parseParameters(query), e -> invalid(e.getMessage())));
         require(attempt.request.getState().equals(answer.getState()), "its state is not that of this browser's logon");
         require(answer.getIssuer() == null || settings.issuer.equals(answer.getIssuer()), "it is of another issuer");
         if (!answer.indicatesSuccess())

@@ -84,7 +84,7 @@ final class SingleSignOn
         {
             throw refusal("the provider gives no claim '" + settings.nameClaim + "' for " + identity.subject());
         }
-        final String plain = identity.name().replaceAll("[^!-~]", "_");
+        final String plain = identity.name().replaceAll("[^A-Za-z0-9._-]", "_");
         final String name = plain.substring(0, Math.min(plain.length(), AdmitStaffEncoder.nameLength()));
         final StaffDesk desk = console.desk("single sign-on");
         final AdminReport report =
