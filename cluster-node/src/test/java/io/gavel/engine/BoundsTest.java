@@ -193,6 +193,42 @@ class BoundsTest
     }
 
     @Test
+    void shouldAnswerWhereverTheLastIdOfAPageEnds()
+    {
+        setUp();
+        final OrderSpec order = new OrderSpec();
+        order.account = 1;
+        order.instrument = 1;
+        order.side = Side.SELL;
+        order.lots = 1;
+        order.price = 100;
+        long clientSeq = 0;
+        for (int i = 0; i < Queries.PAGE_ROWS; i++)
+        {
+            order.clOrdId = idOf(i, ClOrdId.LENGTH_MAX);
+            send(2, encoder.newOrder(++clientSeq, order));
+        }
+
+        // Each replace moves all later rows up by one byte.
+        for (int i = 0; i < 8; i++)
+        {
+            for (int length = ClOrdId.LENGTH_MAX; length > 1; length--)
+            {
+                send(2, encoder.replace(++clientSeq, 0, idOf(i, length), idOf(i, length - 1), 1, 100));
+                messages.clear();
+                send(2, encoder.openOrdersQuery(0, 0, 0));
+
+                assertTrue(messages.get(0).split("\\[").length > 50, messages.get(0));
+            }
+        }
+    }
+
+    private static String idOf(final int number, final int length)
+    {
+        return ("%0" + length + "d").formatted(number);
+    }
+
+    @Test
     void shouldTakeNoOtherClientOrderIdOfADayThanItMayUse()
     {
         setUp();
