@@ -44,6 +44,8 @@ import java.util.stream.Collectors;
  */
 public final class Catalog
 {
+    static final String INSERT =
+        "INSERT INTO report_catalog SELECT COALESCE(MAX(id), 0) + 1, ?, ?, NULL, ? FROM report_catalog";
     /** Owns the accounts of the participants that a restore has lost, as their ids are given out again. */
     static final int LOST_PARTICIPANT_ID = Integer.MAX_VALUE;
 
@@ -247,6 +249,11 @@ public final class Catalog
             }
         }
         return null;
+    }
+
+    boolean hasLeis()
+    {
+        return !leis.isEmpty();
     }
 
     /** A participant's LEI as of an event of one shard's ledger; null for none. */

@@ -28,6 +28,7 @@ import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
 import io.gavel.trading.records.Statements;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,6 +59,7 @@ final class LedgerWriter implements ProjectionWriter
     private final Statements sql;
     private final Entries entries;
     private final Blocks blocks;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Bookkeeper bookkeeper;
     private final List<Entry> newEntries = new ArrayList<>();
     private final Map<Balance, Long> changes = new TreeMap<>();
@@ -112,6 +114,11 @@ final class LedgerWriter implements ProjectionWriter
         eventSeq = seq;
         epochs.onMessage(buffer, offset);
         onTime(EventSearch.timeNs(buffer, offset));
+        if (!catalog.hasLeis() && header.wrap(buffer, offset).version() >= SchemaVersion.ORDER_PARTIES)
+        {
+            new MissedLeis(sql).recover();
+            catalog = new Catalog(sql, Integer.MAX_VALUE);
+        }
         if (isRestored)
         {
             reverseBehind(seq - 1);
@@ -281,8 +288,7 @@ final class LedgerWriter implements ProjectionWriter
         {
             final byte[] body = new byte[length];
             buffer.getBytes(offset, body);
-            sql.update("INSERT INTO report_catalog SELECT COALESCE(MAX(id), 0) + 1, ?, ?, NULL, ? FROM report_catalog",
-                day.id(), eventSeq, body);
+            sql.update(Catalog.INSERT, day.id(), eventSeq, body);
             catalog.apply(buffer, offset, false);
             dayEndNs = Long.MIN_VALUE;
         }

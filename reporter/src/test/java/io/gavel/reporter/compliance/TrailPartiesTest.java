@@ -2,10 +2,12 @@ package io.gavel.reporter.compliance;
 
 import io.gavel.engine.ReportedVenue;
 import io.gavel.engine.TradingFloor;
+import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.ReportedLedger;
 import io.gavel.reporter.Reporter;
+import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.report.Query;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.TradingPhase;
@@ -109,6 +111,32 @@ class TrailPartiesTest
             floor.place(bob, 1, BUY, 1, 50, GTC, 0);
             floor.place(ann, 1, BUY, 1, 50, GTC, 0);
             assertEquals("RESTORE\nNEWO\nNEWO " + FIRST_LEI + "\n", lines(ledger.rows(Kind.ORDERS), "event", "lei"));
+        }
+    }
+
+    @Test
+    void shouldFindTheLeisThatAnOlderReporterHasPassedOver() throws Exception
+    {
+        setLei(SECOND_LEI);
+        floor.place(ann, 1, BUY, 1, 50, GTC, 0);
+        setLei(FIRST_LEI);
+        final ReportedVenue.Backup backup = venue.backUp();
+        setLei("");
+        try (ReportedLedger ledger = new ReportedLedger(venue, directory))
+        {
+            ledger.reports();
+            venue.restore(backup);
+            floor.place(bob, 1, BUY, 1, 50, GTC, 0);
+            ledger.reports();
+        }
+        // 6B is the template of ParticipantTermsSet.
+        FrozenStores.execute("jdbc:sqlite:" + directory.resolve(Ledger.FILE_NAME),
+            "DELETE FROM report_catalog WHERE HEX(SUBSTR(body, 3, 2)) = '6B00'");
+        floor.place(ann, 1, BUY, 1, 50, GTC, 0);
+        try (ReportedLedger ledger = new ReportedLedger(venue, directory))
+        {
+            assertEquals("NEWO " + SECOND_LEI + "\nRESTORE\nNEWO\nNEWO " + FIRST_LEI + "\n",
+                lines(ledger.rows(Kind.ORDERS), "event", "lei"));
         }
     }
 
