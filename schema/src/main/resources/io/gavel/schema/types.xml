@@ -249,7 +249,7 @@
     </enum>
     <enum name="RejectReason" encodingType="uint16" description="In the order of the checks: the first that fails wins">
         <validValue name="NONE">0</validValue>
-        <validValue name="MALFORMED_COMMAND" description="The message is not one of the venue's, or has the wrong length. The node counts it, and answers it where it can.">1</validValue>
+        <validValue name="MALFORMED_COMMAND" description="The message is not one of the venue's, or has the wrong length. The node counts it, and answers it where it can. Or an order's parties are not as the schema describes them.">1</validValue>
         <validValue name="UNSUPPORTED_VERSION" description="The venue does not know this version of the schemas.">2</validValue>
         <validValue name="UNKNOWN_PARTICIPANT" description="The session's participant, or the one that a command names, does not exist.">3</validValue>
         <validValue name="NOT_RESUMED" description="The session has not resumed a connection.">4</validValue>
@@ -267,7 +267,7 @@
         <validValue name="ACCOUNT_NOT_OWNED" description="The account belongs to another participant.">24</validValue>
         <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows. A newer one was for one of its assets, or freed the symbol that the asset has now. Or a payment counts, or may count, in the shares before an action.">136</validValue>
         <validValue name="UNKNOWN_ORDER" description="The participant has no such open order.">25</validValue>
-        <validValue name="INVALID_SIDE" description="The side is not a value of the schema. The report has the null value for it.">26</validValue>
+        <validValue name="INVALID_SIDE" description="The side is not a value of the schema, and the report has the null value for it. Or a buy has the mark of a sale.">26</validValue>
         <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, is ONE_CANCELS_OTHER with a bracket, or is a buy stop without a limit that has fundsRequired.">27</validValue>
         <validValue name="INVALID_TIME_IN_FORCE" description="It is not a value of the schema; a stop is for an auction only; or ONE_CANCELS_OTHER is not DAY, GTC or GTD.">28</validValue>
         <validValue name="INVALID_PRICE" description="A limit or stopLimitTicks is not 1 to 2^40 - 1; an order without a limit has a price; a limit does not fit its bracket; or a split would take a price or a volume out of its range.">29</validValue>
@@ -371,7 +371,7 @@
         <validValue name="NOT_RECONCILED" description="The venue was restored, and the asset's custodian or staff has not reconciled its payments yet. Or a payment follows a corporate action that the restore has lost.">155</validValue>
         <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit was credited before a split of its asset, and the venue has not activated behaviour 12.">156</validValue>
         <validValue name="INVALID_FEE_TIERS" description="There are more than 16 tiers or 128 rows; a volume is not above 0; or the rows do not ascend by volume and class.">157</validValue>
-        <validValue name="INVALID_PARTIES" description="A capacity or a mark is unknown, a short code does not fit its role, or a buy has the mark of a sale. Or a term can't be required.">165</validValue>
+        <validValue name="INVALID_PARTIES" description="A short code or a mark in a FIX request is wrong. Or a term can't be required.">165</validValue>
         <validValue name="PARTIES_REQUIRED" description="The order lacks its capacity, client, decision maker or executor, which the venue requires of this participant.">166</validValue>
         <validValue name="INVALID_LEI" description="The LEI is not 20 capital letters or digits, or its check digits are wrong.">167</validValue>
     </enum>

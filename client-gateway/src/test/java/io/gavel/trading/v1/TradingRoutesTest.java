@@ -249,7 +249,7 @@ class TradingRoutesTest
             refused(400, "INVALID_PARAMETER", send(alice, order("c", bid + ",`parties`:" + wrong)));
         }
         assertParties("", done(order("c", bid + ",`parties`:{}")), "");
-        refused(422, "INVALID_PARTIES", send(alice, "PATCH /v1/order?clOrdId=c {`parties`:{`shortSale`:`SHORT`}}"));
+        refused(422, "INVALID_SIDE", send(alice, "PATCH /v1/order?clOrdId=c {`parties`:{`shortSale`:`SHORT`}}"));
         done("DELETE /v1/orders");
     }
 

@@ -255,8 +255,15 @@ final class OrderForm
         {
             checkBracket();
         }
-        require(parties.areValid(side), RejectReason.INVALID_PARTIES);
+        checkParties(parties, side);
         return reason;
+    }
+
+    // Older decoders throw on a newer reason, and no member may be able to stop a reader of the events.
+    private void checkParties(final Parties given, final Side ofOrder)
+    {
+        require(given.areValid(Side.SELL), RejectReason.MALFORMED_COMMAND);
+        require(given.areValid(ofOrder), RejectReason.INVALID_SIDE);
     }
 
     // Nobody knows on entry what such an order will cost.
@@ -395,7 +402,7 @@ final class OrderForm
         {
             restated.read(
                 command.buffer(), command.offset() + OrderCancelReplaceRequestDecoder.clientCodeEncodingOffset());
-            require(restated.areValid(orders.side(slot)), RejectReason.INVALID_PARTIES);
+            checkParties(restated, orders.side(slot));
             parties.restate(restated);
         }
     }
