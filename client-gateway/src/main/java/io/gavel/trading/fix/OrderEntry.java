@@ -315,6 +315,11 @@ final class OrderEntry
         {
             return CompletableFuture.failedFuture(stallOr(cause));
         }
+        if (answer != null && answer.rejectReason() == RejectReason.PARTIES_REQUIRED)
+        {
+            return lookups.lackingTerms(participantId, parties(request)).thenCompose(
+                text -> refuse(request, new Refusal(answer.rejectReason(), text, answer.eventSeq()), afterSeq));
+        }
         if (answer != null && answer.isRejected())
         {
             return refuse(request, Refusal.of(answer), afterSeq);

@@ -19,15 +19,14 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
 
 /**
  * The fields that say whose an order is. Some <em>demand</em> to be recorded, such as a party with the source P: the
- * request is refused where they can't be. Engines send the others to any venue, and may put names into them. Those are
- * only <em>offered</em>: the venue takes what fits, and the answer lists the rest.
+ * request is refused where they can't be. Engines send the others to any venue. Of those the venue takes a capacity or
+ * a mark that fits, but never a party: its id may be a name, an account's number or a national id.
  */
 final class PartyFields
 {
@@ -38,8 +37,6 @@ final class PartyFields
     private static final String SHORT_CODE = "P";
     private static final String PROPRIETARY = "D";
     private static final int LISTED_MAX = 16;
-    // A member's own client number 1 does not mean AGGR, and 007 may be somebody else than 7.
-    private static final Pattern PROPRIETARY_CODE = Pattern.compile("[4-9]|[1-9]\\d{1,9}|NONE|AGGR|PNAL|NORE");
     private static final Role DECISION_MAKER =
         new Role("122", UserTags.DECISION_MAKER_CODE, OrderParties::decisionMaker, OrderParties::withDecisionMaker);
     private static final List<Role> ROLES = List.of(
@@ -50,6 +47,7 @@ final class PartyFields
     private final boolean takesOffers;
     private OrderParties parties = OrderParties.NONE;
     private String fault;
+    private boolean hasDemands;
 
     private record Role(String number, int userTag, Function<OrderParties, Party> getter,
         BiFunction<OrderParties, Party, OrderParties> setter)
@@ -78,10 +76,7 @@ final class PartyFields
         }
         if (message.isSetField(NoPartyIDs.FIELD))
         {
-            // An offer must not take the place of a demand.
-            final List<Group> entries = message.getGroups(NoPartyIDs.FIELD);
-            entries.stream().filter(PartyFields::isDemand).forEach(this::readParty);
-            entries.stream().filter(entry -> !isDemand(entry)).forEach(this::readParty);
+            message.getGroups(NoPartyIDs.FIELD).forEach(this::readParty);
         }
         readCapacity(message, Mapping.CAPACITY);
         readCapacity(message, Mapping.RULE_80A);
@@ -101,37 +96,29 @@ final class PartyFields
         return parties;
     }
 
-    /** Lists in an answer what was passed over. */
-    void tellNotRecorded(final Message answer)
+    /** Lists what was passed over. An engine that uses only the standard's fields gets no such tag unasked. */
+    void tellNotRecorded(final Message answer, final boolean isAsked)
     {
-        if (!notRecorded.isEmpty())
+        if ((isAsked || hasDemands) && !notRecorded.isEmpty())
         {
             answer.setString(UserTags.NOT_RECORDED,
                 notRecorded.stream().distinct().limit(LISTED_MAX).collect(Collectors.joining(" ")));
         }
     }
 
-    private static boolean isDemand(final Group entry)
-    {
-        return SHORT_CODE.equals(text(entry, PartyIDSource.FIELD));
-    }
-
     private void readParty(final Group entry)
     {
         final String number = text(entry, PartyRole.FIELD);
         final String id = text(entry, PartyID.FIELD);
-        final String name = PartyRole.FIELD + ":" + number;
         final Role role = ROLES.stream().filter(each -> each.number.equals(number)).findAny().orElse(null);
-        final UnaryOperator<OrderParties> change = to -> role.add(to, entry.isSetField(Mapping.PARTY_KIND.tag) ?
-            new Party(Party.parse(id).code(), Mapping.PARTY_KIND.read(entry)) : Party.parse(id));
-        if (role != null && isDemand(entry))
+        if (role != null && SHORT_CODE.equals(text(entry, PartyIDSource.FIELD)))
         {
-            demand("PartyRole (452) " + number, change);
+            demand("PartyRole (452) " + number, to -> role.add(to, entry.isSetField(Mapping.PARTY_KIND.tag) ?
+                new Party(Party.parse(id).code(), Mapping.PARTY_KIND.read(entry)) : Party.parse(id)));
         }
         else
         {
-            offer(name, role != null && PROPRIETARY.equals(text(entry, PartyIDSource.FIELD)) &&
-                PROPRIETARY_CODE.matcher(id).matches(), change);
+            notRecorded.add(PartyRole.FIELD + ":" + number);
         }
     }
 
@@ -141,7 +128,7 @@ final class PartyFields
         {
             final Capacity capacity = field.find(message);
             final boolean fits = capacity != null && (parties.capacity() == null || parties.capacity() == capacity);
-            offer(field.tag + ":" + text(message, field.tag), fits, to -> to.withCapacity(capacity));
+            offer(field.tag + ":" + text(message, field.tag), fits, parties.withCapacity(capacity));
         }
     }
 
@@ -164,8 +151,9 @@ final class PartyFields
         {
             for (final String value : text(message, OrderRestrictions.FIELD).split(" "))
             {
-                offer(OrderRestrictions.FIELD + ":" + value, "E".equals(value) || "D".equals(value),
-                    to -> marked(to, "E".equals(value) ? "Y" : "N"));
+                final boolean isMarked = "E".equals(value);
+                final boolean fits = (isMarked || "D".equals(value)) && mayMark(parties, isMarked);
+                offer(OrderRestrictions.FIELD + ":" + value, fits, parties.withAlgorithmic(isMarked));
             }
         }
     }
@@ -173,12 +161,18 @@ final class PartyFields
     private static OrderParties marked(final OrderParties to, final String flag)
     {
         expect("Y".equals(flag) || "N".equals(flag), "expected Y or N");
-        expect(!to.has(Term.ALGORITHMIC) || to.isAlgorithmic() == "Y".equals(flag), "another field says the opposite");
+        expect(mayMark(to, "Y".equals(flag)), "another field says the opposite");
         return to.withAlgorithmic("Y".equals(flag));
+    }
+
+    private static boolean mayMark(final OrderParties to, final boolean isAlgorithmic)
+    {
+        return !to.has(Term.ALGORITHMIC) || to.isAlgorithmic() == isAlgorithmic;
     }
 
     private void demand(final String name, final UnaryOperator<OrderParties> change)
     {
+        hasDemands = true;
         try
         {
             parties = change.apply(parties);
@@ -189,18 +183,13 @@ final class PartyFields
         }
     }
 
-    private void offer(final String name, final boolean fits, final UnaryOperator<OrderParties> change)
+    private void offer(final String name, final boolean fits, final OrderParties changed)
     {
-        if (!takesOffers || !fits)
+        if (takesOffers && fits)
         {
-            notRecorded.add(name);
-            return;
+            parties = changed;
         }
-        try
-        {
-            parties = change.apply(parties);
-        }
-        catch (final IllegalArgumentException e)
+        else
         {
             notRecorded.add(name);
         }

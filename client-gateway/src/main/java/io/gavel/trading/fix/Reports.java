@@ -83,9 +83,8 @@ final class Reports
     {
         Refusal(final RejectReason reason, final long eventSeq)
         {
-            this(reason, reason == RejectReason.PARTIES_REQUIRED ?
-                "the order lacks a capacity (528, 47) or a short code (453) that the venue requires of you" :
-                reason.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Errors.limitAdvice(reason), eventSeq);
+            this(reason, reason.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Errors.limitAdvice(reason),
+                eventSeq);
         }
 
         static Refusal of(final Report answer)
@@ -139,9 +138,10 @@ final class Reports
         {
             report.setString(OrigClOrdID.FIELD, event.origClOrdId());
         }
-        if (request != null && !request.is(MsgType.ORDER_CANCEL_REQUEST))
+        final boolean hasParties = !attributed.parties().isEmpty();
+        if ((hasParties || isMifid) && request != null && !request.is(MsgType.ORDER_CANCEL_REQUEST))
         {
-            new PartyFields(request.message(), !attributed.parties().isEmpty()).tellNotRecorded(report);
+            new PartyFields(request.message(), hasParties).tellNotRecorded(report, isMifid);
         }
         if (event.matchId() != 0)
         {
@@ -287,7 +287,7 @@ final class Reports
         {
             final PartyFields given = new PartyFields(request.message(), true);
             PartyFields.write(given.parties(), report, version, isMifid);
-            given.tellNotRecorded(report);
+            given.tellNotRecorded(report, isMifid || refusal.reason == RejectReason.PARTIES_REQUIRED);
         }
         setTime(report, TransactTime.FIELD, clock.instant());
         Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);

@@ -86,9 +86,11 @@ public final class Errors
         if (failure instanceof CommandRejectedException e)
         {
             final ApiException usual = rejected(e.reason());
-            final boolean isNotKept = Trading.FIRST_ANSWER_NOT_KEPT.equals(e.getMessage()) ||
+            final boolean saysMore = e.reason() == RejectReason.PARTIES_REQUIRED ||
+                Trading.FIRST_ANSWER_NOT_KEPT.equals(e.getMessage()) ||
                 String.valueOf(e.getMessage()).startsWith(Lookups.ORDER_NOT_KEPT);
-            return isNotKept ? new ApiException(usual.httpStatus(), usual.code(), e.getMessage()) : usual;
+            return saysMore ?
+                new ApiException(usual.httpStatus(), usual.code(), e.getMessage() + advice(e.reason())) : usual;
         }
         if (failure instanceof QueryRejectedException e)
         {
@@ -237,9 +239,8 @@ public final class Errors
     {
         return switch (reason)
         {
-            case PARTIES_REQUIRED -> ". Your orders must have the capacity and short codes that the operator " +
-                "requires. Only POST /v1/order, FIX and the SDK can carry them";
-            case INVALID_PARTIES -> ". Only a sell can be marked as a short sale";
+            case PARTIES_REQUIRED -> ". Only POST /v1/order, FIX and the SDK can carry them";
+            case INVALID_SIDE -> ". Only a sell can be marked as a short sale";
             case FUNDING_NOT_OFFERED -> ". The asset has no custodian";
             case UNKNOWN_DESTINATION -> ". This address and tag are not registered for the asset, or were removed";
             case DESTINATION_TOO_NEW -> ". The waiting time since its registration is not over";

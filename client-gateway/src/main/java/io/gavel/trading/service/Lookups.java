@@ -21,12 +21,14 @@ import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
+import io.gavel.venue.OrderParties;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -72,6 +74,20 @@ public final class Lookups
     public boolean knowsParties()
     {
         return link.knowsParties();
+    }
+
+    /** The text for {@code PARTIES_REQUIRED}. It names the terms, if the venue tells them within two seconds. */
+    public CompletableFuture<String> lackingTerms(final int participantId, final OrderParties given)
+    {
+        return link.onBehalfOf(participantId).directory().ownTerms().thenApply(terms -> terms.lackedBy(given))
+            .orTimeout(2, TimeUnit.SECONDS)
+            .exceptionally(failure -> "the request lacks a capacity or short code that the venue requires of you");
+    }
+
+    <T> CompletableFuture<T> refuseForTerms(final int participantId, final OrderParties given)
+    {
+        return lackingTerms(participantId, given).thenCompose(
+            text -> CompletableFuture.failedFuture(new CommandRejectedException(text, RejectReason.PARTIES_REQUIRED)));
     }
 
     public boolean hasShards()

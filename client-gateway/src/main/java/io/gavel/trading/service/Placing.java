@@ -61,6 +61,10 @@ record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId,
             .thenCompose(answer -> onAnswer(answer, answer.isPresent()))) :
             link.delivered(sent.get()).thenCompose(answer ->
         {
+            if (answer.rejectReason() == RejectReason.PARTIES_REQUIRED)
+            {
+                return lookups.refuseForTerms(participantId, Parties.read(request.parties));
+            }
             final boolean isTaken = answer.rejectReason() == RejectReason.DUPLICATE_CL_ORD_ID;
             return isTaken || accepted(answer).isReconstructed() ? fromRecords(isTaken, mayReuseId, this::reuseIdOf) :
                 completedFuture(new Placed(answer, false));

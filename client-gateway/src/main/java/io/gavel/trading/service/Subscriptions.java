@@ -107,7 +107,8 @@ public final class Subscriptions implements AutoCloseable
     /** As {@link RecordsReader#keptAfter}, without waiting for records that are behind in this epoch. */
     public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
     {
-        return records.askBehind(0, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
+        // Blank records can't tell: they may yet begin with a snapshot.
+        return records.askBehind(1, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
     }
 
     /** As {@link RecordsReader#activeAfter}, of what is committed. */

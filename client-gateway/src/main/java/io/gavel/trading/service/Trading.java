@@ -226,7 +226,8 @@ public final class Trading
             .thenCompose(order -> replace(participantId, trader, order.instrument(), change.clOrdId(),
             (mustStopWait ? change.of(id, order).requireStopToWait() : change.of(id, order)).parties(parties))))
             .exceptionallyCompose(failure -> link.failed(failure, deadline))
-            .thenCompose(answer -> recorded(participantId, id, answer));
+            .thenCompose(answer -> answer.rejectReason() == RejectReason.PARTIES_REQUIRED ?
+            lookups.refuseForTerms(participantId, parties) : recorded(participantId, id, answer));
     }
 
     private CompletableFuture<ExecutionReport> replace(final int participantId, final GavelClient trader,

@@ -6,15 +6,19 @@ import io.gavel.client.DirectoryPage;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.OpenOrder;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.OrderParties;
+import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
+import java.util.Map;
 
 /** The JSON forms of orders and reports. Order ids are strings, as they go beyond what a JSON number surely carries. */
 public final class OrderDocuments
@@ -49,10 +53,31 @@ public final class OrderDocuments
             .put("execId", report.eventSeq());
     }
 
-    /** Adds an order's parties to its document, if it has any. */
+    /** Adds the given terms to a document's parties. */
     static ObjectNode with(final ObjectNode document, final OrderParties parties)
     {
-        return parties.isEmpty() ? document : document.set("parties", Output.JSON.valueToTree(parties.fields()));
+        parties.fields().forEach((name, value) -> document.withObjectProperty("parties").putPOJO(name, value));
+        return document;
+    }
+
+    /** Those of the open orders, by orderId. Only JSON shows them. */
+    static Map<Long, OrderParties> openParties(final Output output, final GavelClient client, final long accountId)
+        throws InterruptedException
+    {
+        return output.json() && Behaviours.has(client, SchemaVersion.ORDER_PARTIES) ?
+            VenueOptions.await(client.openOrderParties(accountId)) : Map.of();
+    }
+
+    /** Tells of the rejection of an order or a replace, with the required terms that it lacks. */
+    static int rejected(final Output output, final ExecutionReport report, final ObjectNode document,
+        final GavelClient client, final OrderParties given) throws InterruptedException
+    {
+        final int status = rejected(output, report, document);
+        if (report.rejectReason() == RejectReason.PARTIES_REQUIRED)
+        {
+            output.progress(VenueOptions.await(client.directory().ownTerms()).lackedBy(given));
+        }
+        return status;
     }
 
     /** At which price an order trades, for a person: stop price and limit, as far as it has them. */

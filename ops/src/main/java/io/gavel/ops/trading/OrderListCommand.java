@@ -5,14 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.OpenOrder;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
 import io.gavel.venue.OrderParties;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -49,9 +47,7 @@ public final class OrderListCommand extends VenueCommand
             }
             final List<OpenOrder> orders = VenueOptions.await(client.openOrders(accountId)).stream()
                 .filter(order -> symbol == null || symbol.equals(order.symbol())).toList();
-            final Map<Long, OrderParties> parties =
-                output.json() && Behaviours.has(client, SchemaVersion.ORDER_PARTIES) ?
-                VenueOptions.await(client.openOrderParties(accountId)) : Map.of();
+            final Map<Long, OrderParties> parties = OrderDocuments.openParties(output, client, accountId);
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("orders");
             final Table table = new Table(">ORDER", ">ACCOUNT", "SYMBOL", "SIDE", "TYPE", ">PRICE", ">STOP",

@@ -72,7 +72,7 @@ public final class OrderNewCommand extends VenueCommand
             final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), parties);
             if (report.isRejected())
             {
-                return OrderDocuments.rejected(output, report, document);
+                return OrderDocuments.rejected(output, report, document, client, parties);
             }
             // The answer to a query comes after the reports of what was decided before it.
             final OpenOrder open = openOrder(client, report.orderId());

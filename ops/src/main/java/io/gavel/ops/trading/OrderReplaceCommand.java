@@ -58,12 +58,16 @@ public final class OrderReplaceCommand extends VenueCommand
         try (GavelClient client = venue.connectTrader(output))
         {
             final OpenOrder order = openOrder(client);
+            // The replace may fill the order, so they are read before it.
+            final OrderParties before = OrderDocuments.openParties(output, client, order.accountId())
+                .getOrDefault(orderId, OrderParties.NONE);
             final ExecutionReport report = VenueOptions.await(client.replaceOrder(replaceOf(order).parties(parties)));
-            final ObjectNode document = OrderDocuments.of(report);
+            final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), before);
             if (report.isRejected())
             {
-                return OrderDocuments.rejected(output, report, document);
+                return OrderDocuments.rejected(output, report, document, client, parties);
             }
+            OrderDocuments.with(document, parties);
             output.print(document, "order " + report.orderId() + " REPLACED: " + report.side() + " " +
                 report.orderQty().toPlainString() + " " + report.symbol() + OrderDocuments.priceText(report) +
                 ", filled " + report.cumQty().toPlainString() + ", open " + report.leavesQty().toPlainString());

@@ -55,11 +55,12 @@ class PartiesInToolsTest
         assertTrue(run("participant lei bob 529900T8BM49AURSDO56 --why x").err().contains("check digits"));
         assertTrue(run("participant require bob algorithmic --why x").err().contains("expected any of"));
         done("participant require bob capacity,client --why x");
-        assertTrue(run("order new AAPL sell 1 400").err().contains("PARTIES_REQUIRED"));
+        assertTrue(run("order new AAPL sell 1 400 --capacity agency").err().contains("requires of you: client"));
         assertEquals(2, run("order new AAPL sell 1 400 --client Smith").status());
         final String id = done("order new AAPL sell --algorithmic 1 400 --capacity agency --client firm:17 " +
             "--short-sale short --json").json().path("orderId").asText();
-        done("order replace " + id + " --client 18 --algorithmic=false");
+        assertEquals("AGENCY", done("order replace " + id + " --client 18 --algorithmic=false --json").json()
+            .at("/parties/capacity").asText());
         assertEquals("{'capacity':'AGENCY','client':'18','algorithmic':false,'shortSale':'SHORT'}",
             done("order list --json").json().findPath("parties").toString().replace('"', '\''));
 

@@ -93,8 +93,8 @@ class PartiesOnNodesTest
             Broker broker = logOn(gateway, venue.trader(), "ORDERS"))
         {
             broker.send(withParties("35=D|11=a|44=9|528=A", "17/D/3"));
-            assertFalse(broker.expect("150=0|20020=452:3 528:A").isSetField(453));
-            broker.send(withParties("35=G|11=b|41=a|44=8|528=A", "17/D/3")).expect("150=5|20020=452:3 528:A");
+            assertFalse(broker.expect("150=0").isSetField(528));
+            broker.send(withParties("35=G|11=b|41=a|44=8|528=A", "17/D/3")).expect("150=5");
             broker.send("35=D|11=c|44=99|54=5").send(withParties("35=D|11=c|44=9", "17/P/3"))
                 .expect("20002=UNSUPPORTED_VERSION", "20002=UNSUPPORTED_VERSION");
 
@@ -102,7 +102,7 @@ class PartiesOnNodesTest
             venue.cluster().startAll();
             done(venue.operator().activateBehaviour(20, 20));
             await().atMost(LONG).until(gateway.service().lookups()::knowsParties);
-            broker.send(withParties("35=G|11=d|41=b|44=8|528=A", "17/D/3")).expect("150=5|528=A|448=17");
+            broker.send(withParties("35=G|11=d|41=b|44=8|528=A", "17/P/3")).expect("150=5|528=A|448=17");
         }
     }
 
@@ -171,8 +171,6 @@ class PartiesOnNodesTest
 
     private Broker logOn(final ClientGateway gateway, final Trader trader, final String compId) throws Exception
     {
-        // A session that logs on before blank records have their snapshot is logged out when it comes.
-        gateway.service().lookups().read(records -> true).join();
         final SessionDefinition session = new SessionDefinition();
         session.compId = compId;
         session.participantId = trader.participantId();

@@ -76,16 +76,23 @@ class PartiesTest extends BrokerAtVenue
     {
         logOn(FixVersion.FIX50SP2);
         int orders = 0;
-        for (final String party :
-            List.of("Ann Smith/D/3", "123456789/7/3", "1/D/3", "007/D/3", "9999999999/D/3", "NORE/D/3", "17/D/1"))
+        for (final String party : List.of("123456789/D/3", "Ann Smith/D/3", "123456789/7/3", "17/D/1"))
         {
             final String id = "n" + ++orders;
-            broker.send(withParties("35=D|44=9|528=I|529=1|11=" + id, party))
-                .expect("150=0|20020=452:" + party.split("/")[2] + " 528:I 529:1");
+            final Message report = broker.send(withParties("35=D|44=9|528=I|529=1|11=" + id, party)).expect("150=0");
             assertFalse(ok(client.v1("GET", "/v1/order?clOrdId=" + id, "")).has("parties"), party);
+            assertFalse(report.isSetField(UserTags.NOT_RECORDED), party);
         }
-        broker.send(withParties("35=D|11=a|44=9|528=G|529=E", "17/D/3", "18/D/3", "20/D/12", "21/P/12"))
-            .expect("150=0|528=P|529=E|20016=17|20018=21|20019=Y|20020=452:3 452:12");
+        broker.send(withParties("35=D|11=a|44=9|528=G|529=E 1", "17/D/3", "20/D/12", "21/P/12"))
+            .expect("150=0|528=P|529=E|20018=21|20019=Y|20020=452:3 452:12 529:1");
+    }
+
+    @Test
+    void shouldAddNoTagOfItsOwnToAnOrderThatWasAlwaysAccepted() throws Exception
+    {
+        final Message report =
+            logOn(FixVersion.FIX44).send(withParties("35=D|11=a|44=9|528=A", "Ann/D/3")).expect("150=0|528=A");
+        assertFalse(report.toString().matches(".*\001(453|200..)=.*"), report::toString);
     }
 
     @Test
@@ -116,11 +123,14 @@ class PartiesTest extends BrokerAtVenue
     @Test
     void shouldTellInEveryDialectThatTermsAreRequired() throws Exception
     {
-        done(venue.operator().requireTerms(trader.participantId(), Set.of(Term.CLIENT)));
-        logOn(FixVersion.FIX44).send(withParties("35=D|11=a|44=9", "Ann/D/3"))
-            .expect("150=8|20002=PARTIES_REQUIRED|20020=452:3");
-        broker.send(withParties("35=D|11=a|44=9", "0/P/3")).expect("150=0|20016=NONE");
+        logOn(FixVersion.FIX44).send("35=D|11=old|44=9").expect("150=0");
+        done(venue.operator().requireTerms(trader.participantId(), Set.of(Term.CAPACITY, Term.CLIENT)));
+        final String lacks = "|20002=PARTIES_REQUIRED|58=the request lacks terms that the venue requires of you: ";
+        broker.send(withParties("35=D|11=a|44=9|528=A", "Ann/D/3")).expect("150=8|20020=452:3" + lacks + "client");
+        broker.send("35=G|11=new|41=old|44=8|20016=17").expect("35=9" + lacks + "capacity");
+        broker.send(withParties("35=D|11=a|44=9|528=P", "0/P/3")).expect("150=0|20016=NONE");
         for (final Answer answer : List.of(
+            client.v1("PATCH", "/v1/order?clOrdId=old", "{'price':8}"),
             client.v1("POST", "/v1/order",
             "{'clOrdId':'b','symbol':'AAPL','side':'BUY','ordType':'LIMIT','orderQty':1,'price':9}"),
             client.binance("POST", "order", "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=9"),
@@ -128,7 +138,7 @@ class PartiesTest extends BrokerAtVenue
             "{'symbol':'AAPL','side':'buy','type':'limit','qty':1,'limit_price':9,'time_in_force':'gtc'}")))
         {
             assertEquals(4, answer.status() / 100);
-            assertTrue(answer.body().toString().contains("capacity and short codes"), answer::toString);
+            assertTrue(answer.body().toString().contains("of you: capacity, client"), answer::toString);
         }
     }
 
