@@ -20,8 +20,11 @@ import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.io.IOException;
 import java.net.URI;
@@ -41,6 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Passwords, lock-outs, roles and strictness at a running venue, by command line and console. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CredentialsTest
 {
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -139,7 +143,9 @@ class CredentialsTest
         assertEquals("TRADER", run("participant role ops-role trader --why moved").path("role").asText());
     }
 
+    // First, as the warning of an emergency logon takes this one's place for an hour.
     @Test
+    @Order(1)
     void shouldWarnWhileTheVenueIsNotStrict() throws IOException
     {
         assertFalse(run("strict off --why test").path("strict").asBoolean(true));
