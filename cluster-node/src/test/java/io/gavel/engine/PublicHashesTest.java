@@ -4,6 +4,7 @@ import static io.gavel.engine.SmallVenue.OPERATOR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.AddParticipantEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
@@ -11,6 +12,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.SetPasswordEncoder;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.Feature;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +68,22 @@ class PublicHashesTest
             assertEquals(first.exchange.businessHash(), other.exchange.businessHash());
             assertNotEquals(first.exchange.stateHash(), other.exchange.stateHash(), "a snapshot's hash misses nothing");
         }
+    }
+
+    @Test
+    void shouldShowTheSameHashesWhateverThePasses()
+    {
+        assertEquals(shown(withPass(1)), shown(withPass(2)));
+    }
+
+    private static SmallVenue withPass(final int secret)
+    {
+        final SmallVenue venue = new SmallVenue(Feature.STAFF_LOGONS.behaviour());
+        final StaffLogons.Pass pass = new StaffLogons.Pass(OPERATOR, new byte[32], Long.MAX_VALUE, Timers.PASS);
+        pass.storedKey()[1] = (byte)secret;
+        venue.venue().participants().staff().passes.add(pass);
+        venue.exchange.onSessionOpened(9, OPERATOR, pass.id(), 1);
+        return venue;
     }
 
     @Test

@@ -78,6 +78,18 @@ class ReserveTest
     }
 
     @Test
+    void shouldLetTheConsoleInWithoutWhichStaffGetNoPass()
+    {
+        open(Feature.STAFF_LOGONS.behaviour());
+        final int console = small.venue().participants().count();
+        assertEquals(NONE, addStaff(Role.MARKET_DATA_READER));
+        accept(OPERATOR, "SetLogon kind=CONSOLE participantId=" + console);
+        fill("everything");
+
+        assertTrue(small.connect(console));
+    }
+
+    @Test
     void shouldOpenTheWayOutOfAVenueThatWasFullBeforeItsActivation()
     {
         open(WITH_RESERVE - 1);

@@ -112,6 +112,30 @@ class StaffPassesTest
     }
 
     @Test
+    void shouldEndAllPassesWhenAConsoleIsDisabled()
+    {
+        done(grant("olga", PASS, MINUTE));
+
+        done(operator.disableParticipant(console.participantId()));
+
+        assertRefused(0, "olga", PASS);
+    }
+
+    @Test
+    void shouldHideNoExemptionBehindAnotherRole()
+    {
+        done(operator.staff().setKind(olgaId, LogonKind.SERVICE));
+        done(operator.setRole(olgaId, Role.RISK_OFFICER, GavelOperator.NO_PARTICIPANT));
+        for (final int id : List.of(olgaId, console.participantId()))
+        {
+            assertEquals(RejectReason.INVALID_ROLE,
+                await(operator.setRole(id, Role.TRADER, GavelOperator.NO_PARTICIPANT)).rejectReason());
+            done(operator.staff().setKind(id, LogonKind.PERSON));
+            done(operator.setRole(id, Role.TRADER, GavelOperator.NO_PARTICIPANT));
+        }
+    }
+
+    @Test
     void shouldBoundAPersonsPassesAndStillRenewThem()
     {
         IntStream.range(0, StaffLogons.PASSES_OF_ONE_MAX).forEach((i) -> done(grant("olga", PASS + i, MINUTE)));

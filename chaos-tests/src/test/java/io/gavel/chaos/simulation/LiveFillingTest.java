@@ -6,15 +6,19 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.StaffDesk;
 import io.gavel.client.query.Futures;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.engine.CopyLog;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.shard.Commands;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RevokeApiKeyEncoder;
 import io.gavel.schema.Role;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -45,6 +50,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class LiveFillingTest extends TwoShards
 {
     private static final int CUSTOMER = ShardLoad.GATEWAY_ID + 1;
+    private static final char[] PASSWORD = "a password".toCharArray();
 
     private SimulatedShard third;
     private long cursor = CopiedCommands.FIRST_CURSOR;
@@ -85,6 +91,57 @@ class LiveFillingTest extends TwoShards
             scene.shards.get(random.nextInt(3)).restart();
         }
         fill();
+    }
+
+    @Test
+    void shouldKeepTheOnlyPasswordThatTheNewClusterKnows()
+    {
+        beginToAdd();
+
+        assertEquals(SHARD_NOT_READY, await(staff().setPassword(0, PASSWORD)).rejectReason());
+        load.done(staff().setPassword(CUSTOMER, PASSWORD));
+        fill();
+        load.done(staff().setPassword(0, PASSWORD));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTakeNoBarePasswordOfStaffBetweenThePages(final boolean isDemanded)
+    {
+        Arrays.stream(first.venue().participants().staffIds())
+            .filter((id) -> StaffLogons.isStaff(first.venue().participants().get(id).role()))
+            .forEach((id) -> load.done(staff().staff().setKind(id, LogonKind.SERVICE)));
+        load.done(staff().staff().setKind(addStaff("console", Role.MARKET_DATA_READER), LogonKind.CONSOLE));
+        load.done(staff().staff().setKind(addStaff("sealed", Role.OPERATOR), LogonKind.EMERGENCY));
+        final int olga = addStaff("olga", Role.OPERATOR);
+        load.done(isDemanded ? staff().staff().demand(true) : staff().staff().setKind(olga, LogonKind.PROVIDER));
+        beginToAdd();
+        load.done(staff().staff().demand(!isDemanded));
+        while (cursor < 0)
+        {
+            final Participants there = third.venue().participants();
+            assertTrue(null == there.get(olga) || there.staff().needsPass(there.get(olga)));
+            bringPage();
+        }
+        fill();
+    }
+
+    @Test
+    void shouldSignKnownStaffOnWhileShardZeroTakesNoChange()
+    {
+        final int console = addStaff("console", Role.MARKET_DATA_READER);
+        load.done(staff().staff().setKind(console, LogonKind.CONSOLE));
+        settle();
+        final StaffDesk desk = load.connect(console, false).api().operator().staff();
+        load.done(desk.admit("paula", "issuer", "1", Role.OPERATOR));
+        settle();
+        faults.killCourier(0);
+        restore(first, first.backup());
+
+        assertEquals(SHARD_NOT_READY, await(desk.admit("paula", "issuer", "1", Role.RISK_OFFICER)).rejectReason());
+        assertEquals(NONE, await(desk.admit("paula", "issuer", "1", Role.OPERATOR)).rejectReason());
+        load.done(desk.grantPass(
+            await(desk.find("paula")).orElseThrow(), "p".repeat(20).toCharArray(), Duration.ofMinutes(1)));
     }
 
     @Test
@@ -171,6 +228,11 @@ class LiveFillingTest extends TwoShards
         scene.shards.get(1 - shardId).restart();
         faults.killCourier(0);
         restore(scene.shards.get(shardId), backup);
+    }
+
+    private int addStaff(final String name, final Role role)
+    {
+        return (int)await(staff().addParticipant(name, PASSWORD, role)).resultId();
     }
 
     private void restrict()

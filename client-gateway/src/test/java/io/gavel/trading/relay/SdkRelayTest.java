@@ -6,7 +6,10 @@ import io.gavel.client.ConnectTimeoutException;
 import io.gavel.client.Connected;
 import io.gavel.client.ConnectionListener;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
+import io.gavel.client.StaffDesk;
+import io.gavel.client.StaffLogon;
 import io.gavel.client.transport.Gateways;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.Certificates;
@@ -14,12 +17,15 @@ import io.gavel.mutation.MutationCheck;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.RelayFrame;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
 import io.gavel.trading.dropcopy.DropCopyClient;
 import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
 import io.gavel.trading.http.WebServer;
 import org.agrona.CloseHelper;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +47,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -125,6 +132,43 @@ class SdkRelayTest
             assertEquals(0, client.participantId());
         }
         assertEquals(List.of(), uncaught);
+    }
+
+    @Test
+    void shouldTakeOnlyAPassOfWhoHasASecondFactorAndOnlyWhileItLasts()
+    {
+        final String pass = "a pass of more than twenty letters";
+        final Function<String, GavelClient.Context> as = name -> context("127.0.0.1", relay.port()).participant(name);
+        try (GavelClient first = GavelClient.connect(as.apply("operator")))
+        {
+            final GavelOperator operator = first.operator();
+            final int id =
+                (int)operator.addParticipant("olga", venue.operatorPassword(), Role.OPERATOR).join().resultId();
+            operator.addParticipant("console", venue.operatorPassword(), Role.MARKET_DATA_READER).join();
+            try (GavelClient console = GavelClient.connect(as.apply("console")))
+            {
+                operator.staff().setKind(console.participantId(), LogonKind.CONSOLE).join();
+                final StaffDesk desk = console.operator().staff();
+                desk.setFactor(id, 0, 7).join();
+                final StaffLogon logon = desk.find(id).join().orElseThrow();
+                desk.grantPass(logon, pass.toCharArray(), Duration.ofMinutes(5)).join();
+                assertThrows(LogonRefusedException.class, () -> GavelClient.connect(as.apply("olga")));
+
+                try (GavelClient olga = GavelClient.connect(as.apply("olga").password(pass.toCharArray())))
+                {
+                    final int leader = venue.awaitLeader();
+                    venue.stop(leader);
+                    assertEquals(RejectReason.NONE, olga.operator().addAsset("EUR", 2).join().rejectReason());
+                    venue.start(leader);
+
+                    desk.grantPass(logon, pass.toCharArray(), Duration.ofMillis(100)).join();
+                    Awaitility.await().atMost(Duration.ofSeconds(30))
+                        .until(() -> operator.participants().join().get(id).connectionIds().isEmpty());
+                }
+            }
+        }
+        assertThrows(LogonRefusedException.class,
+            () -> GavelClient.connect(as.apply("olga").password(pass.toCharArray())));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
@@ -30,7 +31,7 @@ public final class CredentialDirectory
     private final ArchiveCredentials nodeKey;
     private volatile boolean isComplete;
 
-    private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, boolean isEmergency)
+    private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, LogonKind kind)
     {
     }
 
@@ -67,7 +68,7 @@ public final class CredentialDirectory
      */
     public void put(final ParticipantCredential credential, final Role role)
     {
-        put(new Entry(current(credential), role, password(credential), false));
+        put(new Entry(current(credential), role, password(credential), LogonKind.PERSON));
     }
 
     /** The same, with the role, the passes and the right to a password that the venue's state gives him. */
@@ -79,7 +80,7 @@ public final class CredentialDirectory
         final List<Secret> secrets = new ArrayList<>(staff.needsPass(participant) ? List.of() : password(credential));
         staff.passesOf(id).forEach((pass) -> secrets.add(new Secret(pass.storedKey(), pass.id(), pass.expireTimeNs())));
         put(new Entry(current(credential), participants.isLockedOut(id) ? null : participant.role(),
-            List.copyOf(secrets), staff.isEmergency(id)));
+            List.copyOf(secrets), staff.rule(id).kind()));
     }
 
     private ParticipantCredential current(final ParticipantCredential credential)
@@ -130,7 +131,7 @@ public final class CredentialDirectory
     public Role unloggedRoleOf(final int participantId)
     {
         final Entry entry = byId.get(participantId);
-        return null == entry || entry.isEmergency ? null : entry.role;
+        return null == entry || LogonKind.EMERGENCY == entry.kind ? null : entry.role;
     }
 
     /** The service has caught up with the venue. */
@@ -166,6 +167,13 @@ public final class CredentialDirectory
     {
         final Entry entry = byId.get(participantId);
         return null == entry ? null : entry.role;
+    }
+
+    /** The role whose kept places a session may take. Staff who need passes can't come in without their console. */
+    Role placeOf(final int participantId)
+    {
+        final Entry entry = byId.get(participantId);
+        return null != entry && LogonKind.CONSOLE == entry.kind ? Role.OPERATOR : roleOf(participantId);
     }
 
     ArchiveCredentials nodeKey()

@@ -318,7 +318,7 @@ public final class VenueAuthenticator implements Authenticator
         {
             reject(sessionProxy, participantId >= 0 ? logon.credential.name() : null);
         }
-        else if (!sessions.admit(sessionProxy.sessionId(), participantId, directory.roleOf(participantId), nowMs))
+        else if (!sessions.admit(sessionProxy.sessionId(), participantId, directory.placeOf(participantId), nowMs))
         {
             if (nowMs - logon.answerMs >= PLACE_WAIT_MS)
             {

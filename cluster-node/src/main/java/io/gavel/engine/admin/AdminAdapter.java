@@ -115,6 +115,7 @@ public final class AdminAdapter
             !Permissions.mayCommand(participant.role(), message.templateId()) ? NOT_PERMITTED :
             !context.takeWhy(buffer) ? INVALID_WHY :
             AdminCommand.SET_PASSWORD != command && participants.isBarred(participant) ? PARTICIPANT_KILLED :
+            AdminCommand.ADMIT_STAFF == command && staff.isRepeat(message.decode(new AdmitStaffDecoder())) ? NONE :
             shards.check(message);
         if (NONE != refusal)
         {

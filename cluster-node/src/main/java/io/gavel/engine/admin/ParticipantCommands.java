@@ -1,6 +1,7 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
@@ -108,6 +109,7 @@ final class ParticipantCommands
             sender != participant && Role.OPERATOR != sender.role() ? NOT_PERMITTED :
             sender != participant && isBarred(sender) ? PARTICIPANT_KILLED :
             null == participant ? UNKNOWN_PARTICIPANT :
+            isNeededForFilling(id) ? SHARD_NOT_READY :
             isIterations(command.iterations()) ? NONE : INVALID_CREDENTIAL;
         if (context.answer(0, reason))
         {
@@ -118,6 +120,13 @@ final class ParticipantCommands
             context.events.begin(new PasswordSetEncoder()).participantId(id);
             endOtherSessions(participant);
         }
+    }
+
+    // A courier logs on to both clusters with one password, and the new one knows only the first operator's.
+    private boolean isNeededForFilling(final int participantId)
+    {
+        return Limits.FIRST_OPERATOR_ID == participantId && venue.shards().isAnyJoining() && !context.isCopy() &&
+            venue.behaviour().has(Feature.STAFF_LOGONS);
     }
 
     /** Emits AdminReport, ParticipantDisabled, ApiKeyRevoked for each key, and what comes of cancelling its orders. */
@@ -160,7 +169,8 @@ final class ParticipantCommands
             null == participant ? UNKNOWN_PARTICIPANT :
             NONE != checkRole(role, ofParticipantId) ? checkRole(role, ofParticipantId) :
             role == participant.role() && ofParticipantId == participant.ofParticipantId() ? ALREADY_SO :
-            isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
+            isLastOperator(participant.participantId()) ? LAST_OPERATOR :
+            context.isCopy() || participants.staff().rule(participant.participantId()).fits(role) ? NONE : INVALID_ROLE;
         if (context.answer(0, reason))
         {
             setRole(participant, role, ofParticipantId);

@@ -110,9 +110,12 @@ final class Passes
         end((each) -> timerId == each.timerId(), Connection.NO_SESSION);
     }
 
+    /** A disabled console may have given any pass. Other consoles bring their own back by renewing them. */
     void endAllOf(final int participantId)
     {
-        end((each) -> participantId == each.participantId(), context.sessionId());
+        final Participant owner = participants.get(participantId);
+        final boolean endsAll = owner.isDisabled() && staff.isConsole(owner);
+        end((each) -> endsAll || participantId == each.participantId(), context.sessionId());
     }
 
     private void end(final Predicate<Pass> isEnded, final long answeredId)
@@ -122,6 +125,7 @@ final class Passes
             if (isEnded.test(pass))
             {
                 remove(pass);
+                context.events.flushIfHalfFull();
                 context.events.begin(new PassSetEncoder()).participantId(pass.participantId()).expireTimeNs(0);
                 output.onCredential(participants.get(pass.participantId()).credential());
             }

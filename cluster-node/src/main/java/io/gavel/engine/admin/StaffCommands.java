@@ -65,7 +65,8 @@ final class StaffCommands
             null == participant ? UNKNOWN_PARTICIPANT :
             context.isCopy() && LogonKind.NULL_VAL != rule.kind() ? checkRule(id, rule) :
             0 != rule.factorId() || !rule.subject().isEmpty() ? INVALID_CREDENTIAL :
-            !fits(rule.kind(), participant) ? INVALID_ROLE :
+            !rule.fits(participant.role()) ? INVALID_ROLE :
+            LogonKind.PROVIDER == rule.kind() && !Passes.canHaveOne(participant) ? INVALID_ROLE :
             rule.kind() == staff.rule(id).kind() ? ALREADY_SO :
             id == context.participantId() && staff.needsPass(participant) ? NOT_PERMITTED : checkRule(id, rule);
         if (context.answer(0, reason))
@@ -78,19 +79,6 @@ final class StaffCommands
             set(participant, rule);
             access.passes.endAllOf(id);
         }
-    }
-
-    private static boolean fits(final LogonKind kind, final Participant participant)
-    {
-        return switch (kind)
-        {
-            case PERSON -> true;
-            case PROVIDER -> Passes.canHaveOne(participant);
-            case SERVICE -> StaffLogons.isStaff(participant.role());
-            case EMERGENCY -> Role.OPERATOR == participant.role();
-            case CONSOLE -> Role.MARKET_DATA_READER == participant.role();
-            default -> false;
-        };
     }
 
     /** Emits AdminReport, LogonSet, and PassSet for each pass that ends. */
@@ -163,6 +151,14 @@ final class StaffCommands
         }
     }
 
+    /** Whether it signs somebody on as he is. That must work while the shards take no change, as he may mend that. */
+    boolean isRepeat(final AdmitStaffDecoder command)
+    {
+        final Participant known = ofProvider(command.subject(), command.name());
+        return null != known && !staff.rule(known.participantId()).subject().isEmpty() &&
+            known.role().value() == command.roleRaw();
+    }
+
     private static boolean isName(final AdmitStaffDecoder command, final int fieldOffset)
     {
         return Participants.isName(command.buffer(), command.offset() + fieldOffset);
@@ -208,8 +204,7 @@ final class StaffCommands
         {
             return;
         }
-        // A new shard gets the demand with the first operator.
-        new Filling(context.venue).beforeAccess(Limits.FIRST_OPERATOR_ID);
+        new Filling(context.venue).beforeDemand();
         staff.isDemanded = isDemanded;
         context.events.begin(new StaffDemandSetEncoder()).demanded((short)(isDemanded ? 1 : 0));
         for (final int id : participants.staffIds())

@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.participant.UsedIds;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
@@ -69,10 +70,10 @@ public final class Admission
             admits(Table.CL_ORD_IDS, IdTable.BUCKET_BYTES, participant, ownBytes(Table.CL_ORD_IDS, participant));
     }
 
-    /** Operators and risk officers can always come in. Nobody's orders count, as he may have come to cancel them. */
+    /** Staff and their consoles can always come in. Nobody's orders count, as he may have come to cancel them. */
     public boolean hasRoomForConnection(final Participant participant)
     {
-        return Role.OPERATOR == participant.role() || Role.RISK_OFFICER == participant.role() ||
+        return StaffLogons.isStaff(participant.role()) || venue.participants().staff().isConsole(participant) ||
             admits(Table.CONNECTIONS, Table.CONNECTION_BYTES, participant, ownBytes(Table.CONNECTIONS, participant)) ||
             new Reserve(venue).coversConnection(participant);
     }

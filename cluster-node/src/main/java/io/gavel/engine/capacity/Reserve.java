@@ -45,7 +45,8 @@ public final class Reserve
         for (final int id : venue.participants().staffIds())
         {
             final Participant staff = venue.participants().get(id);
-            beyond -= runsVenue(staff.role()) ? ConnectionRoom.bytes(staff) : 0;
+            beyond -= runsVenue(staff.role()) || venue.participants().staff().isConsole(staff) ?
+                ConnectionRoom.bytes(staff) : 0;
         }
 
         return Math.max(0, beyond);

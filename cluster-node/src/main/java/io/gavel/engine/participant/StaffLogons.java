@@ -47,6 +47,18 @@ public final class StaffLogons
             return LogonKind.PERSON == kind && 0 == factorId;
         }
 
+        /** An exemption holds only in the roles whose logons are listed, so none comes back unseen with a role. */
+        public boolean fits(final Role role)
+        {
+            return switch (kind)
+            {
+                case SERVICE -> isStaff(role);
+                case EMERGENCY -> Role.OPERATOR == role;
+                case CONSOLE -> Role.MARKET_DATA_READER == role;
+                default -> isPersonal();
+            };
+        }
+
         /** False for a logon that programs use, or that several people may know. */
         public boolean isPersonal()
         {

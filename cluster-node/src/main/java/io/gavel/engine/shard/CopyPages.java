@@ -34,6 +34,7 @@ import io.gavel.schema.AddShardEncoder;
 import io.gavel.schema.DelistInstrumentEncoder;
 import io.gavel.schema.DisableParticipantEncoder;
 import io.gavel.schema.HaltEncoder;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.ResumeTradingEncoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
@@ -505,6 +506,23 @@ final class CopyPages
             .ofParticipantId(Participant.NOBODY).putSalt(credential.salt(), 0, credential.salt().length)
             .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
             .putServerKey(credential.serverKey(), 0, credential.serverKey().length);
+        // No page may end between a password and what makes it too little. The courier's is exempt until the end.
+        logon(participantId, false);
+        if (venue.participants().staff().isDemanded && venue.participants().ids().id(1) == participantId)
+        {
+            begin(new SetLogonEncoder()).participantId(Limits.FIRST_OPERATOR_ID).kind(LogonKind.SERVICE);
+            begin(new SetStaffDemandEncoder()).demanded((short)1);
+        }
+    }
+
+    private void logon(final int id, final boolean wasExempt)
+    {
+        final StaffLogons.Rule rule = venue.participants().staff().rule(id);
+        if (wasExempt || !rule.isUsual())
+        {
+            begin(new SetLogonEncoder()).participantId(id).kind(rule.kind()).factorId(rule.factorId())
+                .subject(rule.subject());
+        }
     }
 
     // The first operator comes last, as the courier may be logged on with its first password.
@@ -529,15 +547,9 @@ final class CopyPages
                 .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
                 .putServerKey(credential.serverKey(), 0, credential.serverKey().length);
         }
-        final StaffLogons.Rule rule = venue.participants().staff().rule(id);
-        if (!rule.isUsual())
+        if (Limits.FIRST_OPERATOR_ID == id)
         {
-            begin(new SetLogonEncoder()).participantId(id).kind(rule.kind()).factorId(rule.factorId())
-                .subject(rule.subject());
-        }
-        if (Limits.FIRST_OPERATOR_ID == id && venue.participants().staff().isDemanded)
-        {
-            begin(new SetStaffDemandEncoder()).demanded((short)1);
+            logon(id, venue.participants().staff().isDemanded);
         }
         if (participant.isDisabled())
         {

@@ -1,6 +1,7 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.KeptItems;
+import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
 import io.gavel.schema.Scope;
@@ -51,6 +52,12 @@ public record Filling(Venue venue)
     {
         keep(Part.PARTICIPANTS, indexOf(participantId) - 1);
         keep(Part.ACCESS, count(Part.ACCESS) - 1 - indexOf(participantId));
+    }
+
+    public void beforeDemand()
+    {
+        keep(Part.PARTICIPANTS, 0);
+        beforeAccess(Limits.FIRST_OPERATOR_ID);
     }
 
     public void beforeKeys(final int participantId)

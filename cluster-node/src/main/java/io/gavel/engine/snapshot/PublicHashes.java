@@ -13,8 +13,10 @@ import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.schema.SnapshotKeptItemDecoder;
 import io.gavel.schema.SnapshotOutcomesDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.schema.SnapshotPassDecoder;
 import io.gavel.schema.SnapshotPaymentTracesDecoder;
 import io.gavel.schema.SnapshotReportsDecoder;
+import io.gavel.schema.SnapshotSessionDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
@@ -81,6 +83,10 @@ public final class PublicHashes implements SnapshotOutput
             }
             case SnapshotApiKeyDecoder.TEMPLATE_ID -> blank(BODY + SnapshotApiKeyDecoder.credentialEncodingOffset(),
                 SnapshotApiKeyDecoder.credentialEncodingLength());
+            case SnapshotPassDecoder.TEMPLATE_ID -> blank(
+                BODY + SnapshotPassDecoder.storedKeyEncodingOffset(), SnapshotPassDecoder.storedKeyEncodingLength());
+            case SnapshotSessionDecoder.TEMPLATE_ID ->
+                blank(BODY + SnapshotSessionDecoder.passIdEncodingOffset(), Long.BYTES);
             case SnapshotCapacityDecoder.TEMPLATE_ID ->
                 blank(BODY + SnapshotCapacityDecoder.clOrdIdPeakBytesEncodingOffset(), Long.BYTES);
             case SnapshotShardsDecoder.TEMPLATE_ID ->

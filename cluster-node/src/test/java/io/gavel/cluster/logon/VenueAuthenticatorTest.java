@@ -2,7 +2,10 @@ package io.gavel.cluster.logon;
 
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.mutation.MutationCheck;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,23 @@ class VenueAuthenticatorTest
         assertArrayEquals(new byte[]{4, 3, 2, 1}, logOn("alice", "wonder").principal);
         assertArrayEquals(new byte[]{0, 0, 0, 0}, logOn("operator", "operator-secret").principal);
         assertEquals(1, failed.count());
+    }
+
+    @Test
+    void shouldGiveTheConsoleOneOfThePlacesOfStaff()
+    {
+        final Participants all = new Participants();
+        final ParticipantCredential console = new ParticipantCredential(
+            1, "console", operator.iterations(), operator.salt(), operator.storedKey(), operator.serverKey());
+        all.add(console, Role.MARKET_DATA_READER, -1);
+        directory.learn(console, all);
+        IntStream.range(100, 138).forEach((id) -> sessions.onOpened(id, id));
+        assertTrue(logOn("console", "operator-secret").rejected);
+
+        all.staff().rule(1, new StaffLogons.Rule(LogonKind.CONSOLE, 0, ""));
+        directory.learn(console, all);
+
+        assertArrayEquals(new byte[]{1, 0, 0, 0}, logOn("console", "operator-secret").principal);
     }
 
     @Test

@@ -2,12 +2,15 @@ package io.gavel.ops.venue;
 
 import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.engine.Behaviour;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
@@ -167,12 +170,18 @@ final class FolderShards implements AutoCloseable
             .add(venueId, shard.file().members(), slotRanges));
     }
 
-    private static void addCourier(final GavelClient client, final char[] password) throws InterruptedException
+    static void addCourier(final GavelClient client, final char[] password) throws InterruptedException
     {
         if (VenueOptions.await(client.directory().participant(NewShards.COURIER)).isEmpty())
         {
-            VenueOptions.done(
-                client.operator().because("first start").addParticipant(NewShards.COURIER, password, Role.OPERATOR));
+            final GavelOperator operator = client.operator().because("first start");
+            final int id =
+                (int)VenueOptions.done(operator.addParticipant(NewShards.COURIER, password, Role.OPERATOR)).resultId();
+            if (client.behaviourVersion() >= Feature.STAFF_LOGONS.behaviour() &&
+                VenueOptions.await(operator.staff().list()).isDemanded())
+            {
+                VenueOptions.done(operator.staff().setKind(id, LogonKind.SERVICE));
+            }
         }
     }
 
