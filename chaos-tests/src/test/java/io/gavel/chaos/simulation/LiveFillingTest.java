@@ -127,15 +127,16 @@ class LiveFillingTest extends TwoShards
     }
 
     @Test
-    void shouldSignKnownStaffOnWhileShardZeroTakesNoChange()
+    void shouldSignKnownStaffOnWhileAShardIsAwayOrRestored()
     {
         final int console = addStaff("console", Role.MARKET_DATA_READER);
         load.done(staff().staff().setKind(console, LogonKind.CONSOLE));
         settle();
         final StaffDesk desk = load.connect(console, false).api().operator().staff();
-        load.done(desk.admit("paula", "issuer", "1", Role.OPERATOR));
-        settle();
         faults.killCourier(0);
+        second.cutOff((id) -> true, 3_600 * VirtualTime.SECOND);
+        scene.pass(5 * VirtualTime.SECOND);
+        load.done(desk.admit("paula", "issuer", "1", Role.OPERATOR));
         restore(first, first.backup());
 
         assertEquals(SHARD_NOT_READY, await(desk.admit("paula", "issuer", "1", Role.RISK_OFFICER)).rejectReason());

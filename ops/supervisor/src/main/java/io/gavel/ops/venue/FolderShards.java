@@ -175,8 +175,7 @@ final class FolderShards implements AutoCloseable
         if (VenueOptions.await(client.directory().participant(NewShards.COURIER)).isEmpty())
         {
             final GavelOperator operator = client.operator().because("first start");
-            final int id =
-                (int)VenueOptions.done(operator.addParticipant(NewShards.COURIER, password, Role.OPERATOR)).resultId();
+            final int id = (int)VenueOptions.done(operator.addParticipant(NewShards.COURIER, password, Role.OPERATOR));
             if (client.behaviourVersion() >= Feature.STAFF_LOGONS.behaviour() &&
                 VenueOptions.await(operator.staff().list()).isDemanded())
             {
