@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -82,8 +83,7 @@ class ShardWorthTest extends TwoShards
     {
         limit(MAX_DAY_WORTH, 6);
         trade("BBB", 1);
-        final long matchId = second.venue().lineage().trades().id(second.venue().matchId());
-        load.done(load.admin().ledger().correctTrade(matchId, "BBB", new BigDecimal(5), BigDecimal.ONE));
+        correctLastTrade(5);
         scene.pass(2 * VirtualTime.SECOND);
         assertEquals("0/3! 5/3", shares());
         load.done(load.admin().closeDay());
@@ -152,6 +152,48 @@ class ShardWorthTest extends TwoShards
         assertEquals(3, offer("AAA", 9) + offer("CCC", 9));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldTakeNoOrderBesideThoseThatARestoreBringsBack(final int shardId)
+    {
+        final SimulatedShard shard = scene.shards.get(shardId);
+        final List<String> symbols = List.of("AAA", "BBB");
+        assertEquals(6, offer(symbols.get(shardId), 6));
+        final int kept = shard.logLength();
+        await(trader().massCancel(MassCancel.all()));
+        limit(MAX_OPEN_WORTH, 6);
+        faults.killCourier(0);
+        restore(shard, shard.backup().subList(0, kept));
+        await(shards().reconcile());
+        assertEquals(0, offer(symbols.get(1 - shardId), 9));
+    }
+
+    @Test
+    void shouldTakeNoOrderOnAShardThatARestoreMadeForgetABlock()
+    {
+        final SimulatedShard shard = scene.shards.get(0);
+        limit(MAX_DAY_WORTH, 6);
+        trade("BBB", 1);
+        final int kept = shard.logLength();
+        correctLastTrade(6);
+        scene.pass(2 * VirtualTime.SECOND);
+        faults.killCourier(0);
+        restore(shard, shard.backup().subList(0, kept));
+        await(shards().reconcile());
+        assertEquals(0, offer("AAA", 9));
+        assertEquals("0/3! 6/3", shares());
+    }
+
+    @Test
+    void shouldTakeNoOrderBeyondTheLimitOnceACorrectionIsAnswered()
+    {
+        limit(MAX_DAY_WORTH, 6);
+        trade("BBB", 1);
+        faults.killCourier(0);
+        correctLastTrade(6);
+        assertEquals(0, offer("AAA", 9));
+    }
+
     @Test
     void shouldListMoreLimitsThanFitAPage()
     {
@@ -166,6 +208,12 @@ class ShardWorthTest extends TwoShards
         assertEquals(all, await(trader().worthLimits(-1)).stream().map(WorthUse::limit).toList());
         assertEquals(await(trader().worthLimits(1)), await(load.operator.api().worthLimits(-1)));
         assertEquals(List.of(), await(load.trader(3).worthLimits(-1)));
+    }
+
+    private void correctLastTrade(final int price)
+    {
+        final long matchId = second.venue().lineage().trades().id(second.venue().matchId());
+        load.done(load.admin().ledger().correctTrade(matchId, "BBB", new BigDecimal(price), BigDecimal.ONE));
     }
 
     private void limit(final WorthType type, final int amount)

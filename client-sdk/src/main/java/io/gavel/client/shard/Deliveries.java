@@ -156,7 +156,7 @@ public final class Deliveries
             .thenApply((progress) -> progress.value() > target.copyCursor() && !timeUp.isDone())));
     }
 
-    /** Tells the target who has more open orders on the source than his share. Shards refuse before behaviour 16. */
+    /** Tells the target who is above his share of a limit on the source. Shards refuse before behaviour 16. */
     CompletableFuture<?> excess(final int sourceId, final int targetId)
     {
         return links.behaviourVersion() < Feature.STRICT_SHARES.behaviour() ? excess(sourceId, targetId, 0) :

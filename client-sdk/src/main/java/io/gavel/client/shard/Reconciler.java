@@ -78,7 +78,8 @@ public final class Reconciler
                     return eachPair(now, this::repeatReceipts)
                         .thenCompose((done) -> eachPair(now, this::repeatSendings))
                         .thenCompose((done) -> eachPair(now, (from, to) -> deliveries.controls(from, to, ZERO)))
-                        .thenCompose((done) -> eachPair(now, deliveries::debts));
+                        .thenCompose((done) -> eachPair(now, deliveries::debts))
+                        .thenCompose((done) -> eachPair(now, deliveries::excess));
                 })
                 .thenCompose((done) -> Futures.all(restored.stream().map((each) -> links.ask(each.shardId(),
                 ShardQueries.step(ShardStepType.END_RESTORE, each.shardId(), each.epoch()))).toList()))

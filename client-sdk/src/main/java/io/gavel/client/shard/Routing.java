@@ -76,6 +76,7 @@ public final class Routing
     /** Whether a debt may hold it back on a further shard. */
     boolean mayPayOut;
     boolean settlesDebt;
+    boolean correctsTrade;
     boolean restricts;
     boolean setsSharedLimit;
     boolean closesDay;
@@ -184,6 +185,7 @@ public final class Routing
         resumesInstrument = command == AdminCommand.RESUME_TRADING && instrumentId != 0;
         closesDay = command == AdminCommand.CLOSE_DAY;
         settlesDebt = command == AdminCommand.SETTLE_DEBT;
+        correctsTrade = command == AdminCommand.CORRECT_TRADE;
         mayPayOut = command == AdminCommand.ADJUST_BALANCE ? read(new AdjustBalanceDecoder()).deltaMinor() < 0 :
             settlesDebt ? read(new SettleDebtDecoder()).payerAccountId() > 0 : reach == Reach.BY_ASSET;
         readGate(command);

@@ -54,7 +54,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     /** By shard: its newest event. */
     final List<SharedQuestion<Long>> newestSeqs;
     final SharedQuestion<Boolean> carried = new SharedQuestion<>(this::carryCopies);
-    private final SharedQuestion<List<Integer>> excessTold = new SharedQuestion<>(this::tellExcess);
+    final SharedQuestion<List<Integer>> excessTold = new SharedQuestion<>(this::tellExcess);
 
     // The last cancel on disconnect that was set for all shards; else null.
     private volatile Protection protection;

@@ -455,6 +455,9 @@ final class Trip<T extends Report> implements Lanes.Step
         return (first.rejectReason() != RejectReason.NEEDS_FUNDS ? completedFuture(first) : fund(shardId, first))
             .thenCompose((report) -> routing.reach == Reach.COPIED && !report.isRejected() ?
             router.copied.ask().handle((done, failure) -> report) : completedFuture(report))
+            // It may have lifted an owner above his share. A courier tells the shards that this misses.
+            .thenCompose((report) -> routing.correctsTrade && !report.isRejected() ?
+            router.excessTold.ask().thenApply((missed) -> report) : completedFuture(report))
             .thenCompose((report) -> routing.settlesDebt ?
             tellOthersOfDebts(shardId).thenApply((told) -> report) : completedFuture(report))
             .thenCompose((report) -> placed(shardId, report));
