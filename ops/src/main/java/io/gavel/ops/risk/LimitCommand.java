@@ -172,21 +172,12 @@ public final class LimitCommand extends CommandGroup
                         limit.burst() == 0 ? null : limit.burst());
                     shares.append(RiskChanges.shares(limit, client));
                 }
-                final List<WorthUse> uses = worthLimits(client, party.scope(), ownerId);
+                final List<WorthUse> uses = WorthLimits.of(client, party.scope(), ownerId);
                 final String text = (rows.isEmpty() ? "" : table.toString() + shares) +
                     (uses.isEmpty() ? "" : "\n\n" + show(uses, client, document));
                 output.print(document, text.isEmpty() ? party + " has no limits" : text.strip());
                 return 0;
             }
-        }
-
-        private static List<WorthUse> worthLimits(final GavelClient client, final Scope scope, final long ownerId)
-            throws InterruptedException
-        {
-            final int participantId =
-                scope == Scope.ACCOUNT ? VenueOptions.await(client.account(ownerId)).participantId() : (int)ownerId;
-            return VenueOptions.await(WorthLimits.of(client, participantId)).stream()
-                .filter(use -> use.limit().scope() == scope && use.limit().ownerId() == ownerId).toList();
         }
     }
 

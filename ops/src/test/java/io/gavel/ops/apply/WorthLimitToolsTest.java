@@ -5,6 +5,8 @@ import io.gavel.client.NewOrder;
 import io.gavel.ops.Run;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Sandbox;
+import io.gavel.sandbox.ShardedVenue;
+import io.gavel.ops.yaml.YamlFile;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +56,20 @@ class WorthLimitToolsTest
     void close()
     {
         sandbox.close();
+    }
+
+    @Test
+    void shouldNoteThatALimitOnShardsMayBlockItsOwner() throws Exception
+    {
+        try (ShardedVenue venue = new ShardedVenue())
+        {
+            apply(venue.shards.get(0), MARKET);
+            venue.addShard();
+            final MarketFile lower =
+                MarketFile.of(YamlFile.parse("market.yaml", MARKET.replace("1000000", "9")), Path.of("market.yaml"));
+            final String notes = Plan.withPassword(lower, venue.operator, Sandbox.PASSWORD, null).notes().toString();
+            assertTrue(notes.contains("blocked") && notes.contains("MAX_DAY_WORTH of participant bob"), notes);
+        }
     }
 
     @Test

@@ -138,6 +138,22 @@ class ShardsConsoleTest
     }
 
     @Test
+    void shouldWarnOfAWorthLimitThatBlocksItsOwner()
+    {
+        trade("BBB", 30);
+
+        final String answer = limitDay("1000");
+        assertTrue(answer.contains("600 USD are used on one shard") && answer.contains("1,200 USD"), answer);
+        assertEquals(-1, limitDay("1200").indexOf("on one shard"));
+    }
+
+    private String limitDay(final String value)
+    {
+        return olga.carryOut("worth-limit",
+            Map.of("participant", "ann", "type", "MAX_DAY_WORTH", "asset", "USD", "value", value), "new").toString();
+    }
+
+    @Test
     void shouldNotBustAnotherTradeOfTheSameNumberAfterAMove()
     {
         trade("AAA", 10);

@@ -70,10 +70,10 @@ final class Visitor
     }
 
     /** Plans an action, confirms it, and expects it to be done. */
-    void carryOut(final String action, final Map<String, String> arguments, final String why)
+    JsonNode carryOut(final String action, final Map<String, String> arguments, final String why)
     {
         final JsonNode plan = json(post("/api/plans/" + action, Map.of("arguments", arguments)));
-        json(act(action, arguments, why, plan.path("confirmation").asText()));
+        return json(act(action, arguments, why, plan.path("confirmation").asText()));
     }
 
     /** Who, action and outcome of the audit trail's rows that have a text, newest first. */

@@ -3,6 +3,7 @@ package io.gavel.ops.action;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.client.WorthLimit;
 import io.gavel.client.WorthUse;
 import io.gavel.engine.account.Ledger;
@@ -10,6 +11,7 @@ import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.SchemaVersion;
@@ -41,9 +43,21 @@ public final class WorthLimits
             final WorthLimit limit = new WorthLimit(owner.scope(), owner.lookup().id(client), type, asset, amount);
             actor.send(operator -> operator.risk().setWorthLimit(limit));
             return new Outcome(document(limit), owner + ": " + type + " is " + bound +
-                (amount != null && client.isSharded() ? ", of which each shard allows an equal share" : "") +
+                (amount != null && client.isSharded() ? shares(client, limit) : "") +
                 (isIdle ? "\nwarning: no instrument is priced in " + asset + ", so it limits nothing yet" : ""));
         });
+    }
+
+    private static String shares(final GavelClient client, final WorthLimit limit) throws InterruptedException
+    {
+        return ", of which each shard allows an equal share" + of(client, limit.scope(), limit.ownerId()).stream()
+            .filter(use -> use.limit().cleared().equals(limit.cleared())).flatMap(use -> use.shares().stream()
+                .filter(share -> share.used() != null && share.used().compareTo(share.amount()) > 0)
+                .map(WorthUse.Share::used).max(BigDecimal::compareTo).stream()
+                .map(used -> "\nwarning: " + grouped(used) + " " + limit.asset() + " are used on one shard, which is " +
+                    "above its share. The other shards block the owner until that falls, or the limit is at least " +
+                    bound(limit.type(), limit.asset(), used.multiply(BigDecimal.valueOf(use.shares().size())))))
+            .findAny().orElse("");
     }
 
     /** Throws if the venue can't take such a limit. */
@@ -70,6 +84,15 @@ public final class WorthLimits
     {
         return Behaviours.has(client, SchemaVersion.WORTH_LIMITS) ? client.worthLimits(participantId) :
             CompletableFuture.completedFuture(List.of());
+    }
+
+    /** Only those of one account, or of a participant as a whole. */
+    public static List<WorthUse> of(final GavelClient client, final Scope scope, final long ownerId)
+        throws InterruptedException
+    {
+        // Asking whose account it is would need every shard.
+        return VenueOptions.await(of(client, scope == Scope.ACCOUNT ? GavelOperator.NO_PARTICIPANT : (int)ownerId))
+            .stream().filter(use -> use.limit().scope() == scope && use.limit().ownerId() == ownerId).toList();
     }
 
     /** Such as "1,000,000 USD a day". */

@@ -56,13 +56,14 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         final Map<String, RiskLimit> limits =
             ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList());
         final Map<String, WorthLimit> worths = owners.isEmpty() ? Map.of() : askWorths(owners.values());
+        final List<String> mayBlock = new ArrayList<>();
         for (final Map.Entry<Entry, Owner> each : owners.entrySet())
         {
             plan.check(each.getKey(), entry ->
             {
                 if (type(entry) instanceof WorthType type)
                 {
-                    planWorth(plan, entry, each.getValue(), type, worths);
+                    planWorth(plan, entry, each.getValue(), type, worths, mayBlock);
                 }
                 else
                 {
@@ -70,6 +71,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
                 }
             });
         }
+        plan.note("who is above one shard's share is blocked on all, so check 'limit use' afterwards", mayBlock);
         plan.noteOthers(Section.LIMITS, "limit",
             Stream.concat(limits.keySet().stream(), worths.keySet().stream()).toList());
     }
@@ -97,7 +99,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
     }
 
     private void planWorth(final Plan plan, final Entry entry, final Owner owner, final WorthType type,
-        final Map<String, WorthLimit> limits)
+        final Map<String, WorthLimit> limits, final List<String> mayBlock)
     {
         plan.require(SchemaVersion.WORTH_LIMITS, entry, type.name());
         if (entry.text("symbol") != null || entry.text("burst") != null)
@@ -117,6 +119,10 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             plan.newLimits += now == null ? 1 : 0;
             plan.add(Stage.LIMITS, entry, sentence, operator -> operator.risk()
                 .setWorthLimit(new WorthLimit(owner.scope, owner.id.get(), type, asset.symbol(), amount)));
+            if (amount != null && !owner.id.isNew() && client.isSharded())
+            {
+                mayBlock.add(title);
+            }
         }
     }
 
