@@ -5,9 +5,8 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.client.ShardStatus;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.engine.Venue;
-import io.gavel.engine.risk.LimitTable;
-import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -129,16 +128,17 @@ final class ComparedOutages
     }
 
     // A new limit on open orders does so until the other shards have counted theirs.
-    private static boolean holdsAnOwner(final Venue shard)
+    private boolean holdsAnOwner(final Venue shard)
     {
         return IntStream.rangeClosed(0, Math.max(shard.accounts().count(), shard.participants().count()))
-            .anyMatch((id) -> holds(shard.accountLimits(), id) || holds(shard.participantLimits(), id));
+            .anyMatch((id) -> holds(shard, Scope.ACCOUNT, id) || holds(shard, Scope.PARTICIPANT, id));
     }
 
     // An owner may stay above his share of a worth limit.
-    private static boolean holds(final LimitTable limits, final int id)
+    private boolean holds(final Venue shard, final Scope scope, final int id)
     {
-        return 0 == limits.limit(id, 0, LimitType.MAX_OPEN_ORDERS) && 0 == limits.worth(id).length;
+        return shard.worthLimits(scope).table.isHeld(id) && scene.shards.stream().map(SimulatedShard::venue)
+            .noneMatch((other) -> other != shard && ComparedWorth.isAboveShare(other, scope, id));
     }
 
     // Until then it refuses releases.

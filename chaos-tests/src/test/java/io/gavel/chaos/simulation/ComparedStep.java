@@ -71,6 +71,7 @@ record ComparedStep(Enum<?> kind, long seed)
         ofTerms.longs(6).forEach((each) -> steps.add(new ComparedStep(ComparedOrders.Kind.NEW_ORDER, each)));
         steps.add(new ComparedStep(AdminCommand.SET_WORTH_LIMIT, seed));
         steps.add(new ComparedStep(AdminCommand.SET_LEASE, 0));
+        Stream.of(ComparedStaff.Kind.values()).forEach((each) -> steps.add(new ComparedStep(each, seed)));
 
         return steps;
     }
@@ -95,6 +96,7 @@ record ComparedStep(Enum<?> kind, long seed)
     CompletableFuture<?> call(final ComparedVenue venue)
     {
         return kind instanceof AdminCommand command ? new ComparedCommands(seed, venue).send(command) :
+            kind instanceof ComparedStaff.Kind staff ? ComparedStaff.send(staff, seed, venue) :
             kind instanceof ComparedOrders.Kind order ? new ComparedOrders(seed, venue).send(order) :
             new ComparedDice(seed, venue).any(ComparedReads.all(venue)).get();
     }

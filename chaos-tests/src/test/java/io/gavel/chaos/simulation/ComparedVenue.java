@@ -37,6 +37,8 @@ final class ComparedVenue
     final ComparedReports reports;
     /** The last command that a shard has got; null for none. */
     byte[] lastCommand;
+    /** Null until a story adds one. */
+    ShardClient console;
     boolean hasTraderRestarted;
     Instant hour = Instant.parse("2024-10-04T09:00:00Z");
 

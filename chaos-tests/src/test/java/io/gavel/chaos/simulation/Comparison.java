@@ -82,6 +82,7 @@ final class Comparison
     private final ComparedVenue shards;
     private final ComparedVenue single;
     private final ComparedOutages outages;
+    private final ComparedWorth worth;
     // A shard that is away has missed a kill switch or a halt. Only other switches follow until it is back.
     private boolean isShardBehind;
 
@@ -90,6 +91,7 @@ final class Comparison
         shards = new ComparedVenue(seed, 0 == seed % 3 ? 3 : 2, behaviour, trace);
         single = new ComparedVenue(seed, 1, behaviour, Trace.off());
         outages = new ComparedOutages(shards);
+        worth = new ComparedWorth(shards);
     }
 
     /** An allowed difference has left other balances, so nothing later can be compared. */
@@ -120,6 +122,7 @@ final class Comparison
                 comeToRest();
             }
             take(step, new ComparedDice(step.seed(), shards));
+            worth.checkSums(AdminCommand.CORRECT_TRADE == step.kind());
             if (!isShardBehind)
             {
                 compareReports();
@@ -204,7 +207,7 @@ final class Comparison
 
             return;
         }
-        if (ComparedWorth.isRefusedForShare(actual, shards))
+        if (worth.isRefusedForShare(actual))
         {
             note(describe(step.kind(), shards, false) + " is beyond a share: " + text);
             refusedForShares++;
@@ -474,8 +477,7 @@ final class Comparison
         {
             throw new Parting();
         }
-        // An order has reached its share of a worth limit while it traded.
-        if (!expected.equals(actual) && actual.toString().contains("DAY_LIMIT") && hasWorthLimits())
+        if (actual.stream().anyMatch((each) -> !expected.contains(each) && worth.mayBeCancelledForShare(each)))
         {
             throw new Parting();
         }

@@ -42,6 +42,8 @@ class ComparisonTest
         compare(8);
 
         assertEquals(NOT_SENT.keySet(), missing(ComparedSchema.commands(), sent));
+        assertEquals(Set.of(),
+            missing(Stream.of("SetLogon", "SetStaffDemand", "AdmitStaff", "SetFactor", "GrantPass"), accepted));
     }
 
     @Test
@@ -66,15 +68,19 @@ class ComparisonTest
     @Test
     void shouldAllowNoMoreWorthThanOneEngineAndCountTheSame()
     {
+        final int seeds = Integer.getInteger("comparison.seeds", 12);
         int refused = 0;
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("comparison.seeds", 8); seed++)
+        int parted = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++)
         {
             final Comparison comparison = newComparison(seed);
             final String difference = difference(comparison, ComparedStep.storyWithWorthLimits(seed));
             assertTrue(difference.isEmpty(),
                 "seed " + seed + ": " + difference + "\nafter:\n  " + String.join("\n  ", comparison.lines));
             refused += comparison.refusedForShares;
+            parted += comparison.hasEndedEarly ? 1 : 0;
         }
+        assertTrue(parted <= seeds / 4, parted + " stories have ended early");
         assertTrue(refused >= 10, "orders must meet the limits, but only " + refused + " did");
     }
 
