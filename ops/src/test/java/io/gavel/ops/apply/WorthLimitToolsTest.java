@@ -20,7 +20,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import static io.gavel.ops.apply.FundingAndFeesTest.apply;
 import static io.gavel.ops.apply.FundingAndFeesTest.assertRefused;
@@ -122,6 +124,26 @@ class WorthLimitToolsTest
             limit(sandbox, "operator", "set account 1 %s %s --asset %s --why slip".formatted(type, value, asset));
         assertNotEquals(0, run.status());
         assertTrue(run.err().contains(cause), run.err());
+    }
+
+    @Test
+    void shouldCountAnOwnersLimitsBeforeAnyChange() throws Exception
+    {
+        final String limit = "{participant: bob, type: MAX_DAY_WORTH, asset: A%d, value: %s}";
+        for (int i = 1; i <= 16; i++)
+        {
+            apply(sandbox, "assets: [{symbol: A%d, decimals: 0}]".formatted(i));
+        }
+        final List<String> sixteen = IntStream.rangeClosed(1, 16).mapToObj(i -> limit.formatted(i, 1)).toList();
+        final String before = export(sandbox);
+        assertRefused(sandbox, "limits: " + sixteen, "17 worth limits, and may have 16");
+        assertEquals(before, export(sandbox));
+
+        apply(sandbox, "limits: " + sixteen.subList(0, 15));
+        assertEquals(2, apply(sandbox, "limits: " + List.of(sixteen.get(15), limit.formatted(1, "none"))).size());
+        final String refusal =
+            limit(sandbox, "operator", "set participant bob MAX_DAY_WORTH 1 --asset A1 --why x").err();
+        assertTrue(refusal.contains("16"), refusal);
     }
 
     @Test

@@ -30,6 +30,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import static io.gavel.engine.risk.WorthLimits.PER_OWNER_MAX;
+
 /** The limits of participants and accounts. */
 record RiskLimits(GavelClient client, Assets assets, Instruments instruments, People people, Accounts accounts)
     implements Part
@@ -55,7 +57,8 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         plan.checkEach(Section.LIMITS, entry -> owners.put(entry, owner(entry)));
         final Map<String, RiskLimit> limits =
             ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList());
-        final Map<String, WorthLimit> worths = owners.isEmpty() ? Map.of() : askWorths(owners.values());
+        final Map<Owner, Map<String, BigDecimal>> worths = owners.isEmpty() ? Map.of() : askWorths(owners.values());
+        final Map<Owner, Entry> lastWorths = new LinkedHashMap<>();
         final List<String> mayBlock = new ArrayList<>();
         for (final Map.Entry<Entry, Owner> each : owners.entrySet())
         {
@@ -63,7 +66,8 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             {
                 if (type(entry) instanceof WorthType type)
                 {
-                    planWorth(plan, entry, each.getValue(), type, worths, mayBlock);
+                    planWorth(plan, entry, each.getValue(), type, worths.get(each.getValue()), mayBlock);
+                    lastWorths.put(each.getValue(), entry);
                 }
                 else
                 {
@@ -72,8 +76,21 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             });
         }
         plan.note("who is above one shard's share is blocked on all, so check 'limit use' afterwards", mayBlock);
-        plan.noteOthers(Section.LIMITS, "limit",
-            Stream.concat(limits.keySet().stream(), worths.keySet().stream()).toList());
+        for (final Map.Entry<Owner, Entry> each : lastWorths.entrySet())
+        {
+            plan.check(each.getValue(), entry -> checkCount(each.getKey(), worths.get(each.getKey()).size()));
+        }
+        plan.noteOthers(Section.LIMITS, "limit", Stream.concat(limits.keySet().stream(),
+            worths.values().stream().flatMap(own -> own.keySet().stream())).toList());
+    }
+
+    private static void checkCount(final Owner owner, final int count)
+    {
+        if (count > PER_OWNER_MAX)
+        {
+            throw new IllegalArgumentException(owner.name + " would have " + count + " worth limits, and may have " +
+                PER_OWNER_MAX + ": take one away by value: " + NONE);
+        }
     }
 
     private static Enum<?> type(final Entry entry)
@@ -87,19 +104,21 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         return VenueOptions.join(WorthLimits.of(client, GavelOperator.NO_PARTICIPANT)).stream().map(WorthUse::limit);
     }
 
-    /** The worth limits of these owners by their titles. */
-    private Map<String, WorthLimit> askWorths(final Collection<Owner> owners)
+    /** The amounts of each owner's worth limits by their titles. */
+    private Map<Owner, Map<String, BigDecimal>> askWorths(final Collection<Owner> owners)
     {
         final Map<Long, List<WorthLimit>> byOwnerId = allWorths().collect(Collectors.groupingBy(WorthLimit::ownerId));
-        final Map<String, WorthLimit> limits = new LinkedHashMap<>();
+        final Map<Owner, Map<String, BigDecimal>> limits = new LinkedHashMap<>();
+        owners.forEach(owner -> limits.put(owner, new LinkedHashMap<>()));
         owners.stream().filter(owner -> !owner.id.isNew()).forEach(owner ->
             byOwnerId.getOrDefault(owner.id.known(), List.of()).stream().filter(limit -> limit.scope() == owner.scope)
-            .forEach(limit -> limits.put(owner.title(limit.type(), limit.asset()), limit)));
+            .forEach(limit -> limits.get(owner).put(owner.title(limit.type(), limit.asset()), limit.amount())));
         return limits;
     }
 
+    /** Changes the owner's amounts as the plan will. */
     private void planWorth(final Plan plan, final Entry entry, final Owner owner, final WorthType type,
-        final Map<String, WorthLimit> limits, final List<String> mayBlock)
+        final Map<String, BigDecimal> amounts, final List<String> mayBlock)
     {
         plan.require(SchemaVersion.WORTH_LIMITS, entry, type.name());
         if (entry.text("symbol") != null || entry.text("burst") != null)
@@ -111,13 +130,13 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         plan.once(entry, "limit " + title);
         final BigDecimal amount = NONE.equalsIgnoreCase(entry.required("value")) ? null : entry.decimal("value", null);
         WorthLimits.check(asset, amount);
-        final WorthLimit now = limits.get(title);
-        if (now == null ? amount != null : amount == null || amount.compareTo(now.amount()) != 0)
+        final BigDecimal now = amount == null ? amounts.remove(title) : amounts.put(title, amount);
+        if (now == null ? amount != null : amount == null || amount.compareTo(now) != 0)
         {
             final String sentence = amount == null ? "take " + title + " away" :
                 "set " + owner.title(type, null) + " to " + WorthLimits.bound(type, asset.symbol(), amount);
             plan.newLimits += now == null ? 1 : 0;
-            plan.add(Stage.LIMITS, entry, sentence, operator -> operator.risk()
+            plan.add(amount == null ? Stage.CLEARED_LIMITS : Stage.LIMITS, entry, sentence, operator -> operator.risk()
                 .setWorthLimit(new WorthLimit(owner.scope, owner.id.get(), type, asset.symbol(), amount)));
             if (amount != null && !owner.id.isNew() && client.isSharded())
             {

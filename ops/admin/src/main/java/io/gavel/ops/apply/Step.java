@@ -26,6 +26,7 @@ final class Step
         BALANCES("opening balances"),
         FEES("fees"),
         FUNDING("funding terms"),
+        CLEARED_LIMITS("limits that are taken away"),
         LIMITS("limits"),
         STATUSES("statuses of accounts"),
         DELISTINGS("delistings"),
