@@ -65,6 +65,7 @@ public record Coverage(ParticipantSet participants, boolean forgetsOthers)
             LOGGER.log(System.Logger.Level.WARNING, "records: deleting the orders of all but " + participants);
             sql.list(row -> row.getInt(1), "SELECT DISTINCT participant_id FROM record_blocks UNION " +
                 "SELECT participant_id FROM record_accounts").stream()
+                .filter(id -> PaymentRows.WARNINGS != id)
                 .filter(id -> !participants.has(PaymentRows.isShadow(id) ? PaymentRows.shadow(id) : id))
                 .forEach(id -> Tables.deleteParticipant(sql, id));
             // No index finds an owner's accounts, so all are read once.

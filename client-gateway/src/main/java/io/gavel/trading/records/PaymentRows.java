@@ -19,10 +19,15 @@ import java.nio.ByteBuffer;
  * How rows keep changes of payments and new destinations, so that older builds pass them over. Those builds know no
  * further kind of row. So a participant's payments lie under a <i>shadow id</i> below -1, which nobody asks them for.
  * A body begins as a {@link MovementBody} that moves nothing, in case that they undo it, and the event follows.
- * Warnings of limits lie there too.
  */
 final class PaymentRows
 {
+    /**
+     * The shadow id of nobody. It has all warnings of limits, as older builds would take them for payments under a
+     * trader's. A change of keys in the same event leads from the trader's own rows to his warning.
+     */
+    static final int WARNINGS = Integer.MIN_VALUE;
+
     private static final int EVENT_OFFSET = noMovement(0).length;
 
     private PaymentRows()
@@ -40,6 +45,13 @@ final class PaymentRows
         return id < -1;
     }
 
+    /** The participant who is told of a row of any kind. */
+    static int addressee(final Row row)
+    {
+        return isWarning(row) ? warningEvent(row).participantId() :
+            row.isPayment() ? shadow(row.participantId()) : row.participantId();
+    }
+
     static byte[] body(final int epoch, final byte[] event)
     {
         return ByteBuffer.allocate(EVENT_OFFSET + event.length).put(noMovement(epoch)).put(event).array();
@@ -51,14 +63,14 @@ final class PaymentRows
         return new MovementBody(0, 0, 0, 0, 0, 0, epoch, CorporateActionType.SPLIT, 0).bytes();
     }
 
-    static boolean isDestination(final Row row)
+    static boolean isWarning(final Row row)
     {
-        return has(row, DestinationChangedDecoder.TEMPLATE_ID);
+        return WARNINGS == row.participantId();
     }
 
-    static boolean has(final Row row, final int templateId)
+    static boolean isDestination(final Row row)
     {
-        return row.isPayment() && templateId ==
+        return row.isPayment() && DestinationChangedDecoder.TEMPLATE_ID ==
             new MessageHeaderDecoder().wrap(new UnsafeBuffer(row.body()), EVENT_OFFSET).templateId();
     }
 
@@ -70,10 +82,15 @@ final class PaymentRows
             catalog.asset(event.assetId()), event.address(), event.tag());
     }
 
+    private static WorthLimitNearDecoder warningEvent(final Row row)
+    {
+        return new WorthLimitNearDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(row.body()), EVENT_OFFSET, new MessageHeaderDecoder());
+    }
+
     static LimitWarning warning(final Row row)
     {
-        final WorthLimitNearDecoder event = new WorthLimitNearDecoder()
-            .wrapAndApplyHeader(new UnsafeBuffer(row.body()), EVENT_OFFSET, new MessageHeaderDecoder());
+        final WorthLimitNearDecoder event = warningEvent(row);
         final Asset asset = new Asset(event.assetId(), event.symbol(), event.decimals());
         final WorthLimit limit = new WorthLimit(
             event.scope(), event.ownerId(), event.worthType(), asset.symbol(), asset.toDecimal(event.valueMinor()));

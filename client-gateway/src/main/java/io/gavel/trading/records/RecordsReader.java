@@ -334,10 +334,15 @@ public final class RecordsReader
         return rows;
     }
 
-    /** The same with the rows of his payments among them. */
+    /** The same with the rows of his payments and warnings among them. */
     List<Row> rowsWithPayments(final int participantId, final long afterSeq, final int limit)
     {
         final List<Row> rows = rows(participantId, afterSeq, limit);
+        for (final Row change : rows.stream().filter(row -> row.isKeyChange() && !row.isMarked()).toList())
+        {
+            rows(PaymentRows.WARNINGS, change.eventSeq() - 1, 1).stream()
+                .filter(warning -> warning.eventSeq() == change.eventSeq()).forEach(rows::add);
+        }
         rows.addAll(rows(PaymentRows.shadow(participantId), afterSeq, limit));
         rows.sort(Comparator.comparingLong(Row::id));
         return rows.subList(0, Math.min(limit, rows.size()));
@@ -377,6 +382,7 @@ public final class RecordsReader
         final long toId = store.blocks.pageEnd(afterId);
         final long toSeq = 0 == toId ? extent.reachedSeq() : Tables.eventSeq(toId);
         return new Active(store.blocks.owners(afterId, Tables.lastId(toSeq), Blocks.ANY).stream()
+            .filter(id -> PaymentRows.WARNINGS != id)
             .map(id -> PaymentRows.isShadow(id) ? PaymentRows.shadow(id) : id).distinct().toList(),
             extent.epoch(), toSeq, afterSeq < extent.forgottenSeq());
     }

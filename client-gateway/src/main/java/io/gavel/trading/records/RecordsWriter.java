@@ -217,7 +217,7 @@ final class RecordsWriter implements ProjectionWriter
         }
         else if (WorthLimitNearDecoder.TEMPLATE_ID == templateId)
         {
-            addShadowRow(new WorthLimitNearDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(),
+            onLimitWarning(new WorthLimitNearDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(),
                 PaymentRows.body(epoch, copy(buffer, offset, length)));
         }
         else if (DestinationChangedDecoder.TEMPLATE_ID == templateId)
@@ -577,6 +577,15 @@ final class RecordsWriter implements ProjectionWriter
         if (1 == event.registered())
         {
             addShadowRow(event.participantId(), body);
+        }
+    }
+
+    private void onLimitWarning(final int participantId, final byte[] body)
+    {
+        if (participants.has(participantId))
+        {
+            onKeyChange(participantId);
+            addRow(Tables.lastId(eventSeq), PaymentRows.WARNINGS, 0, body);
         }
     }
 

@@ -2,7 +2,6 @@ package io.gavel.trading.records;
 
 import io.gavel.cache.RecentMap;
 import io.gavel.client.ExecutionReport;
-import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.venue.OrderParties;
@@ -409,8 +408,7 @@ public final class Updates implements AutoCloseable
             }
             if (row.isPayment())
             {
-                subscribers.getOrDefault(PaymentRows.shadow(row.participantId()), Set.of())
-                    .forEach(Subscriber::readByPages);
+                subscribers.getOrDefault(PaymentRows.addressee(row), Set.of()).forEach(Subscriber::readByPages);
             }
             else if (row.isKeyChange())
             {
@@ -594,9 +592,7 @@ public final class Updates implements AutoCloseable
         /** False where it has to wait for its next rows. */
         private boolean readPage() throws SQLException
         {
-            final int shadowId = PaymentRows.shadow(participantId);
-            Page page = live.page(extent, afterSeq,
-                row -> row.participantId() == participantId || row.participantId() == shadowId, PAGE_ROWS);
+            Page page = live.page(extent, afterSeq, row -> PaymentRows.addressee(row) == participantId, PAGE_ROWS);
             if (null == page)
             {
                 look();
@@ -621,7 +617,7 @@ public final class Updates implements AutoCloseable
             parties.clear();
             for (final Row row : rows)
             {
-                if (PaymentRows.has(row, WorthLimitNearDecoder.TEMPLATE_ID))
+                if (PaymentRows.isWarning(row))
                 {
                     deliver(List.copyOf(updates), row.eventSeq());
                     updates.clear();
