@@ -338,10 +338,11 @@ class OperatorCommandsTest
         final Run run = Run.against(venue, "kill", "market", "--why", "x", "--participant", "alice");
         assertEquals(1, run.status());
         assertEquals("", run.out());
-        assertEquals("gavel kill: NOT_PERMITTED: this participant's role may not do that; give --participant",
+        assertEquals("gavel kill: NOT_PERMITTED: this " +
+            "participant's role or kind of logon may not do that; give --participant",
             run.err().strip());
         assertEquals("gavel limit list: the query for the limits of ACCOUNT 3 was refused: NOT_PERMITTED: this " +
-            "participant's role may not do that; give --participant",
+            "participant's role or kind of logon may not do that; give --participant",
             Run.against(venue, "limit", "list", "account", "3").err().strip());
         venue.answerWith(RejectReason.TRADE_BUSTED);
         assertEquals("gavel bust: TRADE_BUSTED: the trade is void already",
