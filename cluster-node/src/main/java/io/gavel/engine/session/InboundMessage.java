@@ -283,6 +283,12 @@ public final class InboundMessage
         return 0 != deadlineNs && deadlineNs < nowNs;
     }
 
+    /** Log time; 0 for none. */
+    public long deadlineNs()
+    {
+        return deadlineNs;
+    }
+
     /** What the message is about: UNKNOWN where it can't be told. */
     public Kind kind()
     {

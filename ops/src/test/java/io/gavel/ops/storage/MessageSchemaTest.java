@@ -1,13 +1,20 @@
 package io.gavel.ops.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.transport.Message;
 import io.gavel.schema.ApplyCopiesEncoder;
 import io.gavel.schema.BracketEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleEncoder;
 import io.gavel.schema.SetOutsideIdEncoder;
+import io.gavel.schema.SetWorthLimitEncoder;
 import io.gavel.schema.SnapshotCopyEncoder;
+import io.gavel.schema.SnapshotOrderPartiesEncoder;
+import io.gavel.venue.FundsCodes;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.Symbols;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 class MessageSchemaTest
 {
@@ -88,6 +96,54 @@ class MessageSchemaTest
         final JsonNode ofGateway = schema.read(order.buffer(), 0, end + Long.BYTES + Integer.BYTES);
         assertEquals(1_234, ofGateway.path("deadlineNs").asLong());
         assertEquals(7, ofGateway.path("onBehalfOf").asInt());
+    }
+
+    @Test
+    void shouldShowACommandThatClaimsItsSymbol()
+    {
+        final SetWorthLimitEncoder limit = Message.message(new SetWorthLimitEncoder()).valueMinor(500);
+        final DirectBuffer sent =
+            Message.bytes(Message.claim(limit, Symbols.ASSET_MARK, 1, "USD"), Message.ONESELF, 1_234, 0);
+        final MessageSchema schema = MessageSchema.load("admin.xml");
+
+        final JsonNode shown = schema.read(sent, 0, sent.capacity());
+        assertEquals(500, shown.path("valueMinor").asLong());
+        assertEquals(1_234, shown.path("deadlineNs").asLong());
+        assertNull(schema.read(sent, 0, sent.capacity() - 1));
+    }
+
+    @Test
+    void shouldShowAnOrderThatTellsAShardWhichTryItIs()
+    {
+        final int end = order.clOrdId("a").limit();
+        order.buffer().putInt(end, 7, ByteOrder.LITTLE_ENDIAN);
+        final int last = end + Integer.BYTES + Long.BYTES;
+        order.buffer().putByte(last, (byte)FundsCodes.FIRST_TRY);
+
+        assertEquals(7,
+            MessageSchema.load("order-entry.xml").read(order.buffer(), 0, last + 1).path("onBehalfOf").asInt());
+    }
+
+    @Test
+    void shouldPutPartiesIntoWordsWhateverWasSent()
+    {
+        final int end = order.limit();
+        assertFalse(read().has("parties"));
+        order.partyMarks(0xFFFF_FFFFL).limit(end);
+        assertEquals(0xFFFF_FFFFL, read().path("partyMarks").asLong());
+
+        final OrderParties parties = OrderParties.NONE.withClient(OrderParties.Party.parse("firm:17"));
+        parties.write(order.buffer(), order.offset() + NewOrderSingleEncoder.clientCodeEncodingOffset());
+        order.limit(end);
+        assertEquals("client=firm:17", read().path("parties").asText());
+        order.clientCode(0).limit(end);
+        assertEquals(0, read().path("clientCode").asLong());
+
+        final SnapshotOrderPartiesEncoder kept =
+            new SnapshotOrderPartiesEncoder().wrapAndApplyHeader(order.buffer(), 0, header);
+        kept.ordersCount(1).next().first(parties.first()).second(parties.second());
+        assertEquals("client=firm:17",
+            MessageSchema.load("snapshot.xml").read(order.buffer(), 0, kept.limit()).at("/orders/0/parties").asText());
     }
 
     private JsonNode read()

@@ -2,8 +2,11 @@ package io.gavel.ops.storage;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.engine.session.InboundMessage;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.BracketDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.w3c.dom.Element;
@@ -30,6 +33,9 @@ public final class MessageSchema
 {
     private static final String FOLDER = "/io/gavel/schema/";
     private static final Set<String> SECRETS = Set.of("salt", "storedKey", "serverKey");
+    // The last field of an order's parties, in a message and in a snapshot.
+    private static final Set<String> ENDS_OF_PARTIES = Set.of("partyMarks", "second");
+    private static final int PARTIES_LENGTH = 16;
     private static final String GROUP = "group";
     private static final String NOT_SHOWN = "not shown";
     private static final int HEADER_LENGTH = 8;
@@ -39,6 +45,7 @@ public final class MessageSchema
 
     private final Map<Integer, Message> messages = new HashMap<>();
     private final Map<String, Type> types = new HashMap<>();
+    private final InboundMessage command = new InboundMessage();
 
     /** A type of the schema. */
     private record Type(String primitive, int count, Map<Long, String> names)
@@ -189,29 +196,24 @@ public final class MessageSchema
                 blockLength - bracketAt);
         }
         final int end = offset + length;
-        final int partsEnd = putDeadline(document, version, buffer,
-            putParts(document, message.parts, buffer, offset + HEADER_LENGTH + blockLength, end), end);
-        if (end == partsEnd + Integer.BYTES)
-        {
-            // A gateway says behind the message for whom it is.
-            return document.put("onBehalfOf", buffer.getInt(partsEnd, ByteOrder.LITTLE_ENDIAN));
-        }
-        return end == partsEnd ? document : null;
+        final int partsEnd = putParts(document, message.parts, buffer, offset + HEADER_LENGTH + blockLength, end);
+        return end == partsEnd || end > partsEnd && putTail(document, buffer, offset, length) ? document : null;
     }
 
-    /** Gives where the deadline ends that may follow a command, or where it would begin. */
-    private static int putDeadline(
-        final ObjectNode document, final SchemaVersion version, final DirectBuffer buffer, final int at, final int end)
+    /** Adds what follows a command, as the engine reads it: no schema tells of that. False where it is not whole. */
+    private synchronized boolean putTail(
+        final ObjectNode document, final DirectBuffer buffer, final int offset, final int length)
     {
-        final boolean mayHaveOne =
-            null != version && version.number() >= SchemaVersion.CONDITIONS && end - at >= Long.BYTES;
-        final long deadlineNs = mayHaveOne ? buffer.getLong(at, ByteOrder.LITTLE_ENDIAN) : 0;
-        if (deadlineNs <= 0)
+        command.wrap(buffer, offset, length);
+        if (command.deadlineNs() > 0)
         {
-            return at;
+            document.put("deadlineNs", command.deadlineNs());
         }
-        document.put("deadlineNs", deadlineNs);
-        return at + Long.BYTES;
+        if (0 != command.onBehalfOf(0))
+        {
+            document.put("onBehalfOf", command.onBehalfOf(0));
+        }
+        return RejectReason.NONE == command.reason();
     }
 
     /** Gives where they end; beyond the end where they are not whole. */
@@ -286,6 +288,11 @@ public final class MessageSchema
                 return;
             }
             put(document, field, buffer, offset + field.offset);
+            if (ENDS_OF_PARTIES.contains(field.name) && 0 != document.path(field.name).asLong())
+            {
+                final int end = offset + field.offset + field.type.length();
+                document.put("parties", OrderParties.read(buffer, end - PARTIES_LENGTH).toString());
+            }
         }
     }
 
