@@ -8,6 +8,7 @@ public record Notification(long notificationId, long customerId, Instant time, K
     /** What has happened. */
     public enum Kind
     {
-        FILL, CANCELED, EXPIRED, REJECTED, BUST, CORRECTION, SPLIT, DIVIDEND, RENAME, DEPOSIT, WITHDRAWAL, SHORTFALL
+        FILL, CANCELED, EXPIRED, REJECTED, BUST, CORRECTION, SPLIT, DIVIDEND, RENAME, DEPOSIT, WITHDRAWAL, SHORTFALL,
+        FACTOR
     }
 }

@@ -21,7 +21,8 @@ final class Enrolment
     private static final int DOUBLINGS_MAX = 10;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    long id = RANDOM.nextLong(1, Long.MAX_VALUE);
+    // The salt of the recovery codes. Unlike the id in the row, it outlasts a removal.
+    long id = newId();
     List<Factor> factors = new ArrayList<>();
     List<String> recoveryHashes = new ArrayList<>();
     int wrongCodes;
@@ -92,6 +93,11 @@ final class Enrolment
             wrongCodes = 0;
         }
         return isHis;
+    }
+
+    static long newId()
+    {
+        return RANDOM.nextLong(1, Long.MAX_VALUE);
     }
 
     static byte[] random(final int length)

@@ -18,11 +18,13 @@ public interface FactorSession
     /** Whether he has shown a factor of this enrolment in the last few minutes. */
     boolean isFresh(long enrolment);
 
-    /** He has just shown a factor, or added his first. */
+    /** He has just shown a factor, added one, or removed one of several. */
     void onProved(long enrolment);
 
-    /** A factor was removed, which may be in somebody else's hands. So his other sessions should end. */
-    void onRemoved();
+    /** A factor was removed, which may be in somebody else's hands. Ends what the new enrolment has not ended. */
+    default void onRemoved()
+    {
+    }
 
     /** Records what was done, in a sentence without secrets. */
     void audit(String sentence);

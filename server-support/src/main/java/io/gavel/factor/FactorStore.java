@@ -7,7 +7,7 @@ public interface FactorStore
      * A person's factors.
      *
      * @param version   rises with each write. A row is never deleted, so no version comes twice.
-     * @param enrolment a random id that lasts from his first factor until he has none; 0 while he has none.
+     * @param enrolment a random id that is new with his first factor and at each removal; 0 while he has none.
      * @param state     holds nothing from which a code or a signature could be made.
      */
     record Row(long version, long enrolment, String state)
@@ -18,8 +18,12 @@ public interface FactorStore
     /** {@link Row#NONE} where he has no row. */
     Row read(String owner);
 
-    /** Commits the row if the stored version is the one before it, and else returns false. */
-    boolean replace(String owner, Row next);
+    /**
+     * Commits the row if the stored version is the one before it, and else returns false.
+     *
+     * @param news a sentence for the person if his factors change, and else empty.
+     */
+    boolean replace(String owner, Row next, String news);
 
     /** The SQL that does so in a table {@code factors}. Its columns and parameters are the key and then the row. */
     static String upsert(final String keyColumn)

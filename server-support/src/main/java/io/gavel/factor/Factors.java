@@ -127,6 +127,7 @@ public final class Factors
         private final FactorRequest request;
         private final FactorStore.Row row;
         private final Enrolment his;
+        private long enrolment;
 
         Turn(final FactorStore store, final FactorSession session, final FactorRequest request)
         {
@@ -136,6 +137,7 @@ public final class Factors
             row = store.read(session.owner());
             his = row.enrolment() == 0 ?
                 new Enrolment() : UncheckedIo.call(() -> JSON.readValue(row.state(), Enrolment.class));
+            enrolment = row.enrolment() == 0 ? his.id : row.enrolment();
         }
 
         Object status()
@@ -158,9 +160,9 @@ public final class Factors
             {
                 shown = Totp.isCode(request.plainCode()) ? useApp() : useRecoveryCode();
             }
-            commit();
+            commit("");
             session.audit("Showed " + shown + ".");
-            session.onProved(his.id);
+            session.onProved(enrolment);
             return Map.of();
         }
 
@@ -192,7 +194,7 @@ public final class Factors
                     return app.describe();
                 }
             }
-            commit();
+            commit("");
             throw wrong("the code is wrong, or was used before: wait for the app's next one");
         }
 
@@ -224,9 +226,8 @@ public final class Factors
                 his.factors.stream().noneMatch(each -> each.id().equals(factor.id())), "you have this passkey already");
             final List<String> codes = his.factors.isEmpty() ? his.newRecoveryCodes() : List.of();
             his.factors.add(factor);
-            commit();
-            session.audit("Added " + factor.describe() + ".");
-            session.onProved(his.id);
+            change("Added " + factor.describe() + ".");
+            session.onProved(enrolment);
             return Map.of("recoveryCodes", codes);
         }
 
@@ -247,8 +248,13 @@ public final class Factors
             ApiException.check(
                 his.factors.size() > 1 || !session.isRequired(), "you must have a second factor: add another first");
             his.factors.remove(factor);
-            commit();
-            session.audit("Removed " + factor.describe() + ".");
+            // What was shown for the old id then counts at no instance.
+            enrolment = Enrolment.newId();
+            change("Removed " + factor.describe() + ".");
+            if (!his.factors.isEmpty())
+            {
+                session.onProved(enrolment);
+            }
             session.onRemoved();
             return Map.of();
         }
@@ -258,14 +264,13 @@ public final class Factors
             requireFresh();
             ApiException.check(!his.factors.isEmpty(), "add a second factor first");
             final List<String> codes = his.newRecoveryCodes();
-            commit();
-            session.audit("Made new recovery codes.");
+            change("Made new recovery codes.");
             return Map.of("recoveryCodes", codes);
         }
 
         private void requireFresh()
         {
-            if (!his.factors.isEmpty() && !session.isFresh(his.id))
+            if (!his.factors.isEmpty() && !session.isFresh(enrolment))
             {
                 throw proveAgain();
             }
@@ -298,11 +303,17 @@ public final class Factors
             }
         }
 
-        private void commit()
+        private void change(final String news)
+        {
+            commit(news);
+            session.audit(news);
+        }
+
+        private void commit(final String news)
         {
             final FactorStore.Row next = his.factors.isEmpty() ? new FactorStore.Row(row.version() + 1, 0, "") :
-                new FactorStore.Row(row.version() + 1, his.id, JSON.valueToTree(his).toString());
-            if (!store.replace(session.owner(), next))
+                new FactorStore.Row(row.version() + 1, enrolment, JSON.valueToTree(his).toString());
+            if (!store.replace(session.owner(), next, news))
             {
                 throw new ApiException(409, "CONFLICT", "another request for your factors came first: try again");
             }

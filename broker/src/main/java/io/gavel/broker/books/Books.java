@@ -73,7 +73,7 @@ public final class Books
         sql.rows(INCIDENTS).append(new Incident(sql.rows(INCIDENTS).nextId(), now, text));
     }
 
-    void notify(final long customerId, final Notification.Kind kind, final long orderId, final String text)
+    public void notify(final long customerId, final Notification.Kind kind, final long orderId, final String text)
     {
         final Rows<Notification> rows = sql.rows(NOTIFICATIONS);
         rows.append(new Notification(rows.nextId(), customerId, now, kind, orderId, text));

@@ -7,6 +7,7 @@ import io.gavel.broker.store.Sql;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Staff book withdrawals, but a customer who has a second factor must allow each first. He allows one at a time. */
@@ -23,17 +24,24 @@ public final class Consents
     {
     }
 
-    /** Replaces the customer's earlier one. */
-    public static Consent give(final Books books, final long customerId, final String symbol, final BigDecimal asked)
+    /** Replaces the customer's earlier one. A repeat of the key gets the first answer, and allows nothing more. */
+    public static Consent give(
+        final Books books, final long customerId, final String key, final String symbol, final BigDecimal asked)
     {
-        final LedgerAsset asset = books.assets.named(symbol);
-        final Consent consent = new Consent(symbol, Requests.positive("amount", asked), books.now.plus(LIFE));
-        RefusedException.require(
-            consent.amount.scale() <= asset.decimals(), "amount: " + symbol + " has " + asset.decimals() + " decimals");
-        revoke(books.sql, customerId);
-        books.sql.update("INSERT INTO consents VALUES (?, ?, ?, ?)",
-            customerId, asset.assetId(), Books.text(consent.amount), consent.expiresAt);
-        return consent;
+        final BigDecimal amount = Requests.positive("amount", asked);
+        final String body = "CONSENT " + Books.text(amount) + " " + symbol;
+        final long expiresMs = new Requests(books).once(customerId, key, body, () ->
+        {
+            final LedgerAsset asset = books.assets.named(symbol);
+            RefusedException.require(
+                amount.scale() <= asset.decimals(), "amount: " + symbol + " has " + asset.decimals() + " decimals");
+            final Instant expiresAt = books.now.plus(LIFE).truncatedTo(ChronoUnit.MILLIS);
+            revoke(books.sql, customerId);
+            books.sql.update(
+                "INSERT INTO consents VALUES (?, ?, ?, ?)", customerId, asset.assetId(), Books.text(amount), expiresAt);
+            return expiresAt.toEpochMilli();
+        });
+        return new Consent(symbol, amount, Instant.ofEpochMilli(expiresMs));
     }
 
     public static List<Consent> of(final Sql sql, final long customerId, final Instant now)
@@ -42,10 +50,25 @@ public final class Consents
             "WHERE customer_id = ? AND expires_at > ?", customerId, now);
     }
 
+    /** Of his second factors; 0 where he has none, and so needs no consent. */
+    public static long enrolment(final Sql sql, final long customerId)
+    {
+        return sql.first(Long.class, "SELECT enrolment FROM factors WHERE customer_id = ?", customerId).orElse(0L);
+    }
+
     /** Returns whether he had one. */
     public static boolean revoke(final Sql sql, final long customerId)
     {
         return sql.update("DELETE FROM consents WHERE customer_id = ?", customerId) == 1;
+    }
+
+    /** After a split, or its loss in a restore, the same number of shares is another part of the company. */
+    static void revokeIfSplit(final Sql sql, final Terms terms)
+    {
+        if (terms.isSplit())
+        {
+            sql.update("DELETE FROM consents WHERE asset_id = ?", terms.assetId());
+        }
     }
 
     /** Uses up the consent to a withdrawal, or refuses where one is needed and missing. */
@@ -56,8 +79,7 @@ public final class Consents
         {
             revoke(books.sql, customerId);
         }
-        else if (books.sql.first(Long.class, "SELECT enrolment FROM factors WHERE customer_id = ?", customerId)
-            .orElse(0L) != 0)
+        else if (enrolment(books.sql, customerId) != 0)
         {
             throw new RefusedException(RefusedException.Code.CONFLICT, "the customer has a second factor, and must " +
                 "first allow the withdrawal of " + Books.text(amount) + " " + asset.symbol() + " with it");

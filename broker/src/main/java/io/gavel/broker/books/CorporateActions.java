@@ -214,6 +214,7 @@ public final class CorporateActions
         final Rows<Action> rows = books.sql.rows(Books.ACTIONS);
         final Action action = rows.put(new Action(rows.nextId(), time, terms));
         books.orders.cancelAllIn(assetId);
+        Consents.revokeIfSplit(books.sql, terms);
         if (terms.isSplit())
         {
             books.orders.holdNewShares(terms);

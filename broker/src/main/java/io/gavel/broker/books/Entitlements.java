@@ -95,6 +95,7 @@ final class Entitlements
     {
         final Terms terms = action.terms();
         final Ledger.Cause cause = fromHouse(Entry.Kind.BUST);
+        Consents.revokeIfSplit(books.sql, terms);
         forEach(action, claim ->
         {
             books.notify(claim.customerId, Notification.Kind.BUST, 0, "The venue has lost its last events, and with " +

@@ -11,6 +11,7 @@ import static io.javalin.http.HandlerType.PUT;
 import io.gavel.broker.Broker;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.Customer;
+import io.gavel.broker.Notification;
 import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Consents;
 import io.gavel.factor.FactorSession;
@@ -27,6 +28,7 @@ final class FactorRoutes implements FactorStore
 {
     private static final System.Logger LOGGER = System.getLogger(FactorRoutes.class.getName());
     private static final String CONSENT = "/withdrawal-consent";
+    private static final String WARNING = " If you did not ask for this, tell your broker at once.";
     private static final int WHY_LENGTH_MAX = 200;
 
     private final Broker broker;
@@ -73,12 +75,13 @@ final class FactorRoutes implements FactorStore
         final String asset = body.text("asset");
         final BigDecimal amount = body.decimal("amount");
         final String token = Call.bearer(call.context());
+        final String key = call.idempotencyKey();
         logons.requireFresh(token);
         return broker.database().write(sql ->
         {
             // A first factor or a reset may have come in between.
             logons.standing(sql, token).requireFresh(settings.clock.instant());
-            return Consents.give(new Books(sql, ofBooks), call.customerId(), asset, amount);
+            return Consents.give(new Books(sql, ofBooks), call.customerId(), key, asset, amount);
         });
     }
 
@@ -100,7 +103,10 @@ final class FactorRoutes implements FactorStore
             sql.update("UPDATE factors SET version = version + 1, enrolment = 0, state = '' WHERE customer_id = ?",
                 customer.customerId());
             Logons.endTokens(sql, customer.customerId(), "");
-            new Books(sql, ofBooks).incident(
+            final Books books = new Books(sql, ofBooks);
+            books.notify(customer.customerId(), Notification.Kind.FACTOR, 0,
+                "Staff removed all your second factors and recovery codes." + WARNING);
+            books.incident(
                 "staff at " + call.address() + " reset the second factors of " + customer.name() + ": " + why);
             return Map.of();
         });
@@ -115,15 +121,27 @@ final class FactorRoutes implements FactorStore
     }
 
     @Override
-    public boolean replace(final String owner, final Row next)
+    public boolean replace(final String owner, final Row next, final String news)
     {
         final long customerId = Long.parseLong(owner);
         return broker.database().write(sql ->
         {
-            // What a password alone has allowed must not outlast the first factor.
-            sql.update("DELETE FROM consents WHERE customer_id = ? AND NOT EXISTS " +
-                "(SELECT 1 FROM factors WHERE customer_id = ? AND enrolment <> 0)", customerId, customerId);
-            return sql.update(FactorStore.upsert("customer_id"), customerId, next) == 1;
+            final long enrolment = Consents.enrolment(sql, customerId);
+            if (sql.update(FactorStore.upsert("customer_id"), customerId, next) != 1)
+            {
+                return false;
+            }
+            // A password alone, or the factor that is now removed, may have given the consent.
+            if (enrolment != next.enrolment())
+            {
+                Consents.revoke(sql, customerId);
+            }
+            if (!news.isEmpty())
+            {
+                new Books(sql, ofBooks)
+                    .notify(customerId, Notification.Kind.FACTOR, 0, "Your second factors changed. " + news + WARNING);
+            }
+            return true;
         }).join();
     }
 

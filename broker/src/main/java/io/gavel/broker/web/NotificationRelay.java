@@ -85,7 +85,7 @@ final class NotificationRelay implements AutoCloseable
         {
             case FILL, BUST, CORRECTION -> Topic.FILL;
             case CANCELED, EXPIRED, REJECTED -> Topic.CANCEL;
-            case DEPOSIT, WITHDRAWAL, SHORTFALL -> Topic.FUNDS;
+            case DEPOSIT, WITHDRAWAL, SHORTFALL, FACTOR -> Topic.FUNDS;
             case SPLIT, DIVIDEND, RENAME -> Topic.CORPORATE_ACTION;
         };
     }

@@ -207,7 +207,7 @@ async function cancel(orderId) {
 
 /** @param {string} method @param {string} [body] */
 async function consent(method, body) {
-  element('consent-result').textContent = await api(method, CONSENT, { body }).then(() => '', reason);
+  element('consent-result').textContent = await api(method, CONSENT, { body, key: newKey() }).then(() => '', reason);
   await refresh();
 }
 

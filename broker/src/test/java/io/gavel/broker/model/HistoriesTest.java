@@ -34,8 +34,9 @@ class HistoriesTest
     private static final int WITH_GATEWAYS_EVERY = 4;
     private static final Set<String> COMMON_STEPS =
         Set.of("trade", "trade between two venues' actions", "split", "dividend", "rename", "stop",
-        "action on a debt", "withdrawal of a debtor");
-    private static final Set<String> RARE_STEPS = Set.of("delisting", "bust", "correction", "order into a split");
+        "action on a debt", "withdrawal of a debtor", "allowed withdrawal");
+    private static final Set<String> RARE_STEPS =
+        Set.of("delisting", "bust", "correction", "order into a split", "consent from before a split");
 
     private final Map<String, Integer> counts = new TreeMap<>();
 

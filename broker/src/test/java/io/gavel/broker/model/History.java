@@ -60,6 +60,9 @@ final class History
     private final Map<Company, Long> assetIds = new HashMap<>();
     // Each order has a price of its own, by which its trades are known.
     private final Map<BigDecimal, Placed> orders = new HashMap<>();
+    // The first customer has allowed the withdrawal of one share of this company, after so many splits.
+    private Company allowed;
+    private long allowedSplits;
 
     /** A venue, and how far it has come. */
     private static final class Place
@@ -502,6 +505,27 @@ final class History
             books.addCash(debtor(), "USD", BigDecimal.ONE.negate());
         }
         companies.stream().filter(company -> !assetIds.containsKey(company)).forEach(this::deposit);
+        useAndRenewConsent(customers.get(0));
+    }
+
+    /** A consent follows its company through renames and stops, and ends at a split. */
+    private void useAndRenewConsent(final long customerId)
+    {
+        if (allowed != null)
+        {
+            final boolean holds = allowedSplits == allowed.splitsBefore(allowed.actions.size());
+            note(holds ? "allowed withdrawal" : "consent from before a split", allowed.symbol);
+            for (final Company company : companies)
+            {
+                assertEquals(holds && company == allowed,
+                    firm.broker.withdraw(customerId, firm.key(), company.symbol, BigDecimal.ONE)
+                    .handle((entry, failure) -> failure == null).join(), "whether it pays out " + company.symbol);
+            }
+            books.addShares(customerId, allowed, allowed.actions.size(), holds ? -1 : 0);
+        }
+        allowed = companies.get(events.size() % companies.size());
+        allowedSplits = allowed.splitsBefore(allowed.actions.size());
+        firm.allowOneShare(customerId, allowed.symbol);
     }
 
     private void deposit(final Company company)

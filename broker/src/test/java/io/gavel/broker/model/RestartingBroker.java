@@ -8,6 +8,8 @@ import io.gavel.broker.Incident;
 import io.gavel.broker.Order;
 import io.gavel.broker.OrderRequest;
 import io.gavel.broker.Router;
+import io.gavel.broker.books.Books;
+import io.gavel.broker.books.Consents;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import org.awaitility.Awaitility;
@@ -38,6 +40,7 @@ public final class RestartingBroker implements AutoCloseable
     private final String database;
     private final List<ListingVenue> venues;
     private final AtomicReference<Runnable> beforeRouting = new AtomicReference<>();
+    private BrokerSettings settings;
     private int keys;
 
     /** The first venue is the home. */
@@ -65,9 +68,10 @@ public final class RestartingBroker implements AutoCloseable
     {
         if (broker == null)
         {
-            broker = Broker.start(new BrokerSettings(database, venues.stream().map(ListingVenue::settings).toList(),
+            settings = new BrokerSettings(database, venues.stream().map(ListingVenue::settings).toList(),
                 (order, children, now, funds) -> plan(order, children, funds),
-                venues.get(0).sandbox.clock().withZone(ZoneOffset.UTC)));
+                venues.get(0).sandbox.clock().withZone(ZoneOffset.UTC));
+            broker = Broker.start(settings);
             eventually(() -> assertEquals(Set.of("trading"), Set.copyOf(broker.venueStates().values())));
         }
         return broker;
@@ -131,6 +135,17 @@ public final class RestartingBroker implements AutoCloseable
     public void deposit(final long customerId, final String what)
     {
         broker.deposit(customerId, key(), what.split(" ")[0], new BigDecimal(what.split(" ")[1])).join();
+    }
+
+    /** Gives the customer a second factor, and his consent to a withdrawal. */
+    void allowOneShare(final long customerId, final String symbol)
+    {
+        final String key = key();
+        broker.database().write(sql ->
+        {
+            sql.update("INSERT INTO factors VALUES (?, 1, 1, '') ON CONFLICT DO NOTHING", customerId);
+            return Consents.give(new Books(sql, settings), customerId, key, symbol, BigDecimal.ONE);
+        }).join();
     }
 
     /**

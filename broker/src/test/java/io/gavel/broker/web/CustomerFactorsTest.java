@@ -161,7 +161,11 @@ class CustomerFactorsTest
         broker.restart(settings -> settings.isFactorRequired = false);
         removeFirst().ok();
         assertCode("UNAUTHORIZED", balances(rival));
-        balances(logOn()).ok();
+        assertEquals(List.of("Your second factors changed. Removed the app 'Phone'.",
+            "Your second factors changed. Added the app 'Phone'.",
+            "Staff removed all your second factors and recovery codes."),
+            broker.get(logOn(), "/v1/notifications?limit=3").findValuesAsText("text").stream()
+            .map(text -> text.replaceFirst(" If you did not.*", "")).toList());
     }
 
     @Test

@@ -160,6 +160,35 @@ class StaffFactorsTest
     }
 
     @Test
+    void shouldEndOtherSessionsAtAllConsolesAtARemoval() throws Exception
+    {
+        try (PostgresServer postgres = new PostgresServer())
+        {
+            final Console.Settings other = venue.settings(5);
+            other.factorDatabase = postgres.newSchema();
+            venue.restart(settings -> settings.factorDatabase = other.factorDatabase);
+            try (Console second = new Console(other))
+            {
+                final Visitor olga = enrol(new Visitor(venue.console).logOn("olga"));
+                final JsonNode recoveryCode = json(step(olga, "recovery-codes")).at("/recoveryCodes/0");
+                venue.now = venue.now.plusSeconds(30);
+                final Visitor waiting = waiting(second);
+                final Visitor elsewhere = inside(waiting, prove(waiting));
+                final String pass = json(elsewhere.post("/api/pass", Map.of())).get("pass").asText();
+                json(add(olga));
+
+                final Visitor remover = inside(olga, removeFirst(olga));
+
+                await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertCode("NO_SESSION", elsewhere.get(VIEW)));
+                assertThrows(LogonRefusedException.class, () -> venue.logOnBySdk("olga", pass));
+                json(remover.get(VIEW));
+                json(waiting(second).post("/api/factors/prove", Map.of("code", recoveryCode)));
+            }
+        }
+    }
+
+    @Test
     void shouldTakeOnlyOptionsThatCanWork() throws IOException
     {
         final String key = "--factor-key-file=" +
@@ -184,10 +213,15 @@ class StaffFactorsTest
 
     private Visitor enrol(final Visitor visitor)
     {
+        return inside(visitor, add(visitor));
+    }
+
+    private HttpResponse<String> add(final Visitor visitor)
+    {
         final JsonNode offer = json(step(visitor, "offer"));
         secret = offer.at("/app/secret").asText();
-        return inside(visitor, visitor.post("/api/factors/add",
-            Map.of("label", "Phone", "challenge", offer.get("challenge"), "code", Oathtool.code(secret, venue.now))));
+        return visitor.post("/api/factors/add",
+            Map.of("label", "Phone", "challenge", offer.get("challenge"), "code", Oathtool.code(secret, venue.now)));
     }
 
     private static Visitor inside(final Visitor visitor, final HttpResponse<String> answer)

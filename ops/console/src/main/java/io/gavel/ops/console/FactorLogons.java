@@ -75,11 +75,17 @@ final class FactorLogons
             }
 
             @Override
-            public boolean replace(final String owner, final Row next)
+            public boolean replace(final String owner, final Row next, final String news)
             {
                 if (next.enrolment() == claim.enrolment)
                 {
                     return table.replace(owner, next);
+                }
+                // The old row's version decides a race with another request.
+                if (claim.enrolment != 0 &&
+                    !table.replace(owner, new Row(next.version(), claim.enrolment, read(owner).state())))
+                {
+                    return false;
                 }
                 changeEnrolment(claim, next);
                 return true;

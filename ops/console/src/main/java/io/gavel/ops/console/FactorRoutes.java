@@ -152,13 +152,6 @@ final class FactorRoutes
         }
 
         @Override
-        public void onRemoved()
-        {
-            sessions.endAllOf(name(), session);
-            session.person().pass().endOfCommandLine();
-        }
-
-        @Override
         public void audit(final String sentence)
         {
             audit.note(name(), console.address(context), ACTION, "", Outcome.DONE, sentence);
