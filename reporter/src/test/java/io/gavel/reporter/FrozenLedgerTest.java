@@ -39,7 +39,8 @@ class FrozenLedgerTest
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"96832047, 2026-12-28", "ed5787c2, 2026-12-29", "9e918651, 2026-12-31", "9e918651/purged, 2026-12-31"})
+    @CsvSource({"96832047, 2026-12-28", "ed5787c2, 2026-12-29", "9e918651, 2026-12-31", "9e918651/purged, 2026-12-31",
+        "e9338dac, 2026-03-02"})
     void shouldOpenAReleasedFile(final String release, final String date) throws IOException
     {
         assertReportsAsTheRelease(
