@@ -69,7 +69,7 @@ public final class OrderTrail implements Report
     }
 
     @Override
-    public int shardColumn()
+    public int originalColumnCount()
     {
         return Column.LEI.ordinal();
     }

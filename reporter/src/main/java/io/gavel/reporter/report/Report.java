@@ -8,8 +8,8 @@ public interface Report
     /** In lower case, with underscores. One that begins with {@code >} holds numbers, and is named without it. */
     List<String> columns();
 
-    /** The index at which a report of several shards gets the column {@code shard}. No later column may move it. */
-    default int shardColumn()
+    /** How many columns it had at first. On shards, {@code shard} follows these, so that no newer column moves it. */
+    default int originalColumnCount()
     {
         return columns().size();
     }

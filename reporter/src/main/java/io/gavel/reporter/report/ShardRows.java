@@ -19,14 +19,14 @@ public record ShardRows(Rows rows, int shardId) implements Rows
     public static List<String> columnsOf(final Report report)
     {
         final List<String> columns = new ArrayList<>(report.columns());
-        columns.add(report.shardColumn(), ">shard");
+        columns.add(report.originalColumnCount(), ">shard");
         return columns;
     }
 
     /** Takes one shard's rows for {@link #columnsOf}. */
     public static Rows of(final Report report, final Rows rows, final int shardId)
     {
-        final int shardColumn = report.shardColumn();
+        final int shardColumn = report.originalColumnCount();
         return new ShardRows(new Rows()
         {
             @Override
