@@ -3,6 +3,8 @@ package io.gavel.ops.market;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.ScriptedVenue;
 import io.gavel.ops.Run;
+import io.gavel.schema.AccountListQueryDecoder;
+import io.gavel.schema.AccountListReplyEncoder;
 import io.gavel.schema.AddAccountDecoder;
 import io.gavel.schema.AddAssetDecoder;
 import io.gavel.schema.AddInstrumentDecoder;
@@ -37,6 +39,8 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TradingStateReplyEncoder;
 import io.gavel.schema.TransferDecoder;
+import io.gavel.schema.WorthLimitQueryDecoder;
+import io.gavel.schema.WorthLimitReplyEncoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -241,6 +245,20 @@ class OperatorCommandsTest
             reply.limitsCount(2)
                 .next().value(100).burst(20).instrumentId(0).limitType(LimitType.ORDER_RATE)
                 .next().value(125_000).burst(0).instrumentId(2).limitType(LimitType.MAX_ORDER_NOTIONAL);
+            return HEADER + reply.encodedLength();
+        });
+        venue.page(AccountListQueryDecoder.TEMPLATE_ID, (out, correlationId) ->
+        {
+            final AccountListReplyEncoder reply = new AccountListReplyEncoder()
+                .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder()).correlationId(correlationId).nextAccountId(0);
+            reply.accountsCount(1).next().accountId(3).participantId(1);
+            return HEADER + reply.encodedLength();
+        });
+        venue.page(WorthLimitQueryDecoder.TEMPLATE_ID, (out, correlationId) ->
+        {
+            final WorthLimitReplyEncoder reply = new WorthLimitReplyEncoder()
+                .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder()).correlationId(correlationId).nextCursor(0);
+            reply.shardId(0).shardCount(1).limitsCount(0);
             return HEADER + reply.encodedLength();
         });
         assertEquals("""

@@ -2,6 +2,7 @@ package io.gavel.ops.action;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.WorthLimit;
@@ -90,8 +91,11 @@ public final class WorthLimits
     public static List<WorthUse> of(final GavelClient client, final Scope scope, final long ownerId)
         throws InterruptedException
     {
-        // Asking whose account it is would need every shard.
-        return VenueOptions.await(of(client, scope == Scope.ACCOUNT ? GavelOperator.NO_PARTICIPANT : (int)ownerId))
+        // The directory says whose account it is. The account's own query would need every shard.
+        final int participantId = scope != Scope.ACCOUNT ? (int)ownerId :
+            VenueOptions.await(client.directory().accounts(ownerId - 1)).rows().stream().findFirst()
+                .map(AccountSummary::participantId).orElse(GavelOperator.NO_PARTICIPANT);
+        return VenueOptions.await(of(client, participantId))
             .stream().filter(use -> use.limit().scope() == scope && use.limit().ownerId() == ownerId).toList();
     }
 
