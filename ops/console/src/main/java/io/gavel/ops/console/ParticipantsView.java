@@ -118,7 +118,6 @@ final class ParticipantsView implements View
             .fact("Role", participant.role()).fact("Sessions", sessions(participant))
             .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)
                 .map(id -> Cell.link(id, "participants", "participant", participant.name(), "account", id)).toList());
-        TermsChanges.of(client, participant.participantId()).ifPresent(terms -> terms(page, terms));
         final List<Integer> away = call.outOfReach();
         // The account's switch is needed most while a shard is down.
         final GavelClient reader = away.isEmpty() ? client : client.shard(0);
@@ -146,6 +145,7 @@ final class ParticipantsView implements View
             RiskChanges.shown(limit, client)));
         keys(page, call, participant);
         worthLimits(page, reader, participant);
+        TermsChanges.of(client, participant.participantId()).ifPresent(terms -> terms(page, terms));
         return page;
     }
 
