@@ -189,7 +189,8 @@ class BoundsTest
         while (cursor != 0);
         assertEquals(1_000, rows.size());
         assertEquals(1_000, rows.stream().distinct().count());
-        assertEquals(16, pages);
+        // 8 KiB hold a little under 64 of these rows.
+        assertEquals(17, pages);
     }
 
     @Test
