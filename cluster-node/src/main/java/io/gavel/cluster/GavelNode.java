@@ -18,6 +18,7 @@ import io.gavel.cluster.consensus.AnnouncedMembers;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.consensus.LogJoin;
 import io.gavel.cluster.consensus.SnapshotListing;
+import io.gavel.cluster.duty.DriverCounters;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
@@ -215,7 +216,7 @@ public final class GavelNode implements AutoCloseable
         {
             mark.passLostEntries();
         }
-        machine = new MachineWatch(driverDirectory, driver.consensusModule().context(), mark, errors);
+        machine = new MachineWatch(driverDirectory, driver, mark, errors);
     }
 
     private int sessionsFitting(final PrintStream out)
@@ -332,7 +333,8 @@ public final class GavelNode implements AutoCloseable
     /** False where it does not lead, or where a snapshot is under way. */
     boolean requestSnapshot()
     {
-        return ClusterControl.ToggleState.SNAPSHOT.toggle(driver.consensusModule().context().controlToggleCounter());
+        return !isTerminated() && ClusterControl.ToggleState.SNAPSHOT.toggle(DriverCounters.of(
+            driver.mediaDriver().context(), driver.consensusModule().context().controlToggleCounter()));
     }
 
     /** The code that it runs. */

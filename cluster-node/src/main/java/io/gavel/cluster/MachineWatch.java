@@ -1,6 +1,6 @@
 package io.gavel.cluster;
 
-import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ClusteredMediaDriver;
 import io.gavel.process.Threads;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
@@ -29,10 +29,10 @@ final class MachineWatch implements AutoCloseable
     private final NodeErrors errors;
 
     /** Begins after the driver's launch. */
-    MachineWatch(final DriverDirectory buffers, final ConsensusModule.Context module, final ClockMark clockMark,
+    MachineWatch(final DriverDirectory buffers, final ClusteredMediaDriver driver, final ClockMark clockMark,
         final NodeErrors errors)
     {
-        election = ElectionWatch.of(module, (int)(TimeUnit.SECONDS.toMillis(STILL_SECONDS_MAX) / INTERVAL_MS));
+        election = ElectionWatch.of(driver, (int)(TimeUnit.SECONDS.toMillis(STILL_SECONDS_MAX) / INTERVAL_MS));
         this.buffers = buffers;
         this.clockMark = clockMark;
         this.errors = errors;

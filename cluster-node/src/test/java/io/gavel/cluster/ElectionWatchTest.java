@@ -1,9 +1,13 @@
 package io.gavel.cluster;
 
 import io.aeron.cluster.ElectionState;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class ElectionWatchTest
@@ -37,6 +41,23 @@ class ElectionWatchTest
         state = ElectionState.CLOSED;
 
         lookInVain(10 * LOOKS_MAX);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldSeeARunningNodesSignOfLifeAndOutlastThatNode()
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            cluster.awaitLeader();
+            final LongSupplier sign = ElectionWatch.signOfLife(cluster.dataDir(0).resolve("cluster"));
+            final long first = sign.getAsLong();
+            await().atMost(Duration.ofSeconds(60)).until(() -> sign.getAsLong() > first);
+
+            cluster.stop(0);
+
+            assertEquals(-1, sign.getAsLong());
+        }
     }
 
     private void lookInVain(final int times)

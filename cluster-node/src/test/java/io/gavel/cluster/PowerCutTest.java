@@ -249,6 +249,8 @@ class PowerCutTest
         cluster.start(2);
         await().atMost(BOUND).until(cluster.node(2)::isTerminated);
         assertTrue(cluster.node(2).failure().getMessage().contains("has begun an epoch without this node"));
+        // Its consensus module unmaps its memory now. The other threads must not crash the JVM until they are closed.
+        await().during(Duration.ofSeconds(1)).atMost(BOUND).until(() -> !cluster.node(2).requestSnapshot());
         cluster.stop(2);
         cluster.start(2);
 

@@ -15,6 +15,7 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.config.BoundedEndpoint;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.duty.DriverCounters;
 import io.gavel.cluster.events.EventCopy;
 import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.DirectorySync;
@@ -410,12 +411,14 @@ public final class Backup implements AutoCloseable
     private BackupStatus copied()
     {
         final ClusterBackup.Context counters = driver.clusterBackup().context();
-        final ClusterBackup.State state = ClusterBackup.State.get(counters.stateCounter());
+        final MediaDriver.Context memory = driver.mediaDriver().context();
+        final ClusterBackup.State state = counters.stateCounter().isClosed() ? ClusterBackup.State.CLOSED :
+            ClusterBackup.State.get(DriverCounters.of(memory, counters.stateCounter()).get());
         if (ClusterBackup.State.BACKING_UP == state)
         {
             // Aeron tells its listener only of what arrives after it has found the recording. On a quiet venue the
             // whole log may be there by then, and only the counter shows it.
-            progress.logPosition(counters.liveLogPositionCounter().get());
+            progress.logPosition(DriverCounters.of(memory, counters.liveLogPositionCounter()).get());
         }
         return new BackupStatus(state.name(), progress.followedNode(), progress.logPosition(), events.position(),
             events.node(),

@@ -7,6 +7,7 @@ import io.aeron.exceptions.AeronException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeRetention;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.duty.DriverCounters;
 import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.NodeStorage;
@@ -18,7 +19,6 @@ import io.gavel.process.Threads;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.IOException;
@@ -115,10 +115,8 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     /** Begins the duties. */
     public void start(final Node launched)
     {
-        // By the driver's memory: a consensus module that fails unmaps its own while these threads go on.
-        final AtomicBuffer counters = launched.driver.countersValuesBuffer();
-        commitPosition = new AtomicCounter(counters, launched.module.commitPositionCounter().id());
-        controlToggle = new AtomicCounter(counters, launched.module.controlToggleCounter().id());
+        commitPosition = DriverCounters.of(launched.driver, launched.module.commitPositionCounter());
+        controlToggle = DriverCounters.of(launched.driver, launched.module.controlToggleCounter());
         node = launched;
         // So that its first status does not show an empty log.
         storage = purge.readIfPossible();
