@@ -758,7 +758,7 @@ public final class OrderEntry
         }
         isReduction = form.isReductionOf(orders, order);
         reason = risk.checkStanding(order.accountId, participant, connection.participantId(),
-            isReduction ? PreTradeRisk.ANY_PARTIES : form.parties.second);
+            form.lowersOnlyQuantity(orders, order) ? PreTradeRisk.ANY_PARTIES : form.parties.second);
         reason = NONE != reason ? reason : checkPhaseOfReplace();
         reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(OrderFlags.awaitsRise(order.flags));
         if (NONE == reason)

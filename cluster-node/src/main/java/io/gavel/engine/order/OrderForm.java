@@ -410,10 +410,16 @@ final class OrderForm
     /** Whether the amended terms only lower the open quantity of an order, which keeps its place then. */
     boolean isReductionOf(final Orders orders, final Order order)
     {
+        return lowersOnlyQuantity(orders, order) && (isPlain || Orders.PLACE_STOPS != order.place());
+    }
+
+    /** The same, but also for a waiting stop, which loses its place by any replace. */
+    boolean lowersOnlyQuantity(final Orders orders, final Order order)
+    {
         final int slot = order.slot;
         return priceTicks == order.priceTicks && lots < order.orderQty && (isPlain ||
             stopTicks == orders.stopTicks(slot) && displayLots == orders.displayQty(slot) &&
-            expireTimeNs == orders.expireTimeNs(slot) && Orders.PLACE_STOPS != order.place());
+            expireTimeNs == orders.expireTimeNs(slot));
     }
 
     private void require(final boolean isRight, final RejectReason otherwise)
