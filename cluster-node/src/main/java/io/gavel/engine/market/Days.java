@@ -52,10 +52,14 @@ final class Days
     {
         final boolean[] isDue = new boolean[venue.instruments().lastId() + 1];
         int due = 0;
-        for (final int id : venue.instruments().ids().all())
+        final int[] ids = venue.instruments().ids().all();
+        // A successor has a higher id, so it comes first.
+        for (int i = ids.length - 1; i >= 0; i--)
         {
+            final int id = ids[i];
             final Instrument instrument = venue.instruments().get(id);
-            isDue[id] = haveCalendar == venue.markets().hasCalendar(instrument);
+            isDue[id] = followsSuccessor(instrument) ?
+                isDue[instrument.trading().successorId] : haveCalendar == venue.markets().hasCalendar(instrument);
             if (isDue[id])
             {
                 instrument.trading().uncountedTrades = venue.matchId();
@@ -74,5 +78,14 @@ final class Days
             venue.accountExposures().forgetTraded((id) -> isDue[id]);
             venue.participantExposures().forgetTraded((id) -> isDue[id]);
         }
+    }
+
+    // Worth limits count a trade under its old instrument, whose group no longer changes. A shard does not know the
+    // group of another shard's instrument.
+    private boolean followsSuccessor(final Instrument instrument)
+    {
+        final Instrument successor = venue.instruments().get(instrument.trading().successorId);
+        return venue.behaviour().has(Feature.WORTH_LIMITS) && null != successor &&
+            !successor.trading().isElsewhere && !successor.trading().wasElsewhere;
     }
 }
