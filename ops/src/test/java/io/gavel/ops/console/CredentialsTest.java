@@ -120,9 +120,13 @@ class CredentialsTest
             final StaffLogon person = desk.find("olga").join().orElseThrow();
             done(desk.grantPass(person, "x".repeat(20).toCharArray(), LONG));
             done(desk.grantPass(person, "x".repeat(20).toCharArray(), LONG));
+            done(voucher.operator().because("withdrawn").staff()
+                .grantPass(person, "x".repeat(20).toCharArray(), Duration.ZERO));
         }
 
         await().atMost(LONG).until(() -> olga.audited("vouched"), List.of("voucher|Grant pass|Done")::equals);
+        await().atMost(LONG).until(() -> olga.audited("withdrawn"), List.of("voucher|End pass|Done")::equals);
+        assertEquals(List.of("voucher|Grant pass|Done"), olga.audited("olga,%20expireTime=2"));
         assertTrue(olga.audited("sealed").contains("sealed|Emergency logon|Done"), olga.audited("sealed")::toString);
     }
 

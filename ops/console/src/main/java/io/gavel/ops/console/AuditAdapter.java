@@ -254,7 +254,7 @@ final class AuditAdapter
         }
         final String reason = report.path("rejectReason").asText();
         final boolean isDone = RejectReason.NONE.name().equals(reason);
-        final String action = INNER_CAPITAL
+        final String action = endsPass(command) ? "End pass" : INNER_CAPITAL
             .matcher(Objects.toString(admin.name(report.path("commandTemplateId").asInt()), "Unknown"))
             .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT));
         final String through = report.path("senderId").equals(report.path("participantId")) ? "" :
@@ -264,6 +264,12 @@ final class AuditAdapter
             isDone && command.effect != null ? detail(command) : "", report.path("why").asText(),
             isDone ? Outcome.DONE : Outcome.REFUSED, isDone ? "Event " + report.path("eventSeq") : reason,
             report.path("eventSeq").asLong());
+    }
+
+    private static boolean endsPass(final Answered command)
+    {
+        return command.report.path("commandTemplateId").asInt() == GrantPassDecoder.TEMPLATE_ID &&
+            command.effect != null && command.effect.path("expireTimeNs").asLong() == 0;
     }
 
     private AuditTrail.Entry warning(final ObjectNode near)
@@ -288,6 +294,10 @@ final class AuditAdapter
         if (command.effectTemplateId == ShardsChangedDecoder.TEMPLATE_ID && commandId != MoveAssetDecoder.TEMPLATE_ID)
         {
             return commandId == AddShardDecoder.TEMPLATE_ID ? "shard=" + command.report.path("resultId") : "";
+        }
+        if (endsPass(command))
+        {
+            return "participant=" + names.participant(command.effect.path("participantId"));
         }
         return names.detail(command.effect) + (command.effects > 1 ? ", and " + (command.effects - 1) + " more" : "");
     }

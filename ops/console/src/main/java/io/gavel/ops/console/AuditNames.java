@@ -20,7 +20,9 @@ import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -255,6 +257,10 @@ final class AuditNames
         if (RATE.matcher(key).matches())
         {
             return BigDecimal.valueOf(value, 2).toPlainString() + " bps";
+        }
+        if ("expireTimeNs".equals(key) && value > 0)
+        {
+            return Instant.EPOCH.plusNanos(value).truncatedTo(ChronoUnit.SECONDS).toString();
         }
         if (SPAN.matcher(key).matches())
         {
