@@ -176,10 +176,14 @@ final class OrderChecks
 
     static OrderParties parties(final OrderParties parties, final boolean maySell)
     {
-        if (parties == null || !parties.isEmpty() && !PartyWords.areValid(parties.first(), parties.second(), maySell))
+        if (parties == null || !parties.isEmpty() && !PartyWords.areValid(parties.first(), parties.second(), true))
         {
-            throw new InvalidOrderException("parties " + parties +
-                ": expected a value that was made from OrderParties.NONE, with a short sale's mark only for a sell");
+            throw new InvalidOrderException(
+                "parties " + parties + ": expected a value that was made from OrderParties.NONE");
+        }
+        if (!maySell && parties.has(OrderParties.Term.SHORT_SALE))
+        {
+            throw new InvalidOrderException("parties.shortSale " + parties.shortSale() + ": expected only for a sell");
         }
         return parties;
     }

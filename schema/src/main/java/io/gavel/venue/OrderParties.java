@@ -110,7 +110,7 @@ public record OrderParties(long first, long second)
             if (!upper.matches("((PERSON|ALGORITHM|FIRM):)?[0-9]{1,18}"))
             {
                 throw new IllegalArgumentException(
-                    "expected a short code such as 17, person:17, algorithm:17 or firm:17, or one of " + RESERVED);
+                    "expected a short code such as 17 or person:17, or one of " + RESERVED + " that fits the term");
             }
             final int colon = upper.indexOf(':');
             return new Party(Long.parseLong(upper.substring(colon + 1)),
@@ -245,7 +245,8 @@ public record OrderParties(long first, long second)
     {
         if (null != party && !PartyWords.isValid(term, markOf(party.kind), party.code))
         {
-            throw new IllegalArgumentException(refusal.formatted(party));
+            throw new IllegalArgumentException(
+                refusal.formatted(party.code < Party.RESERVED.size() ? party.code + " (" + party + ")" : party));
         }
         return null == party ? with(term, 0, 0) : with(term, markOf(party.kind), party.code);
     }

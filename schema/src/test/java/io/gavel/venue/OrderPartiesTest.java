@@ -32,6 +32,8 @@ class OrderPartiesTest
     {
         List.of("", "-1", "4294967296", "Jane Doe", "NORE", "algorithm:7").forEach(
             (text) -> assertThrows(IllegalArgumentException.class, () -> NONE.withClient(Party.parse(text)), text));
+        assertEquals("client 3 (NORE): expected a person or a firm from 4 on, NONE, AGGR or PNAL",
+            assertThrows(IllegalArgumentException.class, () -> NONE.withClient(Party.parse("3"))).getMessage());
         assertThrows(IllegalArgumentException.class, () -> NONE.withDecisionMaker(Party.AGGR));
         assertThrows(IllegalArgumentException.class, () -> NONE.withExecutor(Party.NONE));
         assertThrows(IllegalArgumentException.class, () -> NONE.withExecutor(Party.parse("firm:7")));

@@ -66,6 +66,7 @@ class ProviderTest
         assertEquals(Role.OPERATOR, provider.refresh(ann).role());
         remote.put("1", "ann", "canteen");
         assertRefused("puts ann into no group", () -> provider.refresh(ann));
+        assertRefused(" or 'risk'", () -> provider.refresh(ann));
         remote.remove("1");
         assertRefused("invalid_grant", () -> provider.refresh(ann));
         assertRefused("access_denied", () -> logOn(false));

@@ -69,11 +69,11 @@ public final class StaffChanges
                 final List<String> cutOff = withoutFactor(all, LogonKind.PERSON);
                 final List<String> exempt = withoutFactor(all, LogonKind.SERVICE, LogonKind.EMERGENCY);
                 require(!withoutFactor(all, LogonKind.CONSOLE).isEmpty(),
-                    "no console could let staff in: name one by ./gavel staff logon NAME CONSOLE");
+                    "no console could let staff in: name one by ./gavel staff logon NAME CONSOLE --why TEXT");
                 require(!withoutFactor(all, LogonKind.EMERGENCY).isEmpty(),
-                    "nobody could act while the console is down: run ./gavel staff logon NAME EMERGENCY");
+                    "nobody could act while the console is down: run ./gavel staff logon NAME EMERGENCY --why TEXT");
                 require(!cutOff.contains(VenueFile.OPERATOR), "the venue's own programs log on as operator: " +
-                    "exempt it by ./gavel staff logon operator SERVICE, or disable it");
+                    "exempt it by ./gavel staff logon operator SERVICE --why TEXT, or disable it");
                 actor.send(operator -> operator.staff().demand(true));
                 final ObjectNode document = Output.object().put("demanded", true);
                 exempt.forEach(document.putArray("exempt")::add);

@@ -227,7 +227,8 @@ final class Provider
         if (role == null)
         {
             throw new ApiException(403, "NOT_PERMITTED", "the provider's claim '" + settings.groupsClaim + "' puts " +
-                Objects.requireNonNullElse(name, subject) + " into no group of operators or risk officers");
+                Objects.requireNonNullElse(name, subject) + " into no group of operators or risk officers: expected " +
+                settings.groupNames());
         }
         return new Identity(subject, name, role, grant);
     }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -78,6 +79,13 @@ final class ProviderSettings
     {
         return operators.stream().anyMatch(groups::contains) ? Role.OPERATOR :
             riskOfficers.stream().anyMatch(groups::contains) ? Role.RISK_OFFICER : null;
+    }
+
+    /** Each in quotes, which shows where a comma was taken for part of a name. */
+    String groupNames()
+    {
+        return Stream.concat(operators.stream(), riskOfficers.stream()).map(it -> "'" + it + "'")
+            .collect(Collectors.joining(" or "));
     }
 
     /** Whether nobody on a network can read or change what is sent there. */
