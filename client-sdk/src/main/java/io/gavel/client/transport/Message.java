@@ -111,6 +111,8 @@ public final class Message
     public static int finish(
         final MessageEncoderFlyweight encoder, final int onBehalfOf, final long deadlineNs, final int versionMin)
     {
+        // A draft has grown only to the last field that was given, and a group's last row may have more.
+        encoder.buffer().checkLimit(HEADER + encoder.encodedLength());
         int length = SchemaVersion.rewriteAsOldest(encoder.buffer(), 0, HEADER + encoder.encodedLength(),
             Math.max(versionMin, deadlineNs == 0 ? 0 : SchemaVersion.CONDITIONS));
         if (encoder.buffer() instanceof Draft draft && draft.claims != null)

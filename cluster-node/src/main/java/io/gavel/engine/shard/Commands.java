@@ -40,7 +40,10 @@ public final class Commands
     /** In the oldest version that holds it, so that every build makes the same bytes. */
     public static byte[] bytes(final MessageEncoderFlyweight command)
     {
-        return Arrays.copyOf(command.buffer().byteArray(), SchemaVersion.rewriteAsOldest(
-            command.buffer(), 0, MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength()));
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength();
+        // The buffer has grown only to the last field that was given, and a group's last row may have more.
+        command.buffer().checkLimit(length);
+
+        return Arrays.copyOf(command.buffer().byteArray(), SchemaVersion.rewriteAsOldest(command.buffer(), 0, length));
     }
 }
