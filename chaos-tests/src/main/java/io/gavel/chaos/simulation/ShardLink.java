@@ -5,6 +5,8 @@ import io.gavel.client.session.ClientSettings;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Transport;
 import io.gavel.client.transport.TransportListener;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.ResumeDecoder;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -103,10 +105,28 @@ final class ShardLink implements Transport, InProcessVenue
         {
             arrivesNs = Math.max(arrivesNs, scene.time.nowNs() + scene.upToMs(2));
             // Later messages overtake a late one.
-            scene.time.after(arrivesNs - scene.time.nowNs() + lateNs(), () -> cluster.onIngress(ofSession, message));
+            final long lateNs = lateNs();
+            scene.time.after(arrivesNs - scene.time.nowNs() + lateNs, () -> deliver(ofSession, message, lateNs > 0));
         }
 
         return 0 != sessionId;
+    }
+
+    // A client that drops a shard and gets it back opens a new link. Aeron keeps a session's messages in order, so no
+    // Resume is executed behind its session's close, where it would fence that new link.
+    private void deliver(final long ofSession, final byte[] message, final boolean isLate)
+    {
+        if (!(isLate && isClosed && isResume(message)))
+        {
+            cluster.onIngress(ofSession, message);
+        }
+    }
+
+    private static boolean isResume(final byte[] message)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0);
+
+        return ResumeDecoder.SCHEMA_ID == header.schemaId() && ResumeDecoder.TEMPLATE_ID == header.templateId();
     }
 
     void onEgress(final long ofSession, final byte[] message)
