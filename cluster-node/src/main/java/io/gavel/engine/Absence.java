@@ -31,14 +31,17 @@ final class Absence
     /** Finds that the shard was frozen, or that its {@link Lease} has run out. Call it before the time advances. */
     void beforeEntry(final long nowNs)
     {
-        final boolean mayLackStops =
-            nowNs - venue.timeNs() > GAP_NS_MAX || shards.awaitsLease(nowNs) && !shards.isBehind();
-        if (mayLackStops && shards.hasPulse && shards.isReady())
+        if (shards.hasPulse && mayLackStops(nowNs) && shards.isReady())
         {
             shards.fallBehind(nowNs);
             expectBacklogs(nowNs + Session.BACKLOG_NS);
             onThaw.run();
         }
+    }
+
+    private boolean mayLackStops(final long nowNs)
+    {
+        return nowNs - venue.timeNs() > GAP_NS_MAX || shards.awaitsLease(nowNs) && !shards.isBehind();
     }
 
     void onNewTerm()

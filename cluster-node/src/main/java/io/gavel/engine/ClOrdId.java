@@ -68,14 +68,22 @@ public final class ClOrdId
     public void readShort(final long bytes, final long salt)
     {
         final int length = (int)(bytes & LENGTH_MASK);
-        if (0 == length || !take(bytes, length, 0))
+        if (0 == length)
         {
             clear();
-            isValid = 0 == length;
+            return;
+        }
+        final long mask = -1L >>> Long.SIZE - Byte.SIZE - length * Byte.SIZE;
+        final long characters = mask & ~LENGTH_MASK;
+        if (!isText(bytes & characters | EXCLAMATION_MARKS & ~characters))
+        {
+            clear();
+            isValid = false;
             return;
         }
         isValid = true;
-        hash = hashOfLast(words[0], length, 0, salt);
+        words[0] = bytes & mask;
+        hash = hashOfLast(bytes & mask, length, 0, salt);
     }
 
     private void clear()

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.account.Debtors;
 import io.gavel.engine.admin.AdminAdapter;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.engine.admin.ShardAdapter;
@@ -50,6 +51,7 @@ public final class Exchange
     private final AdminAdapter admin;
     private final Queries queries;
     private final ShardAdapter shards;
+    private final Debtors debtors;
     private final Absence absence;
     private final WorthWarnings worthWarnings;
     private final SnapshotWriter snapshotWriter;
@@ -61,9 +63,35 @@ public final class Exchange
     private final SetCancelOnDisconnectDecoder cancelOnDisconnect = new SetCancelOnDisconnectDecoder();
     private final SetDeadMansTimerDecoder deadMansTimer = new SetDeadMansTimerDecoder();
 
-    private interface OrderCommand
+    // A call through a class costs less than one through an interface.
+    private enum OrderCommand
     {
-        void execute(InboundMessage command, Participant participant, Connection connection, Answer answer);
+        NEW
+        {
+            @Override
+            void execute(final Exchange of, final Participant participant, final Connection connection)
+            {
+                of.trading.orderEntry.onNewOrderSingle(of.frame, participant, connection, of.answer);
+            }
+        },
+        CANCEL
+        {
+            @Override
+            void execute(final Exchange of, final Participant participant, final Connection connection)
+            {
+                of.trading.orderEntry.onCancel(of.frame, participant, connection, of.answer);
+            }
+        },
+        REPLACE
+        {
+            @Override
+            void execute(final Exchange of, final Participant participant, final Connection connection)
+            {
+                of.trading.orderEntry.onReplace(of.frame, participant, connection, of.answer);
+            }
+        };
+
+        abstract void execute(Exchange of, Participant participant, Connection connection);
     }
 
     /** An empty venue. */
@@ -87,15 +115,16 @@ public final class Exchange
         replies = new SessionReplies(venue.behaviour(), venue.lineage(), output);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
-        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = trading.orderEntry::onNewOrderSingle;
-        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onCancel;
-        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onReplace;
+        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = OrderCommand.NEW;
+        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] = OrderCommand.CANCEL;
+        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] = OrderCommand.REPLACE;
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
         shards = new ShardAdapter(venue, output, events, replies, admin);
+        debtors = venue.accounts().debtors();
         absence = new Absence(venue, output, shards::onNews, calendars::onCaughtUp);
         worthWarnings = new WorthWarnings(venue, events, new WorthLimitNearEncoder());
         replies.countShardsBy(venue.shards()::count);
@@ -395,7 +424,7 @@ public final class Exchange
         final Participant sender = venue.participants().get(session.participantId());
         if (frame.isBareOrderCommand() && Roles.mayTrade(sender.role()))
         {
-            orderCommands[frame.templateId()].execute(frame, sender, connection, answer);
+            orderCommands[frame.templateId()].execute(this, sender, connection);
         }
         else
         {
@@ -410,7 +439,10 @@ public final class Exchange
     private void finishInput()
     {
         trading.orderEntry.placeExits();
-        admin.collectDebts();
+        if (debtors.hasFreed())
+        {
+            admin.collectDebts();
+        }
         shards.tellPositions();
         if (venue.isWorthWarningDue())
         {
@@ -456,7 +488,7 @@ public final class Exchange
         }
         if (frame.templateId() < orderCommands.length)
         {
-            orderCommands[frame.templateId()].execute(frame, participant, connection, answer);
+            orderCommands[frame.templateId()].execute(this, participant, connection);
             return;
         }
         switch (frame.templateId())

@@ -35,6 +35,8 @@ public abstract class RowTable
     // The first row of each bucket, and of each row the next one: few bytes, which the caches keep.
     // From segmentCount on, each segment is the same array as its counterpart in the lower half.
     private int[][] segments = {emptyBuckets(ROWS_INITIAL)};
+    // Null once there are several. It spares a small table the look into the segments.
+    private int[] soleSegment = segments[0];
     private int[][] nextInBucket = {new int[ROWS_INITIAL]};
     private int segmentCount = 1;
     private int roomRows = ROWS_INITIAL;
@@ -115,7 +117,7 @@ public abstract class RowTable
 
     private int firstInBucket(final long key)
     {
-        final int[] buckets = segment(key);
+        final int[] buckets = null != soleSegment ? soleSegment : segment(key);
         return buckets[hash(key) & buckets.length - 1];
     }
 
@@ -177,6 +179,7 @@ public abstract class RowTable
         final int number = isSplit ? segmentCount++ : 0;
         final int[] old = segments[number];
         segments[number] = emptyBuckets(isSplit ? old.length : 2 * old.length);
+        soleSegment = isSplit ? null : segments[0];
         for (int bucket = 0; bucket < old.length; bucket++)
         {
             int row = old[bucket];

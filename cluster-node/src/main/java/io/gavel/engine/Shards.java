@@ -76,6 +76,8 @@ public final class Shards
     public Backlog backlog;
 
     private final List<Peer> peers = new ArrayList<>();
+    // The number of peers, kept here because every order asks for it.
+    private int count;
     // By asset: its shard, and above that a bit for each former one.
     private final Int2IntHashMap homes = new Int2IntHashMap(0);
     private final IntHashSet allShardsConnections = new IntHashSet();
@@ -94,13 +96,13 @@ public final class Shards
 
     public boolean isSharded()
     {
-        return !peers.isEmpty();
+        return 0 != count;
     }
 
     /** 0 where the venue has no shards. */
     public int count()
     {
-        return peers.size();
+        return count;
     }
 
     public Peer get(final int shardId)
@@ -130,6 +132,7 @@ public final class Shards
     public Peer add(final long venueId, final String members, final int firstSlot)
     {
         peers.add(new Peer(count(), venueId, members, firstSlot));
+        count = peers.size();
         useSlots();
         afterCountChange.run();
 
@@ -140,6 +143,7 @@ public final class Shards
     public void removeNewest()
     {
         peers.subList(2 == count() ? 0 : count() - 1, count()).clear();
+        count = peers.size();
         kept = new KeptItems();
         copies.trim();
         if (!isSharded())

@@ -190,4 +190,9 @@ public final class Debtors
     {
         return freedRows.pollInt();
     }
+
+    public boolean hasFreed()
+    {
+        return !freedRows.isEmpty();
+    }
 }

@@ -149,8 +149,8 @@ public final class EventEncoder
         length = end;
         if (isUsual)
         {
-            connection.reports().addUsual(array, lastOffset, end - lastOffset);
             tellOwner(connection);
+            connection.reports().addUsual(array, lastOffset, end - lastOffset);
         }
         else
         {

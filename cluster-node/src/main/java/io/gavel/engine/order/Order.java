@@ -131,11 +131,25 @@ public final class Order
         into.participantExposure = participantExposure;
         into.accountId = accountId;
         into.participantId = participantId();
+        into.openOrders = owner.openOrders();
         into.instrument = instrument;
     }
 
     /** Works out what it binds for so many lots. The ledger and the exposures are the caller's to change. */
     void noteBound(final int lots)
+    {
+        if (!isPlain)
+        {
+            noteBoundByRareTerms(lots);
+            return;
+        }
+        assert !is(OrderFlags.COUNTS_STOP | OrderFlags.SPARE_LOT) : "the order in slot " + slot + " is not plain";
+        boundLots = lots;
+        boundMinor = priceTicks * instrument.tickLotMinor() * lots;
+        heldMinor = OpenOrders.heldMinor(isBuy(), instrument, priceTicks, lots, feeRate);
+    }
+
+    private void noteBoundByRareTerms(final int lots)
     {
         final long ticks = heldTicks(priceTicks);
         final long countedTicks = OrderFlags.countsStop(flags) ? Math.max(ticks, orders.stopTicks(slot)) : ticks;

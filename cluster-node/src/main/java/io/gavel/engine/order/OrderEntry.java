@@ -102,7 +102,7 @@ public final class OrderEntry
         mayAskForFunds = !form.isPlain && mayAskForFunds(command, connection);
         if (null != instrument && accounts.exists(accountId))
         {
-            findRows((int)accountId, participant.participantId(), instrumentId);
+            findRows((int)accountId, participant, instrumentId);
         }
         final RejectReason own = check(accountId, participant, connection.participantId(), checkTail(command));
         final RejectReason reason =
@@ -189,13 +189,14 @@ public final class OrderEntry
     }
 
     // Before any check, so that all that the order needs from memory is waited for at once.
-    private void findRows(final int accountId, final int participantId, final int instrumentId)
+    private void findRows(final int accountId, final Participant owner, final int instrumentId)
     {
         if (ahead.isWorthwhile())
         {
-            ahead.newOrder(accountId, participantId, instrumentId, form, clOrdId);
+            ahead.newOrder(accountId, owner.participantId(), instrumentId, form, clOrdId);
         }
-        rows.find(accountId, participantId, instrument);
+        rows.find(accountId, owner.participantId(), instrument);
+        rows.openOrders = owner.openOrders();
     }
 
     /** Enters the exits of brackets that are due. Emits each one's acceptance or rejection, then what comes of it. */
@@ -227,7 +228,7 @@ public final class OrderEntry
         clOrdId.ofExit(form.parentOrderId, exitId, owner.hashSalt());
         priceTicks = form.priceTicks;
         isReduction = false;
-        findRows(exit.accountId, owner.participantId(), exit.instrumentId);
+        findRows(exit.accountId, owner, exit.instrumentId);
         if (exit.isReserved)
         {
             exit.reserve.release();
@@ -563,13 +564,20 @@ public final class OrderEntry
         }
         feeRate =
             isReduction ? order.feeRate : venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
-        final Ledger ledger = accounts.balances();
-        final boolean isSell = Side.SELL == side;
-        needs.baseMinor = isSell ? PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize()) : 0;
-        needs.cashMinor =
-            isSell ? 0 : OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor);
-        final boolean isPaidFor =
-            isSell ? needs.baseMinor <= ledger.available(rows.base) : needs.cashMinor <= ledger.available(rows.quote);
+        final boolean isPaidFor;
+        if (Side.SELL == side)
+        {
+            needs.baseMinor = PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize());
+            needs.cashMinor = 0;
+            isPaidFor = needs.baseMinor <= accounts.balances().available(rows.base);
+        }
+        else
+        {
+            needs.baseMinor = 0;
+            needs.cashMinor =
+                OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor);
+            isPaidFor = needs.cashMinor <= accounts.balances().available(rows.quote);
+        }
         return !isPaidFor ? RejectReason.INSUFFICIENT_BALANCE :
             form.isPlain ? NONE : checkMeansOfExit(isNew, addedLots, addedMinor);
     }

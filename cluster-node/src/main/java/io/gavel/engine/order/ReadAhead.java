@@ -4,6 +4,7 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
+import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Exposures;
 
@@ -17,18 +18,22 @@ final class ReadAhead
     private static final int CACHED_ROWS = 4_096;
 
     private final Venue venue;
+    private final OrderPool pool;
+    private final Exposures accountExposures;
     // Keeps the compiler from leaving the reads out. It has no meaning.
     private long sum;
 
     ReadAhead(final Venue venue)
     {
         this.venue = venue;
+        pool = venue.pool();
+        accountExposures = venue.accountExposures();
     }
 
     /** False while the venue is so small that nothing has to be waited for, and reading ahead only takes time. */
     boolean isWorthwhile()
     {
-        return venue.pool().slotCount() + venue.accountExposures().rowCount() > CACHED_ROWS;
+        return pool.slotCount() + accountExposures.rowCount() > CACHED_ROWS;
     }
 
     /**

@@ -86,20 +86,16 @@ public final class ReportWindow extends Window
     {
         Objects.checkIndex(offset, source.length - UsualReport.IDS_AT - SHORT_IDS_BYTES);
         final int at = next();
-        final byte[] target = records;
-        UsualReport.pack(source, offset, length, target, at);
+        // Nothing follows the usual call, so the compiler need not save registers around it.
         if (length > UsualReport.IDS_AT + SHORT_IDS_BYTES)
         {
             requireFits(length);
+            UsualReport.pack(source, offset, length, records, at);
             keep(source, offset + UsualReport.IDS_AT, length - UsualReport.IDS_AT, at, UsualReport.BYTES);
         }
         else
         {
-            final long from = (long)offset + UsualReport.IDS_AT;
-            final long to = (long)at + UsualReport.BYTES;
-            Words.put(target, to, Words.get(source, from));
-            Words.put(target, to + Long.BYTES, Words.get(source, from + Long.BYTES));
-            Words.put(target, to + 2 * Long.BYTES, Words.get(source, from + 2 * Long.BYTES));
+            UsualReport.pack(source, offset, length, records, at);
         }
         assert Arrays.equals(source, offset, offset + length, report, offset(last()), length) :
             "report " + last() + " does not fit the short form from its byte " +

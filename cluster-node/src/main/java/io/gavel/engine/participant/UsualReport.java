@@ -76,7 +76,7 @@ public final class UsualReport
         return 0 != (Words.get(records, at + MIXED) & ~BYTE);
     }
 
-    /** Writes the short form of a report. The caller has checked the bounds of both. */
+    /** Writes the short form of a report and 24 bytes of its ids. The caller has checked the bounds of both. */
     static void pack(final byte[] report, final long offset, final int length, final byte[] records, final long at)
     {
         final long body = offset + MessageHeaderEncoder.ENCODED_LENGTH;
@@ -102,6 +102,9 @@ public final class UsualReport
         Words.put(records, at + INSTRUMENT_TO_STATUS, Words.get(report, body + instrumentIdEncodingOffset()));
         Words.put(records, at + KIND_AND_EPOCH, Words.getUnsignedInt(report, body + sideEncodingOffset()) |
             Words.get(report, body + epochEncodingOffset() - Integer.BYTES) & ~INT);
+        Words.put(records, at + BYTES, Words.get(report, offset + IDS_AT));
+        Words.put(records, at + BYTES + Long.BYTES, Words.get(report, offset + IDS_AT + Long.BYTES));
+        Words.put(records, at + BYTES + 2 * Long.BYTES, Words.get(report, offset + IDS_AT + 2 * Long.BYTES));
     }
 
     /** Writes the report's header and fixed fields again, to the beginning of an array. */

@@ -308,29 +308,32 @@ public final class Exposures extends RowTable
     {
         final long[] cells = cells(row);
         final int at = at(row);
-        final long minorBefore = cells[at + OPEN_NOTIONAL];
-        final long lotsBefore = cells[at + OPEN_BUY + isSell];
-        final long minorAfter = minorBefore + notionalMinor;
-        final long lotsAfter = lotsBefore + lots;
-        if ((minorAfter | lotsAfter) < 0)
+        // The outermost cells are read first: the compiler then checks the bounds of these two only.
+        final long balances = cells[at + BALANCES];
+        final long before = cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | cells[at + OPEN_NOTIONAL];
+        final long moreSold = lots & -isSell;
+        final long buyLots = cells[at + OPEN_BUY] + lots - moreSold;
+        final long sellLots = cells[at + OPEN_SELL] + moreSold;
+        final long minor = cells[at + OPEN_NOTIONAL] + notionalMinor;
+        final long after = buyLots | sellLots | minor;
+        if (after < 0)
         {
             throw violation(row, lots, notionalMinor);
         }
-        cells[at + OPEN_NOTIONAL] = minorAfter;
-        cells[at + OPEN_BUY + isSell] = lotsAfter;
-        if (cells[at + BALANCES] < 0)
+        cells[at + OPEN_BUY] = buyLots;
+        cells[at + OPEN_SELL] = sellLots;
+        cells[at + OPEN_NOTIONAL] = minor;
+        if (0 == Math.min(before, after))
         {
-            watcher.onChange(row, notionalMinor, 0, notionalMinor > 0);
-        }
-        if (0 == Math.min(minorBefore, minorAfter))
-        {
-            final long otherLots = cells[at + OPEN_SELL - isSell];
             // 1 with a row's first open order, and -1 with its last.
-            final int opened =
-                Long.signum(minorAfter | lotsAfter | otherLots) - Long.signum(minorBefore | lotsBefore | otherLots);
+            final int opened = (int)(-after >>> 63) - (int)(-before >>> 63);
             final long traded = (cells[at + DAY_NOTIONAL] | cells[at + DAY_LOTS]) & todayMask(cells, at);
             openRows += opened;
             addLive(opened & (int)(traded - 1 >> 63));
+        }
+        if (balances < 0)
+        {
+            watcher.onChange(row, notionalMinor, 0, notionalMinor > 0);
         }
     }
 

@@ -17,6 +17,8 @@ public final class OrderRows
     public int accountExposure;
     public int participantExposure;
     public int participantId;
+    /** How many orders the participant has open, in all instruments. Whoever finds the rows sets it. */
+    public int openOrders;
     public int accountId;
     public Instrument instrument;
     private final Venue venue;

@@ -137,20 +137,24 @@ public final class PreTradeRisk
         final int row = isOfAccount ? rows.accountExposure : rows.participantExposure;
         final boolean isNew = lots == wholeLots;
         final long dayMinor = exposures.dayNotionalMinorWith(row, notionalMinor);
+        final long dayLots = exposures.dayLotsWith(row, lots);
+        // The outermost limits are read first: the compiler then checks the bounds of these two only.
+        final boolean isRestricted = limits[RESTRICTED] > 0;
+        final boolean hasWorth = limits[LimitTable.HAS_WORTH] > 0;
         final boolean isBeyondNotional = exceeds(dayMinor, limits[MAX_DAY_NOTIONAL]);
         isWithinDayNotional &= !isBeyondNotional && Long.MAX_VALUE != dayMinor - Math.min(0, notionalMinor);
         // Each limit is compared first: that an order keeps within it is easier to foresee than its side or its sign.
-        return limits[RESTRICTED] > 0 ? RejectReason.RESTRICTED_INSTRUMENT :
+        return isRestricted ? RejectReason.RESTRICTED_INSTRUMENT :
             exceeds(wholeLots, limits[MAX_ORDER_LOTS]) ? RejectReason.ORDER_LOTS_LIMIT :
             exceeds(wholeMinor, limits[MAX_ORDER_NOTIONAL]) ? RejectReason.ORDER_NOTIONAL_LIMIT :
-            exceeds(exposures.dayLotsWith(row, lots), limits[MAX_DAY_LOTS]) && lots > 0 ? RejectReason.DAY_LOTS_LIMIT :
+            exceeds(dayLots, limits[MAX_DAY_LOTS]) && lots > 0 ? RejectReason.DAY_LOTS_LIMIT :
             isBeyondNotional && (notionalMinor > 0 || isNew) ? RejectReason.DAY_NOTIONAL_LIMIT :
             LimitTable.NONE != limits[MAX_POSITION_LOTS] && isBuy && lots > 0 &&
             mostPositionMinor(isOfAccount, rows, lots) > product(limits[MAX_POSITION_LOTS], rows.instrument.lotSize()) ?
             RejectReason.POSITION_LIMIT :
             exceeds(openOrders(isOfAccount, rows) + 1L, limits[MAX_OPEN_ORDERS]) && isNew ?
             RejectReason.OPEN_ORDERS_LIMIT :
-            limits[LimitTable.HAS_WORTH] > 0 ? checkWorth(isOfAccount, rows, notionalMinor, isNew) : RejectReason.NONE;
+            hasWorth ? checkWorth(isOfAccount, rows, notionalMinor, isNew) : RejectReason.NONE;
     }
 
     // These limits have no reasons of their own, as released event readers fail on a reason that they don't know.
@@ -177,8 +181,7 @@ public final class PreTradeRisk
 
     private int openOrders(final boolean isOfAccount, final OrderRows rows)
     {
-        return isOfAccount ? venue.accounts().openOrders(rows.accountId) :
-            venue.participants().get(rows.participantId).openOrders();
+        return isOfAccount ? venue.accounts().openOrders(rows.accountId) : rows.openOrders;
     }
 
     // Whatever may come in counts, from all instruments that trade the same asset.

@@ -35,6 +35,8 @@ public final class InboundMessage
     private static final int CLAIMS_MAX = 2;
     private static final int PAGE_BYTES = 4_096;
     private static final int LINE_BYTES = 64;
+    // Fields are compared in runs of this length. Every version of an order or a replace has as many optional bytes.
+    private static final int RUN_BYTES = 3 * Long.BYTES;
 
     // By the lowest bits of the template id, so that orders, cancels, replaces and batches each keep theirs.
     private final MessageForm[] forms = new MessageForm[FORMS];
@@ -345,23 +347,27 @@ public final class InboundMessage
         {
             return true;
         }
-        // Where fewer than eight bytes follow, this takes in bytes before them, and may say false.
-        final int last = Objects.checkFromIndexSize(form.blockLength - Long.BYTES, Long.BYTES, model.length);
-        long differences = difference(last, model);
-        int at = fieldOffset;
-        for (; at + 2 * Long.BYTES < last; at += 3 * Long.BYTES)
+        // Where less than a run follows, this takes in bytes before it, and may say false.
+        final int last = Objects.checkFromIndexSize(form.blockLength - RUN_BYTES, RUN_BYTES, model.length);
+        // Three runs cover what most clients send, and the compiler makes a loop expensive to enter.
+        long differences = differences(Math.min(fieldOffset, last), model) |
+            differences(Math.min(fieldOffset + RUN_BYTES, last), model) | differences(last, model);
+        for (int at = fieldOffset + 2 * RUN_BYTES; at < last; at += RUN_BYTES)
         {
-            differences |=
-                difference(at, model) | difference(at + Long.BYTES, model) | difference(at + 2 * Long.BYTES, model);
+            differences |= differences(at, model);
         }
-        differences |= at < last ? difference(at, model) : 0;
-        differences |= at + Long.BYTES < last ? difference(at + Long.BYTES, model) : 0;
         return 0 == differences;
     }
 
-    private long difference(final int fieldOffset, final byte[] model)
+    private long differences(final long at, final byte[] model)
     {
-        return field(fieldOffset) ^ Words.get(model, fieldOffset);
+        return difference(at, model) | difference(at + Long.BYTES, model) | difference(at + 2 * Long.BYTES, model);
+    }
+
+    private long difference(final long at, final byte[] model)
+    {
+        assert at >= 0 && HEADER + at + Long.BYTES <= READ_BYTES;
+        return Words.littleEndian(UnsafeApi.getLong(address + HEADER + at)) ^ Words.get(model, at);
     }
 
     /** Takes the client order id at an offset in the body of a whole command, and gives the offset behind it. */
