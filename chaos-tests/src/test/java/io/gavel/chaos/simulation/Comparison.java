@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -70,6 +71,9 @@ final class Comparison
         EnumSet.of(RejectReason.INSTRUMENT_HALTED, RejectReason.INVALID_FOR_PHASE);
     private static final Pattern SHORT_STOP =
         Pattern.compile("BUY (STOP|MARKET_IF_TOUCHED|ONE_CANCELS_OTHER) .*BALANCE_EXHAUSTED");
+    private static final Pattern PART_OF_STOP = Pattern.compile(
+        "^(?<owner>\\d+/\\d+/)\\S+ TRADE PARTIALLY_FILLED BUY (STOP|MARKET_IF_TOUCHED|ONE_CANCELS_OTHER) " +
+        ".*(?<fill> last=\\S+ )");
 
     /** What has happened, for people. */
     final List<String> lines = new ArrayList<>();
@@ -473,7 +477,8 @@ final class Comparison
     {
         final List<String> expected = single.reports.news();
         final List<String> actual = shards.reports.news();
-        if (actual.stream().anyMatch((each) -> !expected.contains(each) && SHORT_STOP.matcher(each).find()))
+        if (actual.stream().anyMatch((each) -> !expected.contains(each) &&
+            (SHORT_STOP.matcher(each).find() || isPaidByOwnSale(each, actual))))
         {
             throw new Parting();
         }
@@ -482,6 +487,15 @@ final class Comparison
             throw new Parting();
         }
         same("the reports", expected.toString(), actual.toString());
+    }
+
+    // A stop whose shard lacks cash takes a part of its own account's sell, and goes on with what that has brought in.
+    private static boolean isPaidByOwnSale(final String report, final List<String> reports)
+    {
+        final Matcher stop = PART_OF_STOP.matcher(report);
+
+        return stop.find() && reports.stream().anyMatch((each) -> each.startsWith(stop.group("owner")) &&
+            each.contains(" TRADE PARTIALLY_FILLED SELL ") && each.contains(stop.group("fill")));
     }
 
     private boolean hasWorthLimits()

@@ -59,7 +59,7 @@ class ComparisonTest
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {14, 63, 196, 231, 653, 715, 907, 1109, 1139, 1176, 1197, 1210, 1290, 1618, 1720})
+    @ValueSource(longs = {14, 63, 196, 231, 653, 715, 907, 1109, 1139, 1176, 1197, 1210, 1290, 1618, 1626, 1720})
     void shouldAgreeWhereTheyOnceDiffered(final long seed)
     {
         assertEquals("", difference(newComparison(seed), ComparedStep.story(seed)));
