@@ -215,7 +215,10 @@ public final class Lineage
     /** The id of the corporate action that follows one. The first of an epoch skips, as other ids do. */
     public long actionIdAfter(final long actionId)
     {
-        return Math.max(actionId, firstId() * ACTION_IDS_PER_SECOND) + 1;
+        // Another shard may bring back an id of a lost epoch. Only the clock is sure to be above those that followed.
+        final long beginSeconds =
+            0 != epoch && behaviour.has(Feature.TIMED_ACTION_IDS) ? venueId() / MS_PER_SECOND + epoch : 0;
+        return Math.max(actionId, Math.max(firstId(), beginSeconds) * ACTION_IDS_PER_SECOND) + 1;
     }
 
     /** The block of generations that a restore, counted from 0, gave to the ids of orders. */

@@ -142,6 +142,8 @@ public enum Feature
     STAFF_LOGONS(20),
     /** An order can say whose it is, and a venue can require that of a member. */
     ORDER_PARTIES(20),
+    /** After a restore, the ids of corporate actions begin above all that any shard has ever given out. */
+    TIMED_ACTION_IDS(21),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

@@ -23,6 +23,7 @@ import static io.gavel.chaos.simulation.WorldFlow.Ingredient.ACTIONS;
 import static io.gavel.chaos.simulation.WorldFlow.Ingredient.RENAMES;
 import static io.gavel.chaos.simulation.WorldFlow.Ingredient.RESTORES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Seeds of {@link WorldFlow}. {@code -Dworld.seed=N} begins with that seed, and prints all that happens in it. */
 class WorldTest
@@ -110,6 +111,15 @@ class WorldTest
     @CsvSource({"1206", "1220", "1838"})
     void shouldKeepAFormerCustodiansLostDepositOutOfTheSymbolsNewAsset(final long seed)
     {
+        assertEquals("", failure(seed, 2, NodeBuild.newestBehaviour(), ingredients(seed)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"129", "360", "1398"})
+    void shouldGiveNoLostActionsIdToAnotherAlthoughAShardBringsItsPredecessorBack(final long seed)
+    {
+        assertTrue(failure(seed, 2, Feature.TIMED_ACTION_IDS.behaviour() - 1, ingredients(seed))
+            .contains("names two things"));
         assertEquals("", failure(seed, 2, NodeBuild.newestBehaviour(), ingredients(seed)));
     }
 
