@@ -210,7 +210,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"40a923d3", "eebc5521", "b31395c3", "0ccab51f", "e9338dac"})
+    @ValueSource(strings = {"40a923d3", "eebc5521", "b31395c3", "0ccab51f", "e9338dac", "ee1749e9"})
     void shouldStartOnShardsThatMustCatchUpAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(directory, release);

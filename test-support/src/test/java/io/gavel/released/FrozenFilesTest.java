@@ -65,6 +65,7 @@ class FrozenFilesTest
         "cluster-node/" + FROZEN + "/b31395c3",
         "cluster-node/" + FROZEN + "/0ccab51f",
         "cluster-node/" + FROZEN + "/e9338dac",
+        "cluster-node/" + FROZEN + "/ee1749e9",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "market-data-gateway/" + FROZEN + "/853b9c3b",
         "market-data-gateway/" + FROZEN + "/96832047",
