@@ -118,7 +118,9 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             try
             {
                 reports.mifid("Y".equals(message.getOptionalString(UserTags.MIFID_REPORTS).orElse("N")));
-                orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC));
+                // His clock has gone on while the Logon was checked, which may have taken seconds.
+                orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC)
+                    .plus(link.sinceLogonArrived()));
                 orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW));
             }
             catch (final IllegalArgumentException | CompletionException | GavelException e)

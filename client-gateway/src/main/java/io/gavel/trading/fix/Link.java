@@ -47,6 +47,8 @@ import quickfix.field.TestMessageIndicator;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -101,6 +103,7 @@ final class Link extends ApplicationAdapter
     private Session session;
     private int logoutTicks;
     private String heldLogout;
+    private Instant logonArrival;
     private boolean hasAsked;
     private boolean wasLoggedOn;
     private boolean isTest;
@@ -167,6 +170,7 @@ final class Link extends ApplicationAdapter
             final String first = awaitFirst();
             if (first != null)
             {
+                logonArrival = settings.clock.instant();
                 hasAsked = true;
                 final Message logon = admit(first);
                 desk = desks.apply(this, logon);
@@ -617,6 +621,11 @@ final class Link extends ApplicationAdapter
     Transport transport()
     {
         return transport;
+    }
+
+    Duration sinceLogonArrived()
+    {
+        return Duration.between(logonArrival, settings.clock.instant());
     }
 
     SessionDefinition definition()

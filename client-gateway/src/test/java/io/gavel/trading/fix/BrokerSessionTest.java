@@ -44,6 +44,8 @@ import java.security.KeyStore;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -52,6 +54,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -360,6 +363,25 @@ class BrokerSessionTest
         await().atMost(Duration.ofSeconds(30)).until(() ->
             answer(connect(), key + "x").isEmpty() && answer(connect(), key).isEmpty());
         await().atMost(Duration.ofSeconds(30)).until(() -> answer(connect(), key).contains("|35=A|"));
+    }
+
+    @Test
+    void shouldNotTakeItsOwnSlowLogonForALagOfTheBrokersClock() throws Exception
+    {
+        // Each connection has a thread, for which 90 seconds pass after its first look at the clock.
+        final Set<Thread> haveLooked = ConcurrentHashMap.newKeySet();
+        final InstantSource clock = () -> Instant.now().minusSeconds(haveLooked.add(Thread.currentThread()) ? 90 : 0);
+        final FixAcceptor.Settings settings = settings();
+        settings.clock = clock.withZone(ZoneOffset.UTC);
+        try (FixAcceptor slow = FixAcceptor.launch(settings, venue.gateway().service(), null);
+            Socket socket = new Socket("127.0.0.1", slow.port()))
+        {
+            assertTrue(exchange(socket, key + "|52=" + now(-90)).contains("|35=A|"));
+            socket.getOutputStream().write(wire("35=D|11=a|44=99|59=3|34=2|52=" + now(-60)).getBytes(ISO_8859_1));
+
+            final String report = read(socket);
+            assertTrue(report.contains("|20002=DEADLINE_PASSED|"), report);
+        }
     }
 
     @Test
