@@ -9,12 +9,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ class WorldTest
     private static final Set<WorldFlow.Ingredient> EVERYTHING = EnumSet.allOf(WorldFlow.Ingredient.class);
 
     // In how many seeds each has happened.
-    private final Map<World.Sight, Integer> counts = new EnumMap<>(World.Sight.class);
+    private final Map<World.Sight, Integer> counts = new ConcurrentHashMap<>();
 
     @Test
     void shouldGiveEachCustomerWhatTheWorldsBooksSay()
@@ -127,7 +127,7 @@ class WorldTest
     {
         final long first = null == TRACED_SEED ? 1 : TRACED_SEED;
 
-        assertEquals(List.of(), LongStream.range(first, first + seeds)
+        assertEquals(List.of(), LongStream.range(first, first + seeds).parallel()
             .mapToObj((seed) -> failure(seed, shardCount, NodeBuild.newestBehaviour(), ingredients(seed)))
             .filter((each) -> !each.isEmpty()).limit(FAILURES_MAX).toList());
     }
