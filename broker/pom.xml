@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.gavel</groupId>
     <artifactId>gavel</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>broker</artifactId>
   <description>The member's side: a retail broker, a smart order router and a market maker.</description>
