@@ -68,7 +68,7 @@ class ElectionStatesTest
         fail("expected a loss within " + ROUNDS_MAX + " rounds, found only " + otherFailures);
     }
 
-    /** A copy of the patch whose {@code of(method, next)} returns {@code next}, and so changes nothing. */
+    /** A copy of the patch whose {@code addTo} returns at once, and so changes nothing. */
     private Path classesWithoutTheRule() throws IOException
     {
         final ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -79,12 +79,11 @@ class ElectionStatesTest
                 final int access, final String name, final String type, final String signature, final String[] thrown)
             {
                 final MethodVisitor method = super.visitMethod(access, name, type, signature, thrown);
-                if (!"of".equals(name))
+                if (!"addTo".equals(name))
                 {
                     return method;
                 }
-                method.visitVarInsn(Opcodes.ALOAD, 1);
-                method.visitInsn(Opcodes.ARETURN);
+                method.visitInsn(Opcodes.RETURN);
                 method.visitMaxs(0, 0);
                 return null;
             }

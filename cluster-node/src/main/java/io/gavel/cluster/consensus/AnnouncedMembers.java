@@ -2,10 +2,9 @@ package io.gavel.cluster.consensus;
 
 import io.aeron.cluster.ConsensusModule;
 import io.gavel.venue.Members;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
@@ -18,8 +17,6 @@ public final class AnnouncedMembers
 {
     private static final Map<ConsensusModule.Context, AnnouncedMembers> BY_MODULE =
         Collections.synchronizedMap(new WeakHashMap<>());
-    private static final String NAME = AnnouncedMembers.class.getName().replace('.', '/');
-    private static final String CONTEXT = "Lio/aeron/cluster/ConsensusModule$Context;";
 
     private final Supplier<Members> now;
     // These belong to the consensus module's thread.
@@ -58,22 +55,12 @@ public final class AnnouncedMembers
     }
 
     /** Passes each read of the agent's field {@code ingressEndpoints} through the method of that name. */
-    static final class ReadEndpoints extends MethodVisitor
+    static void addTo(final ClassPatch agent)
     {
-        ReadEndpoints(final MethodVisitor method)
+        for (final String method : List.of("onSessionConnect", "slowTickWork"))
         {
-            super(Opcodes.ASM9, method);
-        }
-
-        @Override
-        public void visitFieldInsn(final int opcode, final String owner, final String name, final String type)
-        {
-            super.visitFieldInsn(opcode, owner, name, type);
-            if (Opcodes.GETFIELD == opcode && "ingressEndpoints".equals(name))
-            {
-                ConsensusModulePatch.visitField(this, "ctx", CONTEXT);
-                visitMethodInsn(Opcodes.INVOKESTATIC, NAME, name, "(" + type + CONTEXT + ")" + type, false);
-            }
+            agent.afterRead(method, "ingressEndpoints",
+                (code) -> code.fields("ctx").call(AnnouncedMembers.class, "ingressEndpoints"));
         }
     }
 }

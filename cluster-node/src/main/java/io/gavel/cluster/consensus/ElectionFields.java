@@ -1,13 +1,11 @@
 package io.gavel.cluster.consensus;
 
+import static io.gavel.cluster.consensus.PrivateField.*;
+
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.util.Arrays;
-import org.agrona.LangUtil;
+import io.aeron.cluster.service.Cluster;
 
 /**
  * What Gavel's rules read and change of a running election. Aeron keeps all of it private, so this uses reflection,
@@ -24,165 +22,118 @@ final class ElectionFields
 
     ConsensusModule.Context module()
     {
-        return (ConsensusModule.Context)get(election, "ctx");
+        return (ConsensusModule.Context)ELECTION_CONTEXT.get(election);
     }
 
     ElectionState state()
     {
-        return (ElectionState)get(election, "state");
+        return (ElectionState)ELECTION_STATE.get(election);
+    }
+
+    void enter(final ElectionState state, final String reason)
+    {
+        PrivateMethod.ELECTION_ENTER_STATE.call(election, state, module().clusterClock().timeNanos(), reason);
+    }
+
+    Cluster.Role role()
+    {
+        return (Cluster.Role)AGENT_ROLE.get(agent());
     }
 
     long stateSinceNs()
     {
-        return (long)get(election, "timeOfLastStateChangeNs");
+        return ELECTION_STATE_SINCE.getLong(election);
     }
 
     ClusterMember[] members()
     {
-        return (ClusterMember[])get(election, "clusterMembers");
+        return (ClusterMember[])ELECTION_MEMBERS.get(election);
     }
 
     ClusterMember self()
     {
-        return (ClusterMember)get(election, "thisMember");
+        return (ClusterMember)ELECTION_SELF.get(election);
     }
 
     /** Null while there is none. */
     ClusterMember leader()
     {
-        return (ClusterMember)get(election, "leaderMember");
+        return (ClusterMember)ELECTION_LEADER.get(election);
     }
 
     /** The term that this member leads or follows. */
     long termId()
     {
-        return (long)get(election, "leadershipTermId");
+        return ELECTION_TERM.getLong(election);
     }
 
     long votedTermId()
     {
-        return (long)get(election, "candidateTermId");
+        return ELECTION_VOTED_TERM.getLong(election);
     }
 
     /** The term whose entries this member is about to copy. */
     long copiedTermId()
     {
-        return (long)get(election, "replicationLeadershipTermId");
+        return ELECTION_COPIED_TERM.getLong(election);
     }
 
     /** The term that this member names as its log's last, when it canvasses, stands and votes. */
     long logTermId()
     {
-        return (long)get(election, "logLeadershipTermId");
+        return ELECTION_LOG_TERM.getLong(election);
     }
 
     void logTermId(final long termId)
     {
-        set(election, "logLeadershipTermId", termId);
+        ELECTION_LOG_TERM.set(election, termId);
     }
 
     /** The end of the log. */
     long appendPosition()
     {
-        return (long)get(election, "appendPosition");
+        return ELECTION_APPEND_POSITION.getLong(election);
     }
 
     /** Whether the log has entries left to execute, of which the leader has committed none. */
     boolean lacksCommit()
     {
-        final long executed = (long)get(election, "logPosition");
-        return null == get(election, "logReplay") && executed < appendPosition() &&
-            executed >= (long)get(election, "notifiedCommitPosition");
+        final long executed = ELECTION_EXECUTED_POSITION.getLong(election);
+        return null == ELECTION_REPLAY.get(election) && executed < appendPosition() &&
+            executed >= ELECTION_COMMIT_POSITION.getLong(election);
     }
 
     void forgetCommitPosition()
     {
-        set(election, "notifiedCommitPosition", 0);
-        set(agent(), "notifiedCommitPosition", 0);
+        ELECTION_COMMIT_POSITION.set(election, 0);
+        AGENT_COMMIT_POSITION.set(agent(), 0);
     }
 
     /** -1 on a node that has not begun to record a log. */
     long logRecordingId()
     {
-        return (long)get(agent(), "logRecordingId");
+        return AGENT_LOG_RECORDING.getLong(agent());
     }
 
     /** Sets the term that this member names when it reports its position from now on. */
     void reportedTermId(final long termId)
     {
-        call(agent(), "leadershipTermId", termId);
+        PrivateMethod.AGENT_SET_TERM.call(agent(), termId);
     }
 
     /** To all members, which take it as a heartbeat too. */
     void sendCommitPosition(final long logPosition)
     {
-        call(agent(), "publishCommitPosition", logPosition, termId());
+        PrivateMethod.AGENT_SEND_COMMIT_POSITION.call(agent(), logPosition, termId());
     }
 
     void cutLog(final long logPosition)
     {
-        call(agent(), "truncateLogEntry", logTermId(), logPosition);
+        PrivateMethod.AGENT_CUT_LOG.call(agent(), logTermId(), logPosition);
     }
 
     private Object agent()
     {
-        return get(election, "consensusModuleAgent");
-    }
-
-    static Object get(final Object owner, final String name)
-    {
-        try
-        {
-            return field(owner, name).get(owner);
-        }
-        catch (final ReflectiveOperationException e)
-        {
-            throw missing(name, e);
-        }
-    }
-
-    static void set(final Object owner, final String name, final long value)
-    {
-        try
-        {
-            field(owner, name).setLong(owner, value);
-        }
-        catch (final ReflectiveOperationException e)
-        {
-            throw missing(name, e);
-        }
-    }
-
-    private static Field field(final Object owner, final String name) throws NoSuchFieldException
-    {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
-    /** Calls a method of Aeron whose parameters are each a long or an int, and throws what that throws. */
-    static Object call(final Object owner, final String name, final Object... arguments)
-    {
-        try
-        {
-            final Method method = owner.getClass().getDeclaredMethod(name, Arrays.stream(arguments)
-                .map((argument) -> argument instanceof Long ? long.class : int.class).toArray(Class<?>[]::new));
-            method.setAccessible(true);
-            return method.invoke(owner, arguments);
-        }
-        catch (final InvocationTargetException e)
-        {
-            LangUtil.rethrowUnchecked(e.getCause());
-            throw new IllegalStateException(e);
-        }
-        catch (final ReflectiveOperationException e)
-        {
-            throw missing(name, e);
-        }
-    }
-
-    private static IllegalStateException missing(final String name, final Throwable cause)
-    {
-        return new IllegalStateException("expected the election of Aeron 1.51.0, found one without " + name, cause);
+        return ELECTION_AGENT.get(election);
     }
 }

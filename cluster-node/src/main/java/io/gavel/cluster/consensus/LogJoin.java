@@ -78,11 +78,11 @@ public final class LogJoin
 
     private static boolean acknowledge(final Object service, final long logPosition)
     {
-        final long ackId = (long)ElectionFields.get(service, "ackId");
-        final boolean isSent = (boolean)ElectionFields.call(ElectionFields.get(service, "consensusModuleProxy"), "ack",
-            logPosition, ElectionFields.get(service, "clusterTime"), ackId, (long)Aeron.NULL_VALUE,
-            ElectionFields.get(service, "serviceId"));
-        ElectionFields.set(service, "ackId", isSent ? ackId + 1 : ackId);
+        final long ackId = PrivateField.SERVICE_ACK_ID.getLong(service);
+        final boolean isSent = (boolean)PrivateMethod.SERVICE_ACK.call(PrivateField.SERVICE_MODULE_PROXY.get(service),
+            logPosition, PrivateField.SERVICE_TIME.get(service), ackId, (long)Aeron.NULL_VALUE,
+            PrivateField.SERVICE_ID.get(service));
+        PrivateField.SERVICE_ACK_ID.set(service, isSent ? ackId + 1 : ackId);
         return isSent;
     }
 }

@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import java.util.Arrays;
 import java.util.List;
+import org.objectweb.asm.Opcodes;
 
 /**
  * How much of a member's log a leader may count towards a majority: Raft's matchIndex, as a log position.
@@ -11,7 +12,7 @@ import java.util.List;
  * <p>A member reports the length of its log and the term that its log ends in. Where that term is older than the
  * leader's, only what comes before the next term began is known to be the leader's log too: what lies behind may be a
  * tail that nobody committed, and is cut before the member follows. Aeron Cluster counts the whole length, and so
- * acknowledges what no other member has. {@link ConsensusModulePatch} puts these methods in the place of its own.
+ * acknowledges what no other member has. These methods take the place of its own.
  *
  * <p>They are called in each duty cycle of the consensus module, and allocate nothing.
  */
@@ -21,6 +22,28 @@ public final class MatchedLog
 
     private MatchedLog()
     {
+    }
+
+    static void addTo(final ClassPatch agent)
+    {
+        agent.insteadOfCall("quorumPositionBoundedByLeaderLog", "quorumPosition",
+            (code) -> code.fields("recordingLog", "memberId").call(MatchedLog.class, "quorumPosition"));
+        agent.beforeCall("updateLeaderPosition", "quorumPositionBoundedByLeaderLog",
+            (code) -> code.fields("thisMember").load("leaderAppendPosition").call(MatchedLog.class, "noteOwnLog"));
+        // On the stack lie the term and, above it, the position.
+        agent.beforeCall("onAppendPosition", "updateMemberLogPosition", (code) -> code
+            .instructions(Opcodes.POP2)
+            .load("flags").fields("leadershipTermId", "recordingLog").call(MatchedLog.class, "followedTermId")
+            .load("logPosition"));
+    }
+
+    /**
+     * Notes how far the leader's own log is recorded before the majority is counted. Aeron notes it afterwards and
+     * reports no work, so a leader that sleeps between its cycles would commit only when it next wakes.
+     */
+    public static void noteOwnLog(final ClusterMember leader, final long recordedPosition)
+    {
+        leader.logPosition(recordedPosition);
     }
 
     /**

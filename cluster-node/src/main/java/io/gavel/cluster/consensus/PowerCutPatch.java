@@ -1,110 +1,50 @@
 package io.gavel.cluster.consensus;
 
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-
-/** Has one method of Aeron's election or of its consensus agent call {@link PowerCutHooks}. */
-final class PowerCutPatch extends MethodVisitor
+/** Has Aeron's consensus module call {@link PowerCutHooks}. */
+final class PowerCutPatch
 {
-    private static final String HOOKS = PowerCutHooks.class.getName().replace('.', '/');
-    private static final String MEMBERS = "[Lio/aeron/cluster/ClusterMember;";
-    // The last parameters of onCanvassPosition and of onRequestVote, which follow three longs.
-    private static final int MEMBER_ID = 7;
-    private static final int PROTOCOL_VERSION = 8;
-    // The second parameter of those two, and of truncateLogEntry(long, long).
-    private static final int LOG_POSITION = 3;
+    private static final Class<?> HOOKS = PowerCutHooks.class;
 
-    private final String method;
-
-    /** For a method by its name, such as {@code Election.onRequestVote} or {@code Agent.slowTickWork}. */
-    PowerCutPatch(final String method, final MethodVisitor next)
+    private PowerCutPatch()
     {
-        super(Opcodes.ASM9, next);
-        this.method = method;
     }
 
-    @Override
-    public void visitCode()
+    static void addTo(final ClassPatch agent, final ClassPatch election)
     {
-        super.visitCode();
-        if ("Election.onCanvassPosition".equals(method))
-        {
-            noteOtherLog();
-            visitVarInsn(Opcodes.ILOAD, MEMBER_ID);
-            visitVarInsn(Opcodes.ILOAD, PROTOCOL_VERSION);
-            call("onCanvass", "(II)V");
-        }
-        else if ("Election.onRequestVote".equals(method))
-        {
-            noteOtherLog();
-            returnUnlessMayVote();
-        }
-        else if ("Agent.truncateLogEntry".equals(method))
-        {
-            visitVarInsn(Opcodes.LLOAD, LOG_POSITION);
-            call("beforeTruncation", "(J)V");
-        }
-        else if ("Agent.slowTickWork".equals(method))
-        {
-            call("onTick", "()V");
-        }
+        addToCanvass(election);
+        addToBallot(election);
+        agent.afterCall("appendNewLeadershipTermEvent", "appVersion", (code) -> code.call(HOOKS, "termAppVersion"));
+        agent.atStart("truncateLogEntry", (code) -> code.load("logPosition").call(HOOKS, "beforeTruncation"));
+        agent.afterCall("truncateLogEntry", "disconnect", (code) -> code.call(HOOKS, "afterTruncation"));
+        agent.atStart("slowTickWork", (code) -> code.call(HOOKS, "onTick"));
     }
 
-    private void noteOtherLog()
+    private static void addToCanvass(final ClassPatch election)
     {
-        visitVarInsn(Opcodes.LLOAD, LOG_POSITION);
-        call("onOtherLog", "(J)V");
+        election.insteadOfCall("publishCanvassPosition", "canvassPosition",
+            (code) -> code.call(HOOKS, "canvassPosition"));
+        election.atStart("onCanvassPosition", (code) -> code
+            .load("logPosition").call(HOOKS, "onOtherLog")
+            .load("followerMemberId", "protocolVersion").call(HOOKS, "onCanvass"));
+        election.afterCall("canvass", "isUnanimousCandidate", PowerCutPatch::narrowCandidacy);
+        election.afterCall("canvass", "isQuorumCandidate", PowerCutPatch::narrowCandidacy);
     }
 
-    private void returnUnlessMayVote()
+    private static void narrowCandidacy(final PatchCode code)
     {
-        final Label vote = new Label();
-        visitVarInsn(Opcodes.ILOAD, PROTOCOL_VERSION);
-        call("mayVote", "(I)Z");
-        visitJumpInsn(Opcodes.IFNE, vote);
-        visitInsn(Opcodes.RETURN);
-        visitLabel(vote);
-        visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+        code.fields("clusterMembers").call(HOOKS, "mayStand");
     }
 
-    @Override
-    public void visitMethodInsn(
-        final int opcode, final String owner, final String name, final String type, final boolean isInterface)
+    private static void addToBallot(final ClassPatch election)
     {
-        final String site = method + " " + name;
-        if ("Election.publishCanvassPosition canvassPosition".equals(site) ||
-            "Election.candidateBallot requestVote".equals(site))
-        {
-            call(name, type.replace("(", "(Ljava/lang/Object;"));
-            return;
-        }
-        super.visitMethodInsn(opcode, owner, name, type, isInterface);
-        switch (site)
-        {
-            case "Election.canvass isUnanimousCandidate", "Election.canvass isQuorumCandidate" ->
-                callWithMembers("mayStand", "(Z" + MEMBERS + ")Z");
-            case "Election.nominate becomeCandidate" -> callWithMembers("onOwnBallot", "(" + MEMBERS + ")V");
-            case "Election.candidateBallot isUnanimousLeader", "Election.candidateBallot isQuorumLeader" ->
-                call("mayLead", "(Z)Z");
-            case "Agent.appendNewLeadershipTermEvent appVersion" -> call("termAppVersion", "(I)I");
-            case "Agent.truncateLogEntry disconnect" -> call("afterTruncation", "()V");
-            default ->
-            {
-                // Any other call stays as it is.
-            }
-        }
-    }
-
-    private void callWithMembers(final String name, final String type)
-    {
-        visitVarInsn(Opcodes.ALOAD, 0);
-        visitFieldInsn(Opcodes.GETFIELD, HeldVote.ELECTION, "clusterMembers", MEMBERS);
-        call(name, type);
-    }
-
-    private void call(final String name, final String type)
-    {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, name, type, false);
+        // Before the vote is synced, as the other members would seem absent after a slow sync.
+        election.beforeCall("nominate", "proposeMaxCandidateTermId",
+            (code) -> code.fields("clusterMembers").call(HOOKS, "onOwnBallot"));
+        election.insteadOfCall("candidateBallot", "requestVote", (code) -> code.call(HOOKS, "requestVote"));
+        election.atStart("onRequestVote", (code) -> code
+            .load("logPosition").call(HOOKS, "onOtherLog")
+            .load("protocolVersion").call(HOOKS, "mayVote").returnIfFalse());
+        election.afterCall("candidateBallot", "isUnanimousLeader", (code) -> code.call(HOOKS, "mayLead"));
+        election.afterCall("candidateBallot", "isQuorumLeader", (code) -> code.call(HOOKS, "mayLead"));
     }
 }

@@ -1,58 +1,24 @@
 package io.gavel.cluster.consensus;
 
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-
-/** Has one method of Aeron call {@link TakingOffice} or {@link LogJoin}, which see to it that elections end. */
-final class ProgressPatch extends MethodVisitor
+/** Has Aeron call {@link TakingOffice} and {@link LogJoin}, which see to it that elections end. */
+final class ProgressPatch
 {
-    private static final String OFFICE = Type.getInternalName(TakingOffice.class);
-    private static final String JOIN = Type.getInternalName(LogJoin.class);
-
-    private final String method;
-
-    /** For a method by its name, such as {@code Election.state} or {@code Service.awaitImage}. */
-    ProgressPatch(final String method, final MethodVisitor next)
+    private ProgressPatch()
     {
-        super(Opcodes.ASM9, next);
-        this.method = method;
     }
 
-    @Override
-    public void visitMethodInsn(
-        final int opcode, final String owner, final String name, final String type, final boolean isInterface)
+    static void addTo(
+        final ClassPatch agent, final ClassPatch election, final ClassPatch sessions, final ClassPatch service)
     {
-        super.visitMethodInsn(opcode, owner, name, type, isInterface);
-        switch (method + " " + name)
-        {
-            case "Election.state setRelease" ->
-            {
-                visitVarInsn(Opcodes.ALOAD, 0);
-                call(OFFICE, "onState", "(Ljava/lang/Object;)V");
-            }
-            case "Sessions.prepareSessionsForNewTerm connect" -> call(OFFICE, "onSessionConnected", "()V");
-            case "Agent.newLogReplication leaderHeartbeatTimeoutNs" -> call(JOIN, "copyTimeoutNs", "(J)J");
-            case "Agent.tryJoinLogAsFollower subscription" ->
-            {
-                visitVarInsn(Opcodes.ALOAD, 1);
-                call(JOIN, "onModuleJoins", "(Lio/aeron/Image;)V");
-            }
-            case "Service.awaitImage idle" ->
-            {
-                visitVarInsn(Opcodes.ALOAD, 0);
-                visitVarInsn(Opcodes.ILOAD, 1);
-                call(JOIN, "onServiceWaits", "(Ljava/lang/Object;I)V");
-            }
-            default ->
-            {
-                // Any other call stays as it is.
-            }
-        }
-    }
+        election.afterCall("state", "setRelease", (code) -> code.load("this").call(TakingOffice.class, "onState"));
+        sessions.afterCall("prepareSessionsForNewTerm", "connect",
+            (code) -> code.call(TakingOffice.class, "onSessionConnected"));
 
-    private void call(final String hooks, final String name, final String type)
-    {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, hooks, name, type, false);
+        agent.afterCall("newLogReplication", "leaderHeartbeatTimeoutNs",
+            (code) -> code.call(LogJoin.class, "copyTimeoutNs"));
+        agent.afterCall("tryJoinLogAsFollower", "subscription",
+            (code) -> code.load("image").call(LogJoin.class, "onModuleJoins"));
+        service.afterCall("awaitImage", "idle",
+            (code) -> code.load("this", "sessionId").call(LogJoin.class, "onServiceWaits"));
     }
 }

@@ -12,8 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
+import org.agrona.concurrent.status.AtomicCounter;
 
 /**
  * Lists a snapshot in the recording log, and counts it, only when it is whole and the disk has all before it.
@@ -26,8 +25,6 @@ public final class SnapshotListing
     private static final Map<ConsensusModule.Context, SnapshotListing> BY_MODULE =
         Collections.synchronizedMap(new WeakHashMap<>());
     private static final CompletableFuture<Boolean> WHOLE = CompletableFuture.completedFuture(true);
-    private static final String NAME = SnapshotListing.class.getName().replace('.', '/');
-    private static final String CONTEXT = "Lio/aeron/cluster/ConsensusModule$Context;";
 
     private record Held(long serviceRecordingId, long moduleRecordingId, long termId, long termBasePosition,
         long logPosition, long timestamp, CompletableFuture<Boolean> isWhole)
@@ -128,45 +125,12 @@ public final class SnapshotListing
             snapshot.timestamp, serviceId);
     }
 
-    /** Has {@code takeSnapshot} call {@link #hold}, and read the counter of snapshots in place of raising it. */
-    static final class HoldEntries extends MethodVisitor
+    static void addTo(final ClassPatch agent)
     {
-        HoldEntries(final MethodVisitor method)
-        {
-            super(Opcodes.ASM9, method);
-        }
-
-        @Override
-        public void visitMethodInsn(
-            final int opcode, final String owner, final String name, final String type, final boolean isInterface)
-        {
-            if ("appendSnapshot".equals(name))
-            {
-                ConsensusModulePatch.visitField(this, "ctx", CONTEXT);
-                super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, NAME, "hold", "(L" + owner + ";JJJJJI" + CONTEXT + ")V", false);
-            }
-            else
-            {
-                super.visitMethodInsn(opcode, owner, "incrementRelease".equals(name) ? "get" : name, type, isInterface);
-            }
-        }
-    }
-
-    /** Calls {@link #list} first in {@code slowTickWork}. */
-    static final class ListEntries extends MethodVisitor
-    {
-        ListEntries(final MethodVisitor method)
-        {
-            super(Opcodes.ASM9, method);
-        }
-
-        @Override
-        public void visitCode()
-        {
-            super.visitCode();
-            ConsensusModulePatch.visitField(this, "ctx", CONTEXT);
-            visitMethodInsn(Opcodes.INVOKESTATIC, NAME, "list", "(" + CONTEXT + ")V", false);
-        }
+        agent.insteadOfCall("takeSnapshot", "appendSnapshot",
+            (code) -> code.fields("ctx").call(SnapshotListing.class, "hold")).times(2);
+        // Aeron would count the snapshot now. This only reads the counter.
+        agent.insteadOfCall("takeSnapshot", "incrementRelease", (code) -> code.call(AtomicCounter.class, "get"));
+        agent.atStart("slowTickWork", (code) -> code.fields("ctx").call(SnapshotListing.class, "list"));
     }
 }

@@ -226,7 +226,7 @@ public final class StoredTermHooks
 
     /** Whether Aeron may take a leader's announcement, which is meant for logs that end in {@code logTermId}. */
     public static boolean mayTakeAnnouncement(final Object running, final long logTermId, final long nextTermBase,
-        final long termId, final long termBase, final long logEnd, final long timestamp)
+        final long termId, final long termBase, final long logEnd, final long timestamp, final int leaderId)
     {
         final StoredTermHooks hooks = OF_THREAD.get();
         final ElectionFields election = new ElectionFields(running);

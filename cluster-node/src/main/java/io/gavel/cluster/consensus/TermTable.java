@@ -46,7 +46,7 @@ final class TermTable
     void dropLast()
     {
         final RecordingLog.Entry last = log.findLastTerm();
-        ElectionFields.call(log, "removeEntry", last.leadershipTermId, last.entryIndex);
+        PrivateMethod.REMOVE_RECORDING_LOG_ENTRY.call(log, last.leadershipTermId, last.entryIndex);
         log.force(SYNC_DATA);
     }
 

@@ -1,9 +1,14 @@
 package io.gavel.cluster.duty;
 
+import io.aeron.driver.DriverConductor;
+import io.aeron.driver.Receiver;
+import io.aeron.driver.Sender;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
 
 import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Runs the three parts of a media driver between the cycles of the consensus module. Each look at the sockets is a
@@ -11,6 +16,7 @@ import java.lang.reflect.Field;
  */
 final class DriverCycle
 {
+    private static final List<Class<?>> PARTS = List.of(Sender.class, Receiver.class, DriverConductor.class);
     // A part moves one packet of each stream in a step.
     private static final int STEPS_MAX = 32;
 
@@ -22,7 +28,11 @@ final class DriverCycle
     private boolean isBehind;
     private boolean hadModuleWork;
 
-    /** Takes the agent of a driver that has one thread. */
+    /**
+     * Takes the agent of a driver that has one thread.
+     *
+     * @throws IllegalStateException if it has other parts than the three, or has them in another order.
+     */
     DriverCycle(final Agent driver)
     {
         try
@@ -30,6 +40,11 @@ final class DriverCycle
             final Field agents = CompositeAgent.class.getDeclaredField("agents");
             agents.setAccessible(true);
             final Agent[] parts = (Agent[])agents.get(driver);
+            if (!PARTS.equals(Arrays.stream(parts).map(Object::getClass).toList()))
+            {
+                throw new IllegalStateException("expected the media driver of Aeron 1.51.0 with a sender, a receiver " +
+                    "and a conductor, found " + Arrays.stream(parts).map(Agent::roleName).toList());
+            }
             sender = parts[0];
             receiver = parts[1];
             conductor = parts[2];
