@@ -17,6 +17,7 @@ import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.consensus.AnnouncedMembers;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.consensus.LogJoin;
+import io.gavel.cluster.consensus.ProgressHooks;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.duty.DriverCounters;
 import io.gavel.cluster.logon.CredentialDirectory;
@@ -178,6 +179,7 @@ public final class GavelNode implements AutoCloseable
         {
             powerCuts.install(module, host.seat().logFloor());
             logJoin.install(module);
+            ProgressHooks.install(module, errors::warn);
             AnnouncedMembers.install(module, () -> host.seat().members());
         });
         contexts.resolveBy(new MovedNodes(context.members(), () -> host.seat().members()));

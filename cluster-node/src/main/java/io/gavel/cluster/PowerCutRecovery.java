@@ -3,6 +3,7 @@ package io.gavel.cluster;
 import io.aeron.cluster.ConsensusModule;
 import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.consensus.ConfirmationHooks;
 import io.gavel.cluster.consensus.DoubtedLogs;
 import io.gavel.cluster.consensus.LaterEpoch;
 import io.gavel.cluster.consensus.PowerCutHooks;
@@ -104,6 +105,7 @@ final class PowerCutRecovery implements AutoCloseable
         final DoubtedLogs doubts = new DoubtedLogs(
             mark, context.node().nodeId(), context.members().nodes().size(), timeouts, System::nanoTime, errors::tell);
         PowerCutHooks.install(module, doubts.logFloor(logFloor), sync, this::endBeforeCut);
+        ConfirmationHooks.install(module, doubts, context.members().nodes().size(), errors::tell);
         StoredTermHooks.install(module, doubts, files,
             syncsEachWrite() ? (recordingId) -> CompletableFuture.completedFuture(true) : sync::recordingInBackground,
             () -> lastEventTimeNs, (finding) -> end(new LostHistoryException(finding)));

@@ -55,6 +55,8 @@ public final class ConsensusModulePatch
         StoredTermPatch.addTo(agent, election);
         MatchedLog.addTo(agent);
         HeldVote.addTo(election);
+        ConfirmationHooks.addTo(agent);
+        SecondBallot.addTo(election);
         SnapshotListing.addTo(agent);
         PowerCutPatch.addTo(agent, election);
 

@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
  *
  * <p>A node that is blank, or was made from a copy, has lost its votes too. It could elect a second leader of a term,
  * or help a deposed one to commit. So it takes part only in a ballot of all members, and follows only a leader that
- * the others have put in office. That is given up if a majority has lost its votes. For the
- * consensus module's thread.
+ * the others have put in office, and {@linkplain Confirmations confirm}. That is given up if a majority has lost its
+ * votes. For the consensus module's thread.
  */
 public final class DoubtedLogs
 {
@@ -124,9 +124,9 @@ public final class DoubtedLogs
         return isBallotOfAll || !hasLostVotes() || hasMajorityLostVotes();
     }
 
-    boolean mayFollow(final boolean isLeaderInOffice)
+    boolean mayFollow(final boolean isLeaderConfirmed)
     {
-        return isLeaderInOffice || !hasLostVotes() || hasMajorityLostVotes();
+        return isLeaderConfirmed || !hasLostVotes() || hasMajorityLostVotes();
     }
 
     boolean hasMajorityLostVotes()

@@ -72,6 +72,11 @@ final class ElectionFields
         return ELECTION_VOTED_TERM.getLong(election);
     }
 
+    void votedTermId(final long termId)
+    {
+        ELECTION_VOTED_TERM.set(election, termId);
+    }
+
     /** The term whose entries this member is about to copy. */
     long copiedTermId()
     {

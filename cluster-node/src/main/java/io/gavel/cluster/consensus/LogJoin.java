@@ -5,8 +5,6 @@ import io.aeron.Image;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import java.util.Objects;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,23 +25,13 @@ public final class LogJoin
     /** Sets a module up that is not launched yet. */
     public void install(final ConsensusModule.Context module)
     {
-        module.threadFactory(knowingThis(module.threadFactory()));
+        module.threadFactory(HookThreads.with(module.threadFactory(), OF_THREAD, this));
     }
 
     /** Sets the same node's service up, which is not launched yet. */
     public ClusteredServiceContainer.Context install(final ClusteredServiceContainer.Context service)
     {
-        return service.threadFactory(knowingThis(service.threadFactory()));
-    }
-
-    private ThreadFactory knowingThis(final ThreadFactory given)
-    {
-        final ThreadFactory threads = Objects.requireNonNullElse(given, Thread::new);
-        return (agent) -> threads.newThread(() ->
-        {
-            OF_THREAD.set(this);
-            agent.run();
-        });
+        return service.threadFactory(HookThreads.with(service.threadFactory(), OF_THREAD, this));
     }
 
     /** How long a copy of the log may stand still. On a busy machine, its logon alone outlasts a heartbeat timeout. */

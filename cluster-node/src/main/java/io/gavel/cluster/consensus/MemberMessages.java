@@ -28,6 +28,12 @@ final class MemberMessages
     /** In a canvass: the member can read a {@link LeaderNote} that names a term's first entry. */
     static final int COMPARES_FIRST_ENTRIES = 0x08;
 
+    /** In a canvass: the member answers the questions of {@link ConfirmationHooks}. */
+    static final int CONFIRMS = 0x04;
+
+    /** The same in a leader's announcement, in the highest byte of its application version, which Aeron ignores. */
+    static final int LEADER_CONFIRMS = 1 << 24;
+
     /** In a request for votes: the candidate will begin an epoch. */
     static final int PROMISES_EPOCH = 0x80;
 
@@ -36,6 +42,9 @@ final class MemberMessages
 
     /** Among Aeron's flags of an append position: the follower has stored the term, and not yet joined the log. */
     static final short NOT_JOINED = 0x80;
+
+    /** Among the same flags: the follower is taking a snapshot. */
+    static final short IN_SNAPSHOT = 0x40;
 
     private static final int SEND_ATTEMPTS = 3;
 

@@ -52,12 +52,8 @@ public final class PowerCutHooks
         final DirectorySync sync, final LongFunction<RuntimeException> goBack)
     {
         final PowerCutHooks hooks = new PowerCutHooks(module, doubts, sync, goBack);
-        SnapshotListing.of(module).syncBy(sync::inBackground);
-        module.threadFactory((agent) -> new Thread(() ->
-        {
-            OF_THREAD.set(hooks);
-            agent.run();
-        }));
+        SnapshotListing.of(module).syncBy(sync::inBackground, sync::recordingLogInBackground);
+        module.threadFactory(HookThreads.with(module.threadFactory(), OF_THREAD, hooks));
     }
 
     private static Optional<DoubtedLogs> doubts()
@@ -71,8 +67,9 @@ public final class PowerCutHooks
     {
         final UnsafeBuffer message = MemberMessages.newMessage(CanvassPositionEncoder.BLOCK_LENGTH);
         new CanvassPositionEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-            .logLeadershipTermId(logTermId).logPosition(logPosition).leadershipTermId(termId).followerMemberId(memberId)
-            .protocolVersion(VERSION | StoredTermHooks.canvassFlags() |
+            .logLeadershipTermId(logTermId).logPosition(logPosition)
+            .leadershipTermId(ConfirmationHooks.questionOr(termId)).followerMemberId(memberId)
+            .protocolVersion(VERSION | MemberMessages.CONFIRMS | StoredTermHooks.canvassFlags() |
             flagIf(DoubtedLogs::isInDoubt, MemberMessages.IN_DOUBT) |
             flagIf(DoubtedLogs::hasLostVotes, MemberMessages.LOST_VOTES));
         MemberMessages.send(publication, message);

@@ -20,7 +20,6 @@ enum PrivateField
     ELECTION_EXECUTED_POSITION("Election", "logPosition"),
     ELECTION_COMMIT_POSITION("Election", "notifiedCommitPosition"),
     ELECTION_REPLAY("Election", "logReplay"),
-    AGENT_CONTEXT("ConsensusModuleAgent", "ctx"),
     AGENT_MEMBERS("ConsensusModuleAgent", "activeMembers"),
     AGENT_STATE("ConsensusModuleAgent", "state"),
     AGENT_ROLE("ConsensusModuleAgent", "role"),

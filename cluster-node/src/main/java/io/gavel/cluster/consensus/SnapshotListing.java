@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.objectweb.asm.Opcodes;
 
 /**
  * Lists a snapshot in the recording log, and counts it, only when it is whole and the disk has all before it.
@@ -35,8 +36,10 @@ public final class SnapshotListing
     private final Map<Long, CompletableFuture<Boolean>> deferred = new ConcurrentHashMap<>();
     // These belong to the consensus module's thread.
     private final Queue<Held> held = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Boolean>> listed = new ArrayDeque<>();
     private long serviceRecordingId;
     private Supplier<CompletableFuture<Boolean>> sync = () -> WHOLE;
+    private Supplier<CompletableFuture<Boolean>> syncOfList = () -> WHOLE;
 
     private SnapshotListing()
     {
@@ -48,10 +51,15 @@ public final class SnapshotListing
         return BY_MODULE.computeIfAbsent(module, (key) -> new SnapshotListing());
     }
 
-    /** Has a snapshot listed only after this sync of the node's files has ended well. Before the module's launch. */
-    void syncBy(final Supplier<CompletableFuture<Boolean>> filesSync)
+    /**
+     * Has a snapshot listed only after a sync of the node's files has ended well, and counted after one of the
+     * recording log. Both run beside the module, whose heartbeats must go on. Before the module's launch.
+     */
+    void syncBy(final Supplier<CompletableFuture<Boolean>> filesSync,
+        final Supplier<CompletableFuture<Boolean>> recordingLogSync)
     {
         sync = filesSync;
+        syncOfList = recordingLogSync;
     }
 
     /**
@@ -104,7 +112,8 @@ public final class SnapshotListing
      */
     public static void list(final ConsensusModule.Context module)
     {
-        final Queue<Held> held = of(module).held;
+        final SnapshotListing listing = of(module);
+        final Queue<Held> held = listing.held;
         while (!held.isEmpty() && held.peek().isWhole.isDone())
         {
             final Held snapshot = held.remove();
@@ -113,7 +122,13 @@ public final class SnapshotListing
                 final RecordingLog log = module.recordingLog();
                 append(log, snapshot, snapshot.serviceRecordingId, 0);
                 append(log, snapshot, snapshot.moduleRecordingId, ConsensusModule.Configuration.SERVICE_ID);
-                log.force(module.fileSyncLevel());
+                listing.listed.add(listing.syncOfList.get());
+            }
+        }
+        while (!listing.listed.isEmpty() && listing.listed.peek().isDone())
+        {
+            if (listing.listed.remove().join())
+            {
                 module.snapshotCounter().increment();
             }
         }
@@ -129,6 +144,8 @@ public final class SnapshotListing
     {
         agent.insteadOfCall("takeSnapshot", "appendSnapshot",
             (code) -> code.fields("ctx").call(SnapshotListing.class, "hold")).times(2);
+        // Nothing is listed yet, so there is nothing to sync.
+        agent.insteadOfCall("takeSnapshot", "force", (code) -> code.instructions(Opcodes.POP, Opcodes.POP));
         // Aeron would count the snapshot now. This only reads the counter.
         agent.insteadOfCall("takeSnapshot", "incrementRelease", (code) -> code.call(AtomicCounter.class, "get"));
         agent.atStart("slowTickWork", (code) -> code.fields("ctx").call(SnapshotListing.class, "list"));

@@ -11,9 +11,7 @@ import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.PublishedEntries;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -67,12 +65,7 @@ public final class StoredTermHooks
             (logPosition) -> PublishedEntries.anyFrom(files, logPosition, lastEventTimeNs.getAsLong()), endForGood);
         final StoredTermHooks hooks =
             new StoredTermHooks(module, doubts, files, new SyncedLog(syncLog), firstEntries, follower);
-        final ThreadFactory threads = Objects.requireNonNullElse(module.threadFactory(), Thread::new);
-        module.threadFactory((agent) -> threads.newThread(() ->
-        {
-            OF_THREAD.set(hooks);
-            agent.run();
-        }));
+        module.threadFactory(HookThreads.with(module.threadFactory(), OF_THREAD, hooks));
     }
 
     /** What the leader that has this node cut its log says of epochs. Only for the module's thread. */
@@ -192,7 +185,7 @@ public final class StoredTermHooks
             .logLeadershipTermId(logTermId).nextLeadershipTermId(nextTermId).nextTermBaseLogPosition(nextTermBase)
             .nextLogPosition(nextTermEnd).leadershipTermId(termId).termBaseLogPosition(termBase).logPosition(logEnd)
             .commitPosition(commitPosition).leaderRecordingId(recordingId).timestamp(timestamp).leaderMemberId(leaderId)
-            .logSessionId(logSessionId).appVersion(appVersion)
+            .logSessionId(logSessionId).appVersion(appVersion | MemberMessages.LEADER_CONFIRMS)
             .isStartup(isStartup ? BooleanType.TRUE : BooleanType.FALSE);
         final StoredTermHooks hooks = OF_THREAD.get();
         if (null != hooks)
@@ -235,7 +228,8 @@ public final class StoredTermHooks
             return true;
         }
         PowerCutHooks.onOtherLog(logEnd);
-        return hooks.doubts.mayFollow(logEnd > termBase) && (termId == logTermId || mayStoreTerm()) &&
+        final boolean isConfirmed = logEnd > termBase && ConfirmationHooks.isConfirmed(leaderId, termId);
+        return hooks.doubts.mayFollow(isConfirmed) && (termId == logTermId || mayStoreTerm()) &&
             hooks.follower.matchLastTerm(election, nextTermBase, LeaderNote.decode(timestamp));
     }
 

@@ -1,5 +1,6 @@
 package io.gavel.cluster.storage;
 
+import io.aeron.cluster.RecordingLog;
 import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
 import io.gavel.process.Threads;
@@ -82,6 +83,12 @@ public final class DirectorySync
     public CompletableFuture<Boolean> recordingInBackground(final long recordingId)
     {
         return inBackground(() -> sync(recordingId + "-"));
+    }
+
+    /** The same for the list of terms and snapshots. */
+    public CompletableFuture<Boolean> recordingLogInBackground()
+    {
+        return inBackground(() -> sync(RecordingLog.RECORDING_LOG_FILE_NAME));
     }
 
     private CompletableFuture<Boolean> inBackground(final Runnable sync)
