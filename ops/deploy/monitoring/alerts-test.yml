@@ -139,6 +139,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="GavelBrokerIncident", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBrokerSuspense", instance="a"}', value: 1}
+  - name: the disk of node a is slow; that of node b was for a moment
+    interval: 1m
+    input_series:
+      - {series: 'gavel_disk_sync_seconds{instance="a"}', values: 0.002 0.12 0.12 3}
+      - {series: 'gavel_disk_sync_seconds{instance="b"}', values: 0.002 0.002 0.002 0.25}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="GavelDiskSlow", instance="a"}', value: 1}
   - name: a path, a backup and a standby region make no progress; those of venue b do
     interval: 1m
     input_series:

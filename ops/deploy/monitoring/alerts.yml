@@ -71,6 +71,14 @@ groups:
           summary: The disk of {{ $labels.instance }} is nearly full, or will be in four hours.
           action: Make room. On a node, run gavel snapshot and gavel purge.
 
+      - alert: GavelDiskSlow
+        expr: gavel_disk_sync_seconds >= 0.1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: The disk of node {{ $labels.instance }} needs {{ $value | humanizeDuration }} for a sync.
+          action: Find what else uses that disk. See docs/operating/runbooks.md#a-disk-is-slow.
+
       - alert: GavelRetentionHeld
         expr: gavel_retention_failing > 0 or gavel_retention_held_bytes > 0
         for: 30m

@@ -218,7 +218,7 @@ public final class GavelNode implements AutoCloseable
         {
             mark.passLostEntries();
         }
-        machine = new MachineWatch(driverDirectory, driver, mark, errors);
+        machine = new MachineWatch(driverDirectory, driver, mark, context.dataDir().toPath(), errors);
     }
 
     private int sessionsFitting(final PrintStream out)

@@ -4,15 +4,17 @@ import io.aeron.cluster.ClusteredMediaDriver;
 import io.gavel.process.Threads;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Ends a node whose shared memory was deleted or whose election stands still, so that it is started again. Also keeps
- * its {@link ClockMark}.
+ * its {@link ClockMark} and its {@link DiskProbe}.
  */
 final class MachineWatch implements AutoCloseable
 {
@@ -26,16 +28,18 @@ final class MachineWatch implements AutoCloseable
     private final DriverDirectory buffers;
     private final ElectionWatch election;
     private final ClockMark clockMark;
+    private final DiskProbe disk;
     private final NodeErrors errors;
 
     /** Begins after the driver's launch. */
     MachineWatch(final DriverDirectory buffers, final ClusteredMediaDriver driver, final ClockMark clockMark,
-        final NodeErrors errors)
+        final Path dataDir, final NodeErrors errors)
     {
         election = ElectionWatch.of(driver, (int)(TimeUnit.SECONDS.toMillis(STILL_SECONDS_MAX) / INTERVAL_MS));
         this.buffers = buffers;
         this.clockMark = clockMark;
         this.errors = errors;
+        disk = new DiskProbe(dataDir, errors);
         thread.scheduleWithFixedDelay(this::look, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -43,6 +47,11 @@ final class MachineWatch implements AutoCloseable
     boolean hasBuffers()
     {
         return DriverFiles.areWhole(buffers);
+    }
+
+    long diskSyncMs()
+    {
+        return disk.syncMs();
     }
 
     private void look()
@@ -69,5 +78,6 @@ final class MachineWatch implements AutoCloseable
     {
         thread.shutdown();
         Threads.await(() -> thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
+        CloseHelper.close(disk);
     }
 }

@@ -132,6 +132,8 @@ record NodeMonitor(
     private void registerStorage(final Meters meters)
     {
         meters.disk(context.dataDisk());
+        meters.gauge("gavel_disk_sync_seconds", "How long the disk of the data directory takes for a sync.",
+            () -> seconds(status.diskSyncMs()));
         status.retention().register(meters);
         meters.counter("gavel_snapshots_total", "Snapshots taken.",
             counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID));

@@ -113,6 +113,11 @@ final class NodeStatus implements AutoCloseable
         return machine.hasBuffers();
     }
 
+    long diskSyncMs()
+    {
+        return machine.diskSyncMs();
+    }
+
     List<String> stalledHosts()
     {
         return stalledHosts.get();
@@ -211,6 +216,7 @@ final class NodeStatus implements AutoCloseable
             .put("snapshotAgeMs", snapshots.ageMs(figures.logClock().timeMs()))
             .put("diskFreeBytes", context.dataDisk().getUsableSpace())
             .put("diskTotalBytes", context.dataDisk().getTotalSpace())
+            .put("diskSyncMs", diskSyncMs())
             .put("capacity",
                 figures.capacity().jsonObject(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory()))
                     .put("bounds", figures.tables().json()))

@@ -25,7 +25,7 @@
 #define PROMISE_SPREADS       12  /* Whoever hears the promise is in doubt. */
 #define BLANK_IS_IN_DOUBT     13  /* A blank node stays in doubt while it copies the log. */
 #define LOST_VOTES_NEED_ALL   14  /* A node that has lost its votes takes part only in a ballot of all. */
-#define LOST_VOTES_FOLLOW     15  /* It follows only a leader that is in office. */
+#define CONFIRMED_LEADER      15  /* It follows only a leader that both other nodes have confirmed since its loss. */
 #define LOG_FLOOR             16  /* A new member leads only with all that the former members executed. */
 #define LOG_BEFORE_TERM       17  /* A node's disk has its log before the node stores a new term. */
 #ifndef WITHOUT
@@ -64,7 +64,8 @@ typedef Node
     byte term;              /* That it leads, follows or copies. */
     byte leader;
     byte goal;              /* The end of a copy, or of catching up. */
-    byte commit
+    byte commit;
+    bit isInSnapshot        /* Of a leader, which then appends nothing. */
 }
 
 Node node[3];
@@ -75,6 +76,12 @@ byte bases[3 * (TERMS + 1)];
 
 byte powerCuts;
 byte lostDisks;
+
+/*
+ * The newest term that the others name to the node which has lost its votes. They answer at the moment of the loss,
+ * which is the worst case: a later answer can only name a newer term, and an earlier one is not taken.
+ */
+byte confirmedTerm;
 
 /* For the checks alone: the terms that have had a leader, and what was executed in each. */
 byte ledTerms = 1;
@@ -180,7 +187,8 @@ inline canvass()
     me.term = 0;
     me.leader = 0;
     me.goal = 0;
-    me.commit = 0
+    me.commit = 0;
+    me.isInSnapshot = 0
 }
 
 inline stand(kind)
@@ -235,7 +243,7 @@ inline ask(id)
 {
     me.role == CANVASSING && node[id].role == LEADER && me.lastTerm <= node[id].term &&
         (node[id].term >= me.vote || !has(HELD_VOTE)) &&
-        (!me.hasLostVotes || isInOffice(id) || !has(LOST_VOTES_FOLLOW));
+        (!me.hasLostVotes || isInOffice(id) && (node[id].term >= confirmedTerm || !has(CONFIRMED_LEADER)));
     termEnd = endOfTerm(id, me.lastTerm);
     findTermBefore(_pid, mine);
     findTermBefore(id, theirs);
@@ -340,13 +348,15 @@ inline losePower(kept)
     me.isInDoubt = 1
 }
 
-/* A new disk takes longer than the heartbeat timeout, after which a leader that nobody follows leaves its office. */
+#define answerOf(n) (n.role == LEADER || n.role == FOLLOWING -> n.term : max(n.vote, n.lastTerm))
+
+/* The new disk may be there at once, and a deposed leader may be in office for any time. */
 inline loseDisk(kept)
 {
     lostDisks < LOST_DISKS && kept <= me.length && isNobodyCopying &&
-        !node[NEXT].hasLostVotes && !node[THIRD].hasLostVotes &&
-        (!isInOffice(NEXT) || follows(node[THIRD], NEXT)) && (!isInOffice(THIRD) || follows(node[NEXT], THIRD));
+        !node[NEXT].hasLostVotes && !node[THIRD].hasLostVotes;
     lostDisks++;
+    confirmedTerm = max(answerOf(node[NEXT]), answerOf(node[THIRD]));
     canvass();
     dropEntriesFrom(0);
     me.length = kept;
@@ -382,9 +392,18 @@ end:
     /* A leader that a majority has joined writes its term's first entry, and then orders. */
     :: d_step
     {
-        me.length < ENTRIES && (isInOffice(_pid) || follows(node[NEXT], _pid) || follows(node[THIRD], _pid));
+        me.length < ENTRIES && !me.isInSnapshot &&
+            (isInOffice(_pid) || follows(node[NEXT], _pid) || follows(node[THIRD], _pid));
         add(me.term + EPOCH * (me.isInDoubt && !isInOffice(_pid)))
     }
+
+    /*
+     * A snapshot begins with the leader's newest entry, and ends once that is committed. Meanwhile the leader answers
+     * canvasses and counts its followers. It may stay there for any time, also without a majority.
+     */
+    :: d_step { isInOffice(_pid) && me.commit < me.length && !me.isInSnapshot; me.isInSnapshot = 1 }
+    :: d_step { me.isInSnapshot && me.commit == me.length; me.isInSnapshot = 0 }
+
     :: d_step
     {
         follows(me, me.leader) && me.length < node[me.leader].length;
@@ -397,6 +416,7 @@ end:
     {
         me.isInDoubt && (me.role == LEADER && me.commit > base(_pid, me.term) ||
             follows(me, me.leader) && me.length >= me.goal && me.length > base(_pid, me.term));
+        confirmedTerm = (me.hasLostVotes -> 0 : confirmedTerm);
         me.isInDoubt = 0;
         me.hasLostVotes = 0;
         me.goal = 0

@@ -83,6 +83,12 @@ class ElectionModelTest
         shouldFindALossWithoutAnyOneRule("STORED_TERM");
     }
 
+    @Test
+    void shouldFindALossIfABlankNodeFollowsAnyLeaderInOffice() throws Exception
+    {
+        shouldFindALossWithoutAnyOneRule("CONFIRMED_LEADER");
+    }
+
     @Tag("long")
     @ParameterizedTest
     @MethodSource("rules")
@@ -102,7 +108,7 @@ class ElectionModelTest
             case "SAME_BEGINNING" -> MANY_KILLS;
             case "COMMIT_OF_OWN_TERM", "LOG_BEFORE_TERM" -> new Size(2, 3, 1, 0, false);
             case "TERM_BEFORE_COPY" -> LOST_TERMS;
-            case "BLANK_IS_IN_DOUBT", "LOST_VOTES_NEED_ALL", "LOST_VOTES_FOLLOW" -> LOST_DISK;
+            case "BLANK_IS_IN_DOUBT", "LOST_VOTES_NEED_ALL", "CONFIRMED_LEADER" -> LOST_DISK;
             case "LOG_FLOOR" -> RESIZED;
             default -> KILLS;
         };

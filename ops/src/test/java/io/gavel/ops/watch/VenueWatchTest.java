@@ -156,6 +156,18 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldNameASlowDisk()
+    {
+        nodes[0].put("diskSyncMs", -1);
+        nodes[1].put("diskSyncMs", 99);
+        assertVerdict(0, Level.OK, HEALTHY);
+
+        nodes[2].put("diskSyncMs", 3_000);
+        assertEquals("Node 2 needs 3000 ms to sync a write to its disk.",
+            assertVerdict(0, Level.WARNING, "The disk of node 2 is slow.").reasons().get(0));
+    }
+
+    @Test
     void shouldWarnOfAWrongClockBeforeAndAfterItHasLed()
     {
         final long nowMs = System.currentTimeMillis();

@@ -49,6 +49,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         "Free space on that disk, or enlarge it. Keep the ledger: it has the payments that the venue has forgotten.";
 
     private static final double DISK_FREE_SHARE_MIN = 0.05;
+    private static final long SLOW_SYNC_MS = 100;
     private static final long DISK_FULL_IN_MS_MIN = TimeUnit.HOURS.toMillis(2);
 
     /** How urgent it is. */
@@ -95,7 +96,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         // In the order of their urgency.
         final List<Verdict> findings = Stream.of(
             NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
-            leadership(sample),
+            leadership(sample), slowDisks(sample),
             CapacityFindings.refusals(sample), emergency(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
@@ -206,6 +207,20 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 "Node " + node.nodeId() + " has " + (freeBytes >> 20) + " of " + (totalBytes >> 20) + " MiB free.",
                 "Free space on it: take a snapshot, then purge the log with ./gavel purge."));
         });
+    }
+
+    private static Stream<Verdict> slowDisks(final Sample sample)
+    {
+        return reachable(sample).filter(node -> syncMs(node) >= SLOW_SYNC_MS).map(node -> warning(
+            "The disk of node " + node.nodeId() + " is slow.",
+            "Node " + node.nodeId() + " needs " + syncMs(node) + " ms to sync a write to its disk.",
+            "Find what else uses that disk, or give the node a quicker one. " +
+            "See docs/operating/runbooks.md#a-disk-is-slow."));
+    }
+
+    private static long syncMs(final Sample.Node node)
+    {
+        return node.status().document().path("diskSyncMs").asLong();
     }
 
     private static Stream<Verdict> reporterDisks(final Sample sample)
