@@ -19,6 +19,8 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
+import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import io.gavel.cluster.storage.Recording;
 import java.time.Duration;
@@ -34,6 +36,8 @@ final class PlayedMember implements AutoCloseable
     private static final String UDP = "aeron:udp?term-length=64k|endpoint=";
     private static final int STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
     private static final int STORES_TERMS = 0x40;
+    private static final int LOST_VOTES = 0x20;
+    private static final int LEADER_CONFIRMS = 1 << 24;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -58,6 +62,39 @@ final class PlayedMember implements AutoCloseable
         send(new CanvassPositionEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(logTermId)
             .logPosition(logPosition).leadershipTermId(logTermId).followerMemberId(id)
             .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION | STORES_TERMS).limit());
+    }
+
+    /** As a blank member, which wants to know the terms that the others have voted in. */
+    void ask(final long question)
+    {
+        send(new CanvassPositionEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(-1)
+            .logPosition(0).leadershipTermId(question).followerMemberId(id)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION | LOST_VOTES).limit());
+    }
+
+    void answer(final long question, final long votedTermId)
+    {
+        send(new VoteEncoder().wrapAndApplyHeader(buffer, 0, header).candidateTermId(votedTermId)
+            .logLeadershipTermId(-1).logPosition(question).candidateMemberId(-1).followerMemberId(id)
+            .vote(BooleanType.FALSE).limit());
+    }
+
+    /** As a candidate with the best log. */
+    void requestVote(final long termId)
+    {
+        send(new RequestVoteEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(termId - 1)
+            .logPosition(1L << 30).candidateTermId(termId).candidateMemberId(id)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION).limit());
+    }
+
+    /** To a blank member, as a leader in office whose term has the whole log. */
+    void announceOffice(final long termId, final boolean doesConfirm)
+    {
+        send(new NewLeadershipTermEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(-1)
+            .nextLeadershipTermId(termId).nextTermBaseLogPosition(0).nextLogPosition(-1).leadershipTermId(termId)
+            .termBaseLogPosition(0).logPosition(640).leaderRecordingId(0).timestamp(0).leaderMemberId(id)
+            .logSessionId(1).appVersion(TestCluster.BUILD.appVersion() | (doesConfirm ? LEADER_CONFIRMS : 0))
+            .isStartup(BooleanType.FALSE).commitPosition(0).limit());
     }
 
     /** Votes as a member whose log is the candidate's. */
@@ -129,6 +166,17 @@ final class PlayedMember implements AutoCloseable
     RequestVoteDecoder awaitRequest()
     {
         return new RequestVoteDecoder().wrapAndApplyHeader(next(RequestVoteDecoder.TEMPLATE_ID), 0, form);
+    }
+
+    VoteDecoder awaitVote()
+    {
+        return new VoteDecoder().wrapAndApplyHeader(next(VoteDecoder.TEMPLATE_ID), 0, form);
+    }
+
+    /** Drops what the node has sent so far. */
+    void skipMessages()
+    {
+        fromNode.poll((bytes, offset, length, frame) -> {}, Integer.MAX_VALUE);
     }
 
     NewLeadershipTermDecoder awaitAnnouncementFor(final long logTermId)

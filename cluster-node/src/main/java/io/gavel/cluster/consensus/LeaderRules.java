@@ -60,6 +60,11 @@ final class LeaderRules
             return;
         }
         leaveOut(memberId);
+        if (MemberMessages.has(flags, MemberMessages.LOST_VOTES))
+        {
+            // It may never follow. Its canvass must not keep a leader in office, which the others then can't replace.
+            members[memberId].timeOfLastAppendPositionNs(0);
+        }
         if (MemberMessages.has(flags, MemberMessages.ASKS_FOR_EPOCH) && LaterEpoch.NOT_ASKED == epochAfter(logTermId))
         {
             laterEpoch = epochAfter.apply(logTermId);
