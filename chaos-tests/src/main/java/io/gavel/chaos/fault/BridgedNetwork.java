@@ -224,6 +224,19 @@ public final class BridgedNetwork implements AutoCloseable
         }
     }
 
+    /** Ends the cuts of one node. */
+    public synchronized void heal(final int nodeId)
+    {
+        for (final String[] rule : List.copyOf(cuts))
+        {
+            if (List.of(rule).contains(name(nodeId)))
+            {
+                rules("-D", rule);
+                cuts.remove(rule);
+            }
+        }
+    }
+
     String bridge()
     {
         return bridge;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * All makers of faults of one venue, as far as this machine has them: each node gets a network, a clock and a disk of
- * its own, and endpoints that can lose packets. Nothing is wrong until somebody makes it so.
+ * its own, syncs that can be slow, and endpoints that can lose packets. Nothing is wrong until somebody makes it so.
  */
 public final class FaultMakers implements AutoCloseable
 {
@@ -24,6 +24,7 @@ public final class FaultMakers implements AutoCloseable
     private final BridgedNetwork network;
     private final PacketFaults packets;
     private final List<WallClock> clocks = new ArrayList<>();
+    private final List<SlowSyncs> syncs = new ArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
     private final List<PoweredDisk> poweredDisks = new ArrayList<>();
     private Perimeter perimeter;
@@ -44,8 +45,32 @@ public final class FaultMakers implements AutoCloseable
      */
     public static FaultMakers equip(final VenueContext context, final int nodes, final long seed)
     {
-        final BridgedNetwork network = BridgedNetwork.unavailable().isEmpty() ? BridgedNetwork.create(nodes) : null;
-        return Startup.orClose(new FaultMakers(network, nodes), makers -> makers.place(context, nodes, seed));
+        return Startup.orClose(withNetworkIfAvailable(nodes), makers ->
+        {
+            makers.place(context, nodes, seed);
+            if (SmallDisk.unavailable().isEmpty())
+            {
+                makers.placeOnSmallDisks(context, nodes);
+            }
+        });
+    }
+
+    /** As {@link #equip}, but with disks that can lose power in place of the small ones. */
+    public static FaultMakers combined(final VenueContext context, final int nodes, final long seed) throws IOException
+    {
+        return Startup.orClose(withNetworkIfAvailable(nodes), makers ->
+        {
+            makers.place(context, nodes, seed);
+            if (PoweredDisk.unavailable().isEmpty())
+            {
+                makers.placeOnPoweredDisks(context, nodes);
+            }
+        });
+    }
+
+    private static FaultMakers withNetworkIfAvailable(final int nodes)
+    {
+        return new FaultMakers(BridgedNetwork.unavailable().isEmpty() ? BridgedNetwork.create(nodes) : null, nodes);
     }
 
     /** Places a venue that is not started behind its firewall, and makes nothing else. */
@@ -89,14 +114,7 @@ public final class FaultMakers implements AutoCloseable
     /** Gives each node of a venue that is not started a disk that can lose power, and makes nothing else. */
     public static FaultMakers withPoweredDisks(final VenueContext context, final int nodes) throws IOException
     {
-        return Startup.orClose(new FaultMakers(null, 0), makers ->
-        {
-            for (int nodeId = 0; nodeId < nodes; nodeId++)
-            {
-                makers.poweredDisks.add(PoweredDisk.make("node" + nodeId));
-                context.node(nodeId).dataDir(makers.poweredDisk(nodeId).dataDir());
-            }
-        });
+        return Startup.orClose(new FaultMakers(null, 0), makers -> makers.placeOnPoweredDisks(context, nodes));
     }
 
     /** Gives each node of a venue that is not started a trap for its elections, and endpoints that lose packets. */
@@ -129,16 +147,36 @@ public final class FaultMakers implements AutoCloseable
         for (int nodeId = 0; nodeId < nodes; nodeId++)
         {
             packets.place(nodeId, context.node(nodeId), seed + nodeId);
+            final List<PreloadedLibrary> libraries = new ArrayList<>();
             if (WallClock.unavailable().isEmpty())
             {
                 clocks.add(new WallClock());
-                clocks.get(nodeId).place(context.node(nodeId));
+                libraries.add(clock(nodeId).library);
             }
-            if (SmallDisk.unavailable().isEmpty())
+            if (SlowSyncs.unavailable().isEmpty())
             {
-                disks.add(SmallDisk.mount("node" + nodeId, DISK_BYTES));
-                context.node(nodeId).dataDir(disks.get(nodeId).directory().resolve("data"));
+                syncs.add(new SlowSyncs());
+                libraries.add(syncs(nodeId).library);
             }
+            PreloadedLibrary.environment(libraries).forEach(context.node(nodeId)::environment);
+        }
+    }
+
+    private void placeOnSmallDisks(final VenueContext context, final int nodes)
+    {
+        for (int nodeId = 0; nodeId < nodes; nodeId++)
+        {
+            disks.add(SmallDisk.mount("node" + nodeId, DISK_BYTES));
+            context.node(nodeId).dataDir(disk(nodeId).directory().resolve("data"));
+        }
+    }
+
+    private void placeOnPoweredDisks(final VenueContext context, final int nodes) throws IOException
+    {
+        for (int nodeId = 0; nodeId < nodes; nodeId++)
+        {
+            poweredDisks.add(PoweredDisk.make("node" + nodeId));
+            context.node(nodeId).dataDir(poweredDisk(nodeId).dataDir());
         }
     }
 
@@ -170,6 +208,12 @@ public final class FaultMakers implements AutoCloseable
         return of(clocks, nodeId, () -> WallClock.unavailable().orElse("there is no clock"));
     }
 
+    /** A node's syncs. */
+    public SlowSyncs syncs(final int nodeId)
+    {
+        return of(syncs, nodeId, () -> SlowSyncs.unavailable().orElse("the node's syncs can't be delayed"));
+    }
+
     /** A node's disk. */
     public SmallDisk disk(final int nodeId)
     {
@@ -191,7 +235,7 @@ public final class FaultMakers implements AutoCloseable
         return makers.get(nodeId);
     }
 
-    /** Ends all faults: links carry, packets arrive in time, clocks show the true time, disks have space. */
+    /** Ends all faults: links carry, packets arrive in time, clocks show the true time, disks are fast and free. */
     public void heal()
     {
         if (network != null)
@@ -200,7 +244,9 @@ public final class FaultMakers implements AutoCloseable
         }
         packets.heal();
         clocks.forEach(clock -> clock.shift(Duration.ZERO));
+        syncs.forEach(each -> each.delay(Duration.ZERO));
         disks.forEach(SmallDisk::free);
+        poweredDisks.forEach(PoweredDisk::free);
     }
 
     /**
@@ -225,6 +271,7 @@ public final class FaultMakers implements AutoCloseable
     public void close()
     {
         final List<AutoCloseable> all = new ArrayList<>(clocks);
+        all.addAll(syncs);
         all.addAll(disks);
         all.addAll(poweredDisks);
         all.add(packets);

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import io.gavel.format.Directories;
 import org.agrona.IoUtil;
 
+import static io.gavel.chaos.fault.FaultException.attempt;
+
 /**
  * The disk of one node, which can lose power: an ext4 file system in a file. At a cut the kernel itself drops every
  * write that it has not put on the disk, and then recovers the file system from its journal, as after a boot.
@@ -21,10 +23,14 @@ import org.agrona.IoUtil;
 public final class PoweredDisk implements AutoCloseable
 {
     private static final String SIZE = "4G";
+    private static final String FILLER = "filler";
     private static final int PAGE = 4096;
+    private static final long UNRESERVED_BYTES = 8 << 20;
     // Drills write little, so the first pages of a segment file hold all that it has.
     private static final int WRITTEN_BYTES_MAX = 512 << 10;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private static Optional<String> unavailable;
 
     private final Path image;
     private final Path mountPoint;
@@ -35,21 +41,29 @@ public final class PoweredDisk implements AutoCloseable
         mountPoint = folder.resolve("disk");
     }
 
-    /** Why there can be none on this machine: a sentence, or nothing. Tried by making one. */
-    public static Optional<String> unavailable()
+    /** Why there can be none on this machine: a sentence, or nothing. Tried once, by making one. */
+    public static synchronized Optional<String> unavailable()
     {
-        return SystemCommand.unavailable("disks that lose power", "mount", "umount", "mkfs.ext4").or(() ->
+        if (unavailable == null)
         {
-            try (PoweredDisk disk = make("trial"))
-            {
-                disk.cutPower();
-                return Optional.empty();
-            }
-            catch (final FaultException | IOException e)
-            {
-                return Optional.of("a disk can't lose power here: " + e.getMessage());
-            }
-        });
+            unavailable =
+                SystemCommand.unavailable("disks that lose power", "mount", "umount", "mkfs.ext4", "fallocate")
+                .or(PoweredDisk::failureOfTrial);
+        }
+        return unavailable;
+    }
+
+    private static Optional<String> failureOfTrial()
+    {
+        try (PoweredDisk disk = make("trial"))
+        {
+            disk.cutPower();
+            return Optional.empty();
+        }
+        catch (final FaultException | IOException e)
+        {
+            return Optional.of("a disk can't lose power here: " + e.getMessage());
+        }
     }
 
     /**
@@ -66,7 +80,7 @@ public final class PoweredDisk implements AutoCloseable
         Files.createDirectories(disk.mountPoint);
         try
         {
-            SystemCommand.run("mkfs.ext4", "-q", "-E", "lazy_journal_init=1", disk.image.toString(), SIZE);
+            SystemCommand.run("mkfs.ext4", "-q", "-m", "0", "-E", "lazy_journal_init=1", disk.image.toString(), SIZE);
             disk.mount();
             return disk;
         }
@@ -86,6 +100,22 @@ public final class PoweredDisk implements AutoCloseable
     public Path dataDir()
     {
         return mountPoint.resolve("data");
+    }
+
+    /** Leaves no space: a file takes all that is free. */
+    public void fill() throws IOException
+    {
+        final Path filler = mountPoint.resolve(FILLER);
+        // Most of it is only reserved, which writes nothing. The node may take some space meanwhile.
+        final long reserved = Files.getFileStore(mountPoint).getUsableSpace() - UNRESERVED_BYTES;
+        SystemCommand.run("fallocate", "--length", Long.toString(reserved), filler.toString());
+        SmallDisk.appendUntilFull(filler, 4 * UNRESERVED_BYTES);
+    }
+
+    /** Gives the space back that {@link #fill()} took. */
+    public void free()
+    {
+        attempt(mountPoint + " can't be freed", () -> Files.deleteIfExists(mountPoint.resolve(FILLER)));
     }
 
     /** Puts everything on the disk that was written so far. */
@@ -122,6 +152,10 @@ public final class PoweredDisk implements AutoCloseable
     {
         SystemCommand.run("mount", "-o", "remount,abort", mountPoint.toString());
         SystemCommand.run("umount", mountPoint.toString());
+        // A process in a network namespace has a copy of each mount, which would keep the old file system alive.
+        // Those copies go with the directory.
+        Files.delete(mountPoint);
+        Files.createDirectory(mountPoint);
         mount();
         renameBoot();
     }

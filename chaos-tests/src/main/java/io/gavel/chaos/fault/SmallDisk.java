@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
@@ -95,25 +96,32 @@ public final class SmallDisk implements AutoCloseable
     /** Leaves no space: the disk shrinks to a little more than is used, and a file takes that. */
     public void fill()
     {
-        try
+        final long used = attempt(mountPoint + " can't be filled", () ->
         {
             final FileStore store = Files.getFileStore(mountPoint);
-            // Somebody may write meanwhile, and a size below what is used is refused.
-            resize(store.getTotalSpace() - store.getUsableSpace() + SLACK);
-            try (OutputStream filler = Files.newOutputStream(mountPoint.resolve(FILLER)))
+            return store.getTotalSpace() - store.getUsableSpace();
+        });
+        // Somebody may write meanwhile, and a size below what is used is refused.
+        resize(used + SLACK);
+        appendUntilFull(mountPoint.resolve(FILLER), SLACK);
+    }
+
+    /** Writes to a file until its disk is full, which it has to be after so many bytes. */
+    static void appendUntilFull(final Path file, final long bytesMax)
+    {
+        try (OutputStream filler = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND))
+        {
+            for (long written = 0; written <= bytesMax; written += PAGE.length)
             {
-                for (long written = 0; written <= SLACK; written += PAGE.length)
-                {
-                    filler.write(PAGE);
-                }
+                filler.write(PAGE);
             }
-            throw new FaultException(mountPoint + " can't be filled: " + store.getUsableSpace() + " bytes are left");
+            throw new FaultException(file.getParent() + " can't be filled: it has taken " + bytesMax + " more bytes");
         }
         catch (final IOException e)
         {
             if (!String.valueOf(e.getMessage()).contains("No space left"))
             {
-                throw new FaultException(mountPoint + " can't be filled: " + e.getMessage(), e);
+                throw new FaultException(file.getParent() + " can't be filled: " + e.getMessage(), e);
             }
         }
     }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.suite.Prerequisites;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -15,11 +14,14 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Each maker of faults makes what it says, ends it, and leaves nothing behind. */
 @Tag("slow")
@@ -45,6 +47,10 @@ class FaultMakersTest
             }
             network.cutFromPeers(0, BridgedNetwork.Direction.IN);
             assertTrue(isReached(network.address(0)), "clients still reach a node that is cut off from its peers");
+            network.cut(0);
+            network.cut(1);
+            network.heal(1);
+            assertTrue(isReached(network.address(1)) && !isReached(network.address(0)), "one node's cut was mended");
         }
         final String name = "gv" + ProcessHandle.current().pid();
         assertFalse(SystemCommand.run("ip", "-o", "link").contains(name));
@@ -96,14 +102,65 @@ class FaultMakersTest
         Prerequisites.require(WallClock.unavailable().isEmpty(), WallClock.unavailable().orElse(""));
         try (WallClock clock = new WallClock())
         {
-            final VenueContext context = new VenueContext();
-            clock.place(context.node(0));
             clock.shift(Duration.ofHours(1));
             assertEquals(3_600, shownBy(clock) - System.currentTimeMillis() / 1_000, 30);
             clock.shift(Duration.ofHours(-1));
             assertEquals(-3_600, shownBy(clock) - System.currentTimeMillis() / 1_000, 30);
             clock.shift(Duration.ZERO);
             assertEquals(0, shownBy(clock) - System.currentTimeMillis() / 1_000, 30);
+        }
+    }
+
+    @Test
+    void shouldDelayTheSyncsOfOneProcess(@TempDir final Path directory) throws Exception
+    {
+        Prerequisites.require(SlowSyncs.unavailable().isEmpty(), SlowSyncs.unavailable().orElse(""));
+        final Duration delay = Duration.ofMillis(500);
+        try (SlowSyncs syncs = new SlowSyncs(); WallClock clock = new WallClock())
+        {
+            syncs.delay(delay);
+            final ProcessBuilder builder = new ProcessBuilder("sync", directory.toString());
+            builder.environment().putAll(PreloadedLibrary.environment(List.of(clock.library, syncs.library)));
+            final long startNs = System.nanoTime();
+            assertEquals(0, builder.start().waitFor());
+            assertTrue(System.nanoTime() - startNs >= delay.toNanos());
+        }
+    }
+
+    @Test
+    void shouldFillADiskThatCanLosePowerUntilItIsFreed() throws Exception
+    {
+        Prerequisites.requireRight(PoweredDisk.unavailable());
+        try (PoweredDisk disk = PoweredDisk.make("test"))
+        {
+            final Path file = Files.createDirectory(disk.dataDir()).resolve("file");
+            disk.fill();
+            assertThrows(IOException.class, () -> Files.write(file, new byte[1 << 16]));
+            disk.free();
+            Files.write(file, new byte[1 << 20]);
+        }
+    }
+
+    @Test
+    void shouldDropUnsyncedWritesWhileAnotherProcessHasACopyOfTheMount() throws Exception
+    {
+        Prerequisites.requireRight(PoweredDisk.unavailable());
+        try (PoweredDisk disk = PoweredDisk.make("test"))
+        {
+            final Process other = new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo && exec cat").start();
+            try
+            {
+                assertEquals('\n', other.getInputStream().read());
+                final Path file = Files.createFile(Files.createDirectory(disk.dataDir()).resolve("file"));
+                disk.writeAll();
+                Files.writeString(file, "not synced", StandardOpenOption.APPEND);
+                disk.cutPower();
+                assertEquals("", Files.readString(file));
+            }
+            finally
+            {
+                other.destroy();
+            }
         }
     }
 
