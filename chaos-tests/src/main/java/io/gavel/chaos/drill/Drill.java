@@ -123,6 +123,13 @@ public final class Drill
         return this;
     }
 
+    /** The same for its own venue, with disks that can lose power. What the machine lacks is left out. */
+    public Drill withCombinedFaultMakers()
+    {
+        equipment = (context, seed) -> FaultMakers.combined(context, DrillVenue.NODES, seed);
+        return this;
+    }
+
     /** Places its own venue behind the shipped firewall rules. */
     public Drill behindFirewall()
     {

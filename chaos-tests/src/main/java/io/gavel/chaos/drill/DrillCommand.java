@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.chaos.drill.catalog.DrillCatalog;
 import io.gavel.chaos.drill.catalog.FundingFaults;
+import io.gavel.chaos.drill.catalog.Mixed;
 import io.gavel.chaos.drill.catalog.RollingUpgrade;
 import io.gavel.chaos.drill.catalog.ShardSplit;
 import io.gavel.chaos.drill.catalog.ShardUpgrade;
@@ -47,7 +48,7 @@ public final class DrillCommand extends GavelCommand
     private static final Map<String, Function<Build, Drill>> FROM_BUILD = new TreeMap<>(Map.of(
         RollingUpgrade.NAME, RollingUpgrade::from, ShardSplit.NAME, ShardSplit::from,
         SmallPackets.NAME, SmallPackets::from, FundingFaults.NAME, FundingFaults::from,
-        ShardUpgrade.NAME, ShardUpgrade::from));
+        ShardUpgrade.NAME, ShardUpgrade::from, Mixed.NAME, Mixed::from));
 
     private static final int ROUNDS_MAX = 100_000;
 
@@ -79,7 +80,8 @@ public final class DrillCommand extends GavelCommand
 
     @Option(names = "--from", paramLabel = "DIR",
         description = "For rolling-upgrade, shard-split, shard-upgrade and small-packets: the build to begin with, " +
-        "as a built checkout or an unpacked distribution. For funding: the build of the custodian.")
+        "as a built checkout or an unpacked distribution. For funding: the build of the custodian. " +
+        "For mixed: that of the nodes.")
     private Path from;
 
     @Override

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -128,6 +129,14 @@ public final class DrillStage
         firstAnswers.add(time);
         allAnswers.add(time);
         result(what + " " + DrillReport.seconds(time));
+    }
+
+    /** Records how long the drill itself has waited for a new answer. The drill's bound holds for it. */
+    public void recordAnswer(final Duration time)
+    {
+        firstAnswers.add(time);
+        allAnswers.add(time);
+        timeline.add(Timeline.Kind.ANSWER, "new answers after " + DrillReport.seconds(time));
     }
 
     /**
@@ -252,6 +261,12 @@ public final class DrillStage
         return venue.awaitUp(nodeId);
     }
 
+    /** What a node says of itself; nothing if it is dead or paused, or does not answer within two seconds. */
+    public Optional<NodeStatus> statusNow(final int nodeId) throws InterruptedException
+    {
+        return venue.status(nodeId);
+    }
+
     /** Waits for a leader. */
     public int awaitLeader() throws InterruptedException
     {
@@ -274,6 +289,12 @@ public final class DrillStage
     public void killNode(final int nodeId) throws InterruptedException
     {
         venue.killNode(nodeId);
+    }
+
+    /** Whether the drill has ended a node, or {@linkplain #expectEndOf expects its end}, since its last start. */
+    public boolean wasKilled(final int nodeId)
+    {
+        return venue.isBroken(nodeId);
     }
 
     /** Kills a node as the fault that {@code what} describes, and waits for the first new answer. */

@@ -197,6 +197,11 @@ public final class DrillVenue implements AutoCloseable
         broken.add(nodeId);
     }
 
+    boolean isBroken(final int nodeId)
+    {
+        return broken.contains(nodeId);
+    }
+
     /** Sends a process a signal, such as STOP. */
     public static void signal(final String name, final long pid) throws IOException, InterruptedException
     {

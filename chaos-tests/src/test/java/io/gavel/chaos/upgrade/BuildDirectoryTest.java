@@ -85,7 +85,7 @@ class BuildDirectoryTest
     void shouldRefuseABuildForAnotherDrill()
     {
         assertRefused("leader-kill", directory,
-            "--from is only for the drills funding, rolling-upgrade, shard-split, shard-upgrade, small-packets");
+            "--from is only for the drills funding, mixed, rolling-upgrade, shard-split, shard-upgrade, small-packets");
     }
 
     private static void assertRefused(final Path from, final String words)

@@ -1,123 +1,85 @@
 package io.gavel.chaos.drill.catalog;
 
-import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.fault.BridgedNetwork;
-import io.gavel.chaos.fault.SmallDisk;
+import io.gavel.chaos.fault.PoweredDisk;
+import io.gavel.chaos.fault.SlowSyncs;
 import io.gavel.chaos.fault.WallClock;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/** What can go wrong with one node, or with the whole venue; each can be begun and ended. */
+/** What the drill {@code mixed} can make go wrong. {@link FaultyVenue} begins and mends each. */
 enum Fault
 {
-    /** SIGKILL. */
-    KILLED(true, "is killed", Optional::empty, DrillStage::killNode, DrillStage::startNode),
-    /** SIGSTOP. */
-    PAUSED(true, "is paused", Optional::empty, (stage, node) ->
-    {
-        // Aeron ends a process that was paused for ten seconds.
-        stage.expectEndOf(node);
-        stage.pauseNode(node);
-    }, DrillStage::continueNode),
-    /** No packet in or out. */
-    CUT_OFF(true, "is cut off", BridgedNetwork::unavailable, (stage, node) -> stage.faults().network().cut(node),
-        (stage, node) -> stage.faults().network().heal()),
-    /** No packet out. */
-    MUTE(true, "is not heard", BridgedNetwork::unavailable,
-        (stage, node) -> stage.faults().network().cut(node, BridgedNetwork.Direction.OUT),
-        (stage, node) -> stage.faults().network().heal()),
-    /** No packet in. */
-    DEAF(true, "hears nobody", BridgedNetwork::unavailable,
-        (stage, node) -> stage.faults().network().cut(node, BridgedNetwork.Direction.IN),
-        (stage, node) -> stage.faults().network().heal()),
-    /** No space. */
-    DISK_FULL(true, "has a full disk", SmallDisk::unavailable, (stage, node) ->
-    {
-        stage.expectEndOf(node);
-        stage.faults().disk(node).fill();
-    }, (stage, node) ->
-    {
-        // It may not have noticed yet.
-        stage.killNode(node);
-        stage.faults().disk(node).free();
-        stage.startNode(node);
-    }),
-    /** Packets of all nodes are lost. */
-    LOSSY(false, "2 % of all packets are lost at each end", Optional::empty, (stage, node) ->
-    {
-        for (int i = 0; i < stage.nodes(); i++)
-        {
-            stage.faults().packets().lose(i, 0.02);
-        }
-    }, (stage, node) -> stage.faults().packets().heal()),
-    /** Packets of all nodes are late. */
-    LATE(false, "all packets are 3 to 5 ms late", Optional::empty, (stage, node) ->
-    {
-        for (int i = 0; i < stage.nodes(); i++)
-        {
-            stage.faults().packets().delay(i, 3_000);
-        }
-    }, (stage, node) -> stage.faults().packets().heal()),
-    /** The clock of the next node is wrong. */
-    WRONG_TIME(false, "the clock of another node is wrong by a minute", WallClock::unavailable,
-        (stage, node) -> stage.faults().clock((node + 1) % stage.nodes()).shift(
-            Duration.ofMinutes(stage.random().nextBoolean() ? 1 : -1)),
-        (stage, node) -> stage.faults().clock((node + 1) % stage.nodes()).shift(Duration.ZERO)),
-    /** The gateway dies. */
-    NO_GATEWAY(false, "the gateway is killed", Optional::empty, (stage, node) -> stage.venue().killGateway(),
-        (stage, node) -> stage.venue().restartGateway());
+    KILL("kill -9", Part.PROCESS, Effect.DEAD),
+    PAUSE("a pause", Part.PROCESS, Effect.UNABLE),
+    /** So long that the node ends when it goes on. */
+    LONG_PAUSE("a long pause", Part.PROCESS, Effect.UNABLE),
+    CUT("a cut both ways", Part.LINK, Effect.UNABLE),
+    /** Clients and gateways still reach the node. */
+    CUT_FROM_PEERS("a cut from the other nodes", Part.LINK, Effect.UNABLE),
+    CUT_OUT("a cut of outgoing packets", Part.LINK, Effect.UNABLE),
+    CUT_IN("a cut of incoming packets", Part.LINK, Effect.UNABLE),
+    FULL_DISK("a full disk", Part.DISK, Effect.DEAD),
+    POWER_CUT("a power cut", Part.DISK, Effect.DEAD),
+    /** The node is killed, and comes back without any data. */
+    BLANK_DISK("a lost disk", Part.DATA, Effect.DEAD),
+    STALLED_DISK("3 s a sync", Part.SYNCS, Effect.UNABLE),
+    SLOW_DISKS("120 ms a sync", Part.SYNCS, Effect.NONE),
+    LOST_PACKETS("a loss of 2 % of the packets", Part.PACKETS, Effect.NONE),
+    LATE_PACKETS("a delay of packets by 3 to 5 ms", Part.PACKETS, Effect.NONE),
+    CLOCK_AHEAD("a clock that is a minute ahead", Part.CLOCK, Effect.NONE),
+    CLOCK_BEHIND("a clock that is a minute behind", Part.CLOCK, Effect.NONE),
+    KILLED_READERS("kill -9 of the market data gateway and the reporter", Part.READERS, Effect.NONE);
 
-    private final boolean isOfOneNode;
-    private final String text;
-    private final Supplier<Optional<String>> unavailable;
-    private final Step begin;
-    private final Step end;
-
-    private interface Step
+    /** What a fault takes hold of. A part of a node has one fault at a time, so that each can be mended alone. */
+    enum Part
     {
-        void run(DrillStage stage, int node) throws Exception;
+        PROCESS, LINK, DISK, DATA, SYNCS, PACKETS, CLOCK, READERS
     }
 
-    Fault(
-        final boolean isOfOneNode,
-        final String text,
-        final Supplier<Optional<String>> unavailable,
-        final Step begin,
-        final Step end)
+    /** What becomes of a node while the fault lasts. */
+    enum Effect
     {
-        this.isOfOneNode = isOfOneNode;
+        /** It has to go on working. */
+        NONE,
+        /** It does not count towards a majority that works. */
+        UNABLE,
+        /** The same, and nobody starts its process. */
+        DEAD
+    }
+
+    final String text;
+    final Part part;
+    final Effect effect;
+
+    Fault(final String text, final Part part, final Effect effect)
+    {
         this.text = text;
-        this.unavailable = unavailable;
-        this.begin = begin;
-        this.end = end;
+        this.part = part;
+        this.effect = effect;
     }
 
-    /** Whether a node can do nothing while it lasts: the others have to be able to, then. */
-    boolean isOfOneNode()
+    /** Whether it never strikes one node alone. */
+    boolean isOfWholeVenue()
     {
-        return isOfOneNode;
+        return this == SLOW_DISKS || part == Part.PACKETS || part == Part.READERS;
     }
 
-    /** What is wrong, for a person. */
-    String text(final int node)
+    /** Whether a node may end by itself for it. Aeron ends one whose threads have stood still for ten seconds. */
+    boolean mayEndNode()
     {
-        return isOfOneNode ? "node " + node + " " + text : text;
+        return this == PAUSE || this == LONG_PAUSE || this == STALLED_DISK || this == FULL_DISK;
     }
 
-    /** Why it can't happen on this machine. */
+    /** Why this machine can't make it: a sentence, or nothing. */
     Optional<String> unavailable()
     {
-        return unavailable.get();
-    }
-
-    void begin(final DrillStage stage, final int node) throws Exception
-    {
-        begin.run(stage, node);
-    }
-
-    void end(final DrillStage stage, final int node) throws Exception
-    {
-        end.run(stage, node);
+        return switch (part)
+        {
+            case LINK -> BridgedNetwork.unavailable();
+            case DISK -> PoweredDisk.unavailable();
+            case SYNCS -> SlowSyncs.unavailable();
+            case CLOCK -> WallClock.unavailable();
+            case PROCESS, DATA, PACKETS, READERS -> Optional.empty();
+        };
     }
 }

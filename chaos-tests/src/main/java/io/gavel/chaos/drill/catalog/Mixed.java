@@ -1,58 +1,94 @@
 package io.gavel.chaos.drill.catalog;
 
+import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
-import java.util.Arrays;
+import io.gavel.chaos.load.Clients;
+import io.gavel.chaos.upgrade.Build;
+import io.gavel.cluster.config.Durability;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.ops.venue.VenueContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
- * Mishaps by chance, one after the other: one of a node, half of the time with one of the whole venue beside it, so
- * that a majority of the nodes is always able. Each round is checked, so {@code --for 2h} checks about every half
- * minute.
+ * Combines faults by seed, while snapshots come every few seconds and the gateways and the reporter read. Each round
+ * has a new venue, so that neither a check nor a blank node's catching up grows slow in a run of hours.
  */
-final class Mixed
+public final class Mixed
 {
-    private static final int MISHAPS = 4;
-    private static final int LAST_MS_MIN = 100;
-    private static final int LAST_MS_MAX = 2_500;
+    /** The drill's name. */
+    public static final String NAME = "mixed";
+
+    private static final String WHAT = "two or three faults at once, amid snapshots: cuts, kills, pauses, power " +
+        "cuts, slow, full and blank disks, and more";
+    // A node may take 10 s to close, a venue 20 s to start, and a client 10 s to give up a silent session.
+    private static final int BOUND_SECONDS = 40;
+    private static final int COMBINATIONS = 5;
+    private static final int HTTP_TRADERS = 2;
+    private static final int COMMANDS_PER_SECOND = 20;
 
     private Mixed()
     {
     }
 
-    static void run(final DrillStage stage) throws Exception
+    static Drill drill()
     {
-        for (int i = 0; i < MISHAPS; i++)
-        {
-            final int node = stage.node(stage.random().nextBoolean());
-            final Fault ofNode = any(true, stage.random());
-            final Fault ofVenue = stage.random().nextBoolean() ? any(false, stage.random()) : null;
-            if (ofVenue != null)
-            {
-                ofVenue.begin(stage, node);
-            }
-            ofNode.begin(stage, node);
-            // The clock starts when all of it is done: what was sent before may still be answered.
-            stage.fault(ofNode.text(node) + (ofVenue == null ? "" : ", and " + ofVenue.text(node)));
-            stage.awaitNewAnswer();
-            TimeUnit.MILLISECONDS.sleep(stage.random().nextInt(LAST_MS_MIN, LAST_MS_MAX));
-            ofNode.end(stage, node);
-            // The node comes back on a bad network as well.
-            stage.superviseUntilCaughtUp(node, false);
-            if (ofVenue != null)
-            {
-                ofVenue.end(stage, node);
-            }
-            stage.mended("all is well with node " + node);
-            stage.awaitAnswers(200);
-        }
+        return onNodesOf(List.of(), WHAT);
     }
 
-    private static Fault any(final boolean isOfOneNode, final SplittableRandom random)
+    /** With the nodes of another build. Gateways, reporter and clients are of this one. */
+    public static Drill from(final Build other)
     {
-        final List<Fault> possible = Arrays.stream(Fault.values())
-            .filter(mishap -> mishap.isOfOneNode() == isOfOneNode && mishap.unavailable().isEmpty()).toList();
-        return possible.get(random.nextInt(possible.size()));
+        return onNodesOf(other.withDrills().classPath(), WHAT + ", on the nodes of " + other.name());
+    }
+
+    private static Drill onNodesOf(final List<Path> build, final String description)
+    {
+        return new Drill(NAME, description, BOUND_SECONDS, Mixed::run).venuePerRound(() -> venue(build))
+            .clients(new Clients(HTTP_TRADERS, 0, COMMANDS_PER_SECOND, Build.own())).withCombinedFaultMakers();
+    }
+
+    private static VenueContext venue(final List<Path> build)
+    {
+        final VenueContext context = new VenueContext().withClientGateway("--requests=0").withReporter()
+            .nodeProperty(NodeSetting.SNAPSHOT_INTERVAL.key(), Combination.SNAPSHOT_INTERVAL.toSeconds() + "s")
+            // Every absent node comes back, so the others must never give up what only it may have.
+            .nodeProperty(NodeSetting.POWER_CUT_WAIT.key(), "600s");
+        IntStream.range(0, 3).forEach(node -> context.node(node).build(build));
+        return context;
+    }
+
+    private static void run(final DrillStage stage) throws Exception
+    {
+        final Set<Fault> possible = possibleFaults(stage);
+        final ProcessWatch watch = new ProcessWatch(stage);
+        for (int i = 1; i <= COMBINATIONS; i++)
+        {
+            new Combination(stage, watch).run(FaultPlan.draw(stage.random().nextLong(), possible));
+            stage.checkVenue("after combination " + i);
+            ReporterKill.awaitCaughtUp(stage, stage.venue().reporter());
+        }
+        ReporterKill.reconcile(stage, stage.venue().reporter());
+        watch.look(new Damage());
+    }
+
+    /** Names the others in the report. */
+    private static Set<Fault> possibleFaults(final DrillStage stage) throws IOException
+    {
+        final Set<Fault> possible = EnumSet.noneOf(Fault.class);
+        for (final Fault fault : Fault.values())
+        {
+            final boolean losesOrders = fault == Fault.POWER_CUT && stage.venue().durability() != Durability.SYNC;
+            final Optional<String> obstacle = losesOrders ?
+                Optional.of("with page-cache it may lose answered orders: see power-cut") : fault.unavailable();
+            obstacle.ifPresentOrElse(
+                reason -> stage.result("LEFT OUT: " + fault.text + ": " + reason), () -> possible.add(fault));
+        }
+        return possible;
     }
 }

@@ -61,7 +61,7 @@ final class ReporterKill
             "--venue", stage.venue().venueFile().toString());
     }
 
-    private static void awaitCaughtUp(final DrillStage stage, final LocalReporter reporter) throws Exception
+    static void awaitCaughtUp(final DrillStage stage, final LocalReporter reporter) throws Exception
     {
         final String fault = reporter.awaitEvent(stage.status(stage.awaitLeader()).eventSeq(), PATIENCE);
         if (fault != null)
