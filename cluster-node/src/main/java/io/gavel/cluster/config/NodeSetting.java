@@ -51,7 +51,7 @@ public enum NodeSetting
     /** How often an idle leader tells that it lives. */
     LEADER_HEARTBEAT_INTERVAL("gavel.leader.heartbeat.interval", "a duration such as 100ms", "100ms", "200ms"),
 
-    /** How long a candidate waits for votes. */
+    /** How long a candidate waits for votes. It doubles while elections run out of time. */
     ELECTION_TIMEOUT("gavel.election.timeout", "a duration such as 250ms", "200ms", "500ms"),
 
     /** How long a starting node waits for all members before a majority is enough. */

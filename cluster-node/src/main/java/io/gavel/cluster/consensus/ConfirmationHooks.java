@@ -8,8 +8,8 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import io.aeron.cluster.service.Cluster;
 import java.security.SecureRandom;
-import java.util.BitSet;
 import java.util.function.Consumer;
+import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -31,7 +31,7 @@ public final class ConfirmationHooks
     private final DoubtedLogs doubts;
     private final Confirmations confirmations;
     private final Consumer<String> tell;
-    private final BitSet olderBuilds = new BitSet();
+    private final IntHashSet olderBuilds = new IntHashSet();
     private int refusals;
 
     private ConfirmationHooks(final ConsensusModule.Context module, final DoubtedLogs doubts,
@@ -60,7 +60,7 @@ public final class ConfirmationHooks
         agent.atStart("onVote", (code) -> code
             .load("candidateId", "voterId", "logPosition", "candidateTermId").call(ConfirmationHooks.class, "onVote"));
         agent.atStart("onNewLeadershipTerm",
-            (code) -> code.load("leaderId", "appVersion").call(ConfirmationHooks.class, "onAnnouncement"));
+            (code) -> code.load("this", "leaderId", "appVersion").call(ConfirmationHooks.class, "onAnnouncement"));
     }
 
     /** What a canvass carries in place of the member's term. */
@@ -74,7 +74,7 @@ public final class ConfirmationHooks
     static boolean isConfirmed(final int leaderId, final long termId)
     {
         final ConfirmationHooks hooks = OF_THREAD.get();
-        if (null == hooks || hooks.olderBuilds.get(leaderId) || hooks.confirmations.confirm(termId))
+        if (null == hooks || hooks.olderBuilds.contains(leaderId) || hooks.confirmations.confirm(termId))
         {
             return true;
         }
@@ -87,12 +87,12 @@ public final class ConfirmationHooks
     }
 
     /** Before Aeron takes a leader's announcement. */
-    public static void onAnnouncement(final int leaderId, final int appVersion)
+    public static void onAnnouncement(final Object running, final int leaderId, final int appVersion)
     {
         final ConfirmationHooks hooks = OF_THREAD.get();
-        if (null != hooks && leaderId >= 0)
+        if (null != hooks && null != ClusterMember.findMember(new AgentFields(running).members(), leaderId))
         {
-            hooks.olderBuilds.set(leaderId, !MemberMessages.has(appVersion, MemberMessages.LEADER_CONFIRMS));
+            hooks.noteBuild(leaderId, MemberMessages.has(appVersion, MemberMessages.LEADER_CONFIRMS));
         }
     }
 
@@ -116,10 +116,22 @@ public final class ConfirmationHooks
         {
             return;
         }
-        hooks.olderBuilds.set(memberId, !MemberMessages.has(flags, MemberMessages.CONFIRMS));
+        hooks.noteBuild(memberId, MemberMessages.has(flags, MemberMessages.CONFIRMS));
         if (MemberMessages.has(flags, MemberMessages.LOST_VOTES))
         {
             hooks.answer(agent, asker, question);
+        }
+    }
+
+    private void noteBuild(final int memberId, final boolean doesConfirm)
+    {
+        if (doesConfirm)
+        {
+            olderBuilds.remove(memberId);
+        }
+        else
+        {
+            olderBuilds.add(memberId);
         }
     }
 
@@ -152,7 +164,7 @@ public final class ConfirmationHooks
         {
             final boolean isFollowing =
                 member.leadershipTermId() == agent.termId() && member.timeOfLastAppendPositionNs() > heardSinceNs;
-            if (member != asker && olderBuilds.get(member.id()) && isFollowing)
+            if (member != asker && olderBuilds.contains(member.id()) && isFollowing)
             {
                 send(asker, question, member.id(), agent.termId());
             }
