@@ -80,17 +80,16 @@ class LostVotesTest
     }
 
     @Test
-    void shouldWinTwoBallotsAmongFiveMembers()
+    void shouldWinThreeBallotsAmongFiveMembers()
     {
         cluster = TestCluster.stopped(5);
         start(4);
         played.forEach((member) -> member.canvass(-1, 0));
 
-        final long firstTermId = elect();
-        final long secondTermId = elect();
+        final long termId = elect();
 
-        assertEquals(firstTermId + 1, secondTermId);
-        assertEquals(secondTermId, played.get(0).awaitAnnouncementFor(-1).leadershipTermId());
+        assertEquals(List.of(termId + 1, termId + 2), List.of(elect(), elect()));
+        assertEquals(termId + 2, played.get(0).awaitAnnouncementFor(-1).leadershipTermId());
     }
 
     private long elect()

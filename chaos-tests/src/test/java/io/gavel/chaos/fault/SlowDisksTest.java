@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes with the default timeouts, whose disks become slow. */
@@ -81,17 +82,22 @@ class SlowDisksTest
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {120, 500})
-    void shouldKeepItsLeaderThroughASnapshotIfAllDisksAreSlow(final int syncMs) throws Exception
+    @CsvSource({"120, false", "500, false", "250, true"})
+    void shouldKeepItsLeaderThroughASnapshotIfAllDisksAreSlow(final int syncMs, final boolean isOneNodeDown)
+        throws Exception
     {
         launch("sync");
+        if (isOneNodeDown)
+        {
+            cluster.kill((leader + 2) % 3);
+        }
         disks.forEach((disk) -> disk.delay(Duration.ofMillis(syncMs)));
         final long elections = status.number(leader, "elections");
 
         client.operator().takeSnapshot();
 
-        await().atMost(BOUND)
-            .until(() -> IntStream.range(0, 3).allMatch((id) -> status.number(id, "snapshotCount") > 0));
+        await().atMost(BOUND).until(() ->
+            status.number(leader, "snapshotCount") > 0 && status.number((leader + 1) % 3, "snapshotCount") > 0);
         assertAnswers();
         assertEquals(elections, status.number(leader, "elections"), cluster::outputs);
     }

@@ -56,7 +56,7 @@ public final class ConsensusModulePatch
         MatchedLog.addTo(agent);
         HeldVote.addTo(election);
         ConfirmationHooks.addTo(agent);
-        SecondBallot.addTo(election);
+        RepeatedBallots.addTo(election);
         SnapshotListing.addTo(agent);
         PowerCutPatch.addTo(agent, election);
 

@@ -45,6 +45,12 @@ final class ElectionFields
         return ELECTION_STATE_SINCE.getLong(election);
     }
 
+    /** Has the present state's timeout count from now. */
+    void restartTimeout()
+    {
+        ELECTION_STATE_SINCE.set(election, module().clusterClock().timeNanos());
+    }
+
     ClusterMember[] members()
     {
         return (ClusterMember[])ELECTION_MEMBERS.get(election);

@@ -52,7 +52,10 @@ public final class HeldVote
         final ElectionFields election = new ElectionFields(running);
         if (ElectionState.CANVASS == election.state() && termId < election.votedTermId())
         {
-            election.enter(ElectionState.NOMINATE, "voted in a newer term");
+            if (ProgressHooks.mayStand(true))
+            {
+                election.enter(ElectionState.NOMINATE, "voted in a newer term");
+            }
             return false;
         }
         return true;

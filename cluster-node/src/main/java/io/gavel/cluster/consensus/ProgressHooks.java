@@ -53,7 +53,7 @@ public final class ProgressHooks
     private void start(final AgentFields started)
     {
         agent = started;
-        signsOfLife = new SignsOfLife(module, agent, stall);
+        signsOfLife = new SignsOfLife(module, agent, stall, warn);
         agent.wrapIdleStrategy(signsOfLife::sentBy);
         module.archiveContext().idleStrategy(signsOfLife.sentBy(module.archiveContext().idleStrategy()));
     }

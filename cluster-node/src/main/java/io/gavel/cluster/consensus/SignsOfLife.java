@@ -2,6 +2,7 @@ package io.gavel.cluster.consensus;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
+import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -14,15 +15,19 @@ final class SignsOfLife
     private final ConsensusModule.Context module;
     private final AgentFields agent;
     private final StalledLog stall;
+    private final Consumer<String> warn;
     private long tickNs;
     private long sentNs;
     private boolean hasWaited;
+    private boolean hasFallenSilent;
 
-    SignsOfLife(final ConsensusModule.Context module, final AgentFields agent, final StalledLog stall)
+    SignsOfLife(final ConsensusModule.Context module, final AgentFields agent, final StalledLog stall,
+        final Consumer<String> warn)
     {
         this.module = module;
         this.agent = agent;
         this.stall = stall;
+        this.warn = warn;
     }
 
     /** Takes the strategy by which the module waits within a cycle. */
@@ -59,6 +64,9 @@ final class SignsOfLife
         if (hasWaited)
         {
             hasWaited = false;
+            hasFallenSilent = false;
+            // A leader counts itself towards its majority only by this time.
+            agent.members()[module.clusterMemberId()].timeOfLastAppendPositionNs(nowNs);
             agent.readMembers();
         }
     }
@@ -80,6 +88,11 @@ final class SignsOfLife
         else if (nowNs - tickNs <= stall.allowedAfter(tickNs))
         {
             agent.sendHeartbeat();
+        }
+        else if (!hasFallenSilent && agent.members().length > 1)
+        {
+            hasFallenSilent = true;
+            warn.accept("hands the lead over, because it has waited too long for its disk");
         }
     }
 }
