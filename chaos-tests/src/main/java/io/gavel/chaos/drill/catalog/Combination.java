@@ -7,7 +7,6 @@ import io.gavel.ops.venue.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +20,10 @@ final class Combination
     // Less than one sync of a stalled disk, so a venue that waits for that disk gives no prompt answer.
     private static final Duration PROMPT = Duration.ofMillis(2_500);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    // From a fault that the leader has not noticed when its snapshot begins, to one in the midst of the snapshot.
-    private static final int AIM_MS_MIN = -300;
-    private static final int AIM_MS_MAX = 100;
+    // From a fault that the leader has not yet noticed when its snapshot begins, to one in the midst of the snapshot.
+    // A leader misses its followers after 400 ms, and a cut takes some time to make.
+    private static final int AIM_MS_MIN = -450;
+    private static final int AIM_MS_MAX = 50;
     private static final long POLL_MS = 50;
 
     private final DrillStage stage;
@@ -178,19 +178,17 @@ final class Combination
         return false;
     }
 
-    /** The status of the leader of the newest term, among the nodes that work. */
     private Optional<NodeStatus> leader() throws InterruptedException
     {
-        final List<NodeStatus> leaders = new ArrayList<>();
         for (int node = 0; node < stage.nodes(); node++)
         {
-            // A node that is cut off would keep the question waiting until the moment has passed.
-            if (damage.hasRoomFor(Fault.CUT, List.of(node)))
+            final Optional<NodeStatus> status = damage.isUnable(node) ? Optional.empty() : stage.statusNow(node);
+            if (status.filter(NodeStatus::isLeader).isPresent())
             {
-                stage.statusNow(node).filter(NodeStatus::isLeader).ifPresent(leaders::add);
+                return status;
             }
         }
-        return leaders.stream().max(Comparator.comparingLong(NodeStatus::leadershipTermId));
+        return Optional.empty();
     }
 
     private String describeNodes() throws InterruptedException

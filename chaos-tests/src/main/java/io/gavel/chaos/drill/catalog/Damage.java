@@ -65,12 +65,15 @@ final class Damage
         return has(all, node, Fault::mayEndNode);
     }
 
+    boolean isUnable(final int node)
+    {
+        return inDoubt.contains(node) || has(lasting, node, fault -> fault.effect != Fault.Effect.NONE);
+    }
+
     /** Whether the venue has to answer. */
     boolean leavesMajority()
     {
-        final Set<Integer> unable = new HashSet<>(inDoubt);
-        lasting.stream().filter(hit -> hit.fault.effect != Fault.Effect.NONE).forEach(hit -> unable.add(hit.node));
-        return unable.size() <= 1;
+        return FaultPlan.ALL.stream().filter(this::isUnable).count() <= 1;
     }
 
     /** Whether the venue may begin an epoch: only if no majority of the logs is sure. */

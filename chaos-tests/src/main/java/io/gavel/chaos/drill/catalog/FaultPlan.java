@@ -17,9 +17,12 @@ import static io.gavel.chaos.drill.catalog.Fault.*;
  */
 final class FaultPlan
 {
+    /** The nodes. */
+    static final List<Integer> ALL = List.of(0, 1, 2);
+
     private static final int LEADER = 0;
-    private static final List<Integer> ALL = List.of(0, 1, 2);
-    private static final List<Fault> ISOLATIONS = List.of(CUT, CUT_FROM_PEERS, CUT_OUT, CUT_IN, PAUSE);
+    // Those in which a leader does not hear of its successor.
+    private static final List<Fault> ISOLATIONS = List.of(CUT, CUT_FROM_PEERS, CUT_IN, PAUSE);
     private static final List<Fault> ABSENCES = List.of(KILL, POWER_CUT, CUT, LONG_PAUSE);
     private static final List<Fault> DEATHS = List.of(KILL, POWER_CUT);
 

@@ -13,7 +13,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Combines faults by seed, while snapshots come every few seconds and the gateways and the reporter read. Each round
@@ -31,6 +30,8 @@ public final class Mixed
     private static final int COMBINATIONS = 5;
     private static final int HTTP_TRADERS = 2;
     private static final int COMMANDS_PER_SECOND = 20;
+    // These processes live for minutes. A warm-up and the optimizing compiler would cost more than the load does.
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
     private Mixed()
     {
@@ -58,8 +59,11 @@ public final class Mixed
         final VenueContext context = new VenueContext().withClientGateway("--requests=0").withReporter()
             .nodeProperty(NodeSetting.SNAPSHOT_INTERVAL.key(), Combination.SNAPSHOT_INTERVAL.toSeconds() + "s")
             // Every absent node comes back, so the others must never give up what only it may have.
-            .nodeProperty(NodeSetting.POWER_CUT_WAIT.key(), "600s");
-        IntStream.range(0, 3).forEach(node -> context.node(node).build(build));
+            .nodeProperty(NodeSetting.POWER_CUT_WAIT.key(), "600s")
+            .nodeProperty(NodeSetting.WARM_UP.key(), "0ms");
+        FaultPlan.ALL.forEach(node -> context.node(node).build(build).jvmFlag(QUICK_COMPILER));
+        context.gateway().jvmFlag(QUICK_COMPILER);
+        context.clientGateway().jvmFlag(QUICK_COMPILER);
         return context;
     }
 

@@ -81,8 +81,8 @@ class FaultPlanTest
         {
             final FaultStep cut = plan.get(0);
             final FaultStep last = plan.get(plan.size() - 1);
-            final boolean isCutAtSnapshot =
-                cut.fault().part == Part.LINK && cut.nodes().equals(LEADER) && cut.isAtSnapshot();
+            final boolean isDeaf = cut.fault().part == Part.LINK && cut.fault() != CUT_OUT;
+            final boolean isCutAtSnapshot = isDeaf && cut.nodes().equals(LEADER) && cut.isAtSnapshot();
             final boolean isThirdAwayLongest = last.fault().effect != Effect.NONE && last.fault() != BLANK_DISK &&
                 !last.nodes().contains(0);
             return isCutAtSnapshot && isThirdAwayLongest && plan.stream().anyMatch(
