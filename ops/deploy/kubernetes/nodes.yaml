@@ -154,7 +154,7 @@ spec:
             matchLabels: {app: gavel-node}
       containers:
         - name: node
-          image: registry.example.com/gavel:0.3.0
+          image: registry.example.com/gavel:0.4.0
           command:
             - bash
             - -ec
