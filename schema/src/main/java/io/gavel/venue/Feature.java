@@ -1,6 +1,9 @@
 package io.gavel.venue;
 
-/** A rule that a venue has from some behaviour version on. Code asks for it by this name, and not by the number. */
+/**
+ * A rule that a venue has from some behaviour version on. Code asks for it by this name, and not by the number. All
+ * unreleased rules share one version, and are mended in place without a further constant.
+ */
 public enum Feature
 {
     /** Passwords and roles can change, a kill switch stops staff too, and names differ by more than their case. */
