@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Guards a library's public types, and every type of Gavel that their signatures lead to. */
+/** Guards a library's public types, and every type of Gavel that their signatures lead to, except SBE's codecs. */
 public final class ReleasedTypes
 {
     private static final Pattern OWN_TYPE = Pattern.compile("io\\.gavel\\.[\\w.$]+");
@@ -52,7 +52,7 @@ public final class ReleasedTypes
         while (!reached.isEmpty())
         {
             final Class<?> type = Class.forName(reached.remove());
-            if (isPublic(type) && type.getName().startsWith(guardedPrefix) && seen.add(type))
+            if (isPublic(type) && !isCodec(type) && type.getName().startsWith(guardedPrefix) && seen.add(type))
             {
                 addType(type);
                 addMembers(type);
@@ -154,6 +154,12 @@ public final class ReleasedTypes
         return !isOwn(type) ? Stream.empty() :
             Stream.<Class<?>>concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
                 .filter(Objects::nonNull).flatMap(direct -> Stream.concat(Stream.of(direct), supertypes(direct)));
+    }
+
+    // Their constants have the schema's version and the message's length, which each new behaviour may raise.
+    private static boolean isCodec(final Class<?> type)
+    {
+        return supertypes(type).anyMatch(supertype -> supertype.getName().startsWith("org.agrona.sbe."));
     }
 
     private static boolean isOwn(final Class<?> type)
