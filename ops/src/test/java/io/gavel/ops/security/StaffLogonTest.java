@@ -8,6 +8,8 @@ import io.gavel.client.StaffLogon;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.ops.Run;
+import io.gavel.ops.released.Calls;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.trading.dropcopy.DropCopyClient;
 import io.gavel.trading.dropcopy.DropCopyContext;
@@ -28,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
@@ -129,6 +132,19 @@ class StaffLogonTest
 
         assertSays("rita", run("olga", PASS, "staff list"));
         assertThrows(LogonRefusedException.class, () -> connect("rita", PASSWORD));
+    }
+
+    @Test
+    @Tag("released")
+    void shouldKeepEveryReleasedField() throws Exception
+    {
+        launch(1);
+        done(operator.operator().staff().setKind(console.participantId(), LogonKind.CONSOLE));
+        done(console.operator().staff().setFactor(olga().participantId(), 0, 7));
+        final Path password = Files.writeString(dir.resolve("password"), PASSWORD);
+
+        Calls.assertReleasedAnswers("staff",
+            Map.of("operator", "--members " + cluster.membersText() + " --password-file \"" + password + "\""));
     }
 
     private void assertAllEnd(final DropCopyServer server, final String secret, final Callable<?> end) throws Exception
