@@ -30,7 +30,8 @@ public final class FrozenStores
     private static final Map<String, Checkpoint> REACHED = Map.of(
         "113992e2", new Checkpoint(107, 6_400, 1798208944063110626L),
         "96832047", new Checkpoint(187, 11_200, 1798440903768959728L, 1798440646947L, 0),
-        "9e918651", new Checkpoint(221, 16_096, 1798716789083735795L, 1798716492178L, 230));
+        "9e918651", new Checkpoint(221, 16_096, 1798716789083735795L, 1798716492178L, 230),
+        "a00d52fb", new Checkpoint(220, 16_032, 1798945984840809846L, 1798945885529L, 41));
 
     private FrozenStores()
     {

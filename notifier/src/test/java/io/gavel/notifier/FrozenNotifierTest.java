@@ -2,7 +2,6 @@ package io.gavel.notifier;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.released.FrozenArchive;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,30 +34,26 @@ class FrozenNotifierTest
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException
+    @Test
+    void shouldKeepTheSettingsAndMailOfARelease() throws IOException
     {
-        FrozenArchive.unpack("2c664aef/notifier.tar.gz", directory);
+        FrozenArchive.unpack("a00d52fb/notifier.tar.gz", directory);
+        try (Notifier notifier = open())
+        {
+            assertSettingsAndMail(notifier, "ann",
+                List.of("/choices/ALERT", "/email/address", "/email/confirmed", "/push/key", "/webhook/secret"));
+        }
     }
 
     @Test
     void shouldKeepChoicesAddressesSecretsMailAndCursors() throws IOException
     {
+        FrozenArchive.unpack("2c664aef/notifier.tar.gz", directory);
         try (Notifier notifier = open())
         {
-            final JsonNode expected = frozen("settings.json");
-            final JsonNode actual = get(notifier, "");
-            for (final String field : List.of("/choices/FILL", "/choices/CANCEL", "/choices/FUNDS", "/choices/API_KEY",
-                "/email/address", "/email/confirmed", "/push/key", "/webhook/url", "/webhook/secret",
-                "/webhook/lastError"))
-            {
-                assertEquals(expected.requiredAt(field), actual.at(field), field);
-            }
-            final JsonNode mailbox = get(notifier, "/mailbox");
-            for (final String field : List.of("id", "to", "subject", "text"))
-            {
-                assertEquals(frozen("mailbox.json").findValuesAsText(field), mailbox.findValuesAsText(field), field);
-            }
+            assertSettingsAndMail(notifier, CUSTOMER, List.of("/choices/FILL", "/choices/CANCEL", "/choices/FUNDS",
+                "/choices/API_KEY", "/email/address", "/email/confirmed", "/push/key", "/webhook/url",
+                "/webhook/secret", "/webhook/lastError"));
             assertEquals(Map.of(CUSTOMER, 228L), notifier.outbox().cursors("trader:"));
             assertEquals(Map.of(CUSTODIAN, 167L), notifier.outbox().cursors("custodian:"));
         }
@@ -67,6 +62,7 @@ class FrozenNotifierTest
     @Test
     void shouldRepeatEachWaitingCallWithItsIdAndBody() throws IOException
     {
+        FrozenArchive.unpack("2c664aef/notifier.tar.gz", directory);
         final List<String> calls = new CopyOnWriteArrayList<>();
         try (Notifier notifier = open())
         {
@@ -82,6 +78,22 @@ class FrozenNotifierTest
             calls.stream().sorted().toList());
     }
 
+    private void assertSettingsAndMail(final Notifier notifier, final String person, final List<String> settings)
+        throws IOException
+    {
+        final JsonNode expected = frozen("settings.json");
+        final JsonNode actual = get(notifier, person, "");
+        for (final String field : settings)
+        {
+            assertEquals(expected.requiredAt(field), actual.at(field), field);
+        }
+        final JsonNode mailbox = get(notifier, person, "/mailbox");
+        for (final String field : List.of("id", "to", "subject", "text"))
+        {
+            assertEquals(frozen("mailbox.json").findValuesAsText(field), mailbox.findValuesAsText(field), field);
+        }
+    }
+
     private Notifier open()
     {
         return Notifier.open(NotifierSettings.of(Map.of("database", directory.resolve("notifier.db").toString(),
@@ -93,10 +105,10 @@ class FrozenNotifierTest
         return NotifierRig.parse(Files.readString(directory.resolve(file)));
     }
 
-    private static JsonNode get(final Notifier notifier, final String path)
+    private static JsonNode get(final Notifier notifier, final String person, final String path)
     {
         return NotifierRig.parse(
-            notifier.api().answer(CUSTOMER, "GET", NotifierApi.ROOT + path, null, new byte[0]).join().body());
+            notifier.api().answer(person, "GET", NotifierApi.ROOT + path, null, new byte[0]).join().body());
     }
 
     private static long waitingCalls(final Notifier notifier)

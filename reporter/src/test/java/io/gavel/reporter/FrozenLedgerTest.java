@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FrozenLedgerTest
 {
     private static final String RELEASE = "96832047";
+    private static final String SHARDS_BUILD = "2c664aef";
     private static final Query SHARDS_DAY = Query.of("from", "2026-12-31", "to", "2026-12-31");
     private static final List<Kind> KINDS = List.of(Kind.STATEMENT, Kind.TRADES, Kind.HOLDERS, Kind.FEES,
         Kind.SETTLEMENT, Kind.TAX, Kind.ORDERS, Kind.SURVEILLANCE, Kind.JOURNAL);
@@ -40,7 +41,7 @@ class FrozenLedgerTest
 
     @ParameterizedTest
     @CsvSource({"96832047, 2026-12-28", "ed5787c2, 2026-12-29", "9e918651, 2026-12-31", "9e918651/purged, 2026-12-31",
-        "e9338dac, 2026-03-02"})
+        "e9338dac, 2026-03-02", "a00d52fb, 2027-01-03", "a00d52fb/purged, 2027-01-03"})
     void shouldOpenAReleasedFile(final String release, final String date) throws IOException
     {
         assertReportsAsTheRelease(
@@ -57,19 +58,22 @@ class FrozenLedgerTest
                 RELEASE, "2026-12-28", new PostgresDatabase(FrozenStores.load(RELEASE + "/ledger.sql", server)));
             assertReportsAsTheRelease(
                 "9e918651", "2026-12-31", new PostgresDatabase(FrozenStores.load("9e918651/ledger.sql", server)));
+            assertReportsAsTheRelease(
+                "a00d52fb", "2027-01-03", new PostgresDatabase(FrozenStores.load("a00d52fb/ledger.sql", server)));
         }
     }
 
-    @Test
-    void shouldJoinTheLedgersOfTwoShards() throws IOException
+    @ParameterizedTest
+    @CsvSource({"2c664aef, 2026-12-31", "a00d52fb-shards, 2027-01-02"})
+    void shouldJoinTheLedgersOfTwoShards(final String release, final String date) throws IOException
     {
-        assertReports(unpackShards(), SHARDS_DAY);
+        assertReports(unpackShards(release), Query.of("from", date, "to", date));
     }
 
     @Test
     void shouldKeepTheFundsThatWentBetweenShards() throws IOException
     {
-        unpackShards();
+        unpackShards(SHARDS_BUILD);
         assertReport("alone0", Reports.at(place("reporter")).alone(), Kind.STATEMENT, SHARDS_DAY);
         assertReport("alone1", Reports.at(place("reporter1")).alone(), Kind.STATEMENT, SHARDS_DAY);
     }
@@ -78,14 +82,14 @@ class FrozenLedgerTest
     void shouldKeepThePaymentsForAComparisonWithTheCustodian() throws IOException
     {
         final StringWriter text = new StringWriter();
-        unpackShards().compare(
+        unpackShards(SHARDS_BUILD).compare(
             new Custody(directory.resolve("bank.csv")), SHARDS_DAY, heading -> Format.CSV.sheet(heading, text)).end();
         assertLines("reports/custody.txt", text);
     }
 
-    private Reports unpackShards() throws IOException
+    private Reports unpackShards(final String release) throws IOException
     {
-        FrozenArchive.unpack("2c664aef/reporter.tar.gz", directory);
+        FrozenArchive.unpack(release + "/reporter.tar.gz", directory);
         for (final String folder : List.of("reporter", "reporter1"))
         {
             Ledger.prepare(new SqliteDatabase(directory.resolve(folder).resolve(Ledger.FILE_NAME)));

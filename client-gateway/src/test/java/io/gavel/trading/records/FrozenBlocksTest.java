@@ -17,17 +17,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** This build reads from the records of release 0.3.0 what that release read. The fixture's README has their story. */
+/** This build reads from a release's records what that release read. Each fixture's README has their story. */
 @Tag("frozen")
 class FrozenBlocksTest
 {
     private static final int ALL = RecordsQuery.LIMIT_MAX;
     // The participants house, alice and bob have the accounts 1 to 3.
     private static final List<Integer> OWNERS = List.of(2, 3, 4);
+    // The courier takes an id before them.
+    private static final List<Integer> OWNERS_WITH_SHARDS = List.of(3, 4, 5);
     private static final Map<Integer, Asset> ASSETS =
         Map.of(1, new Asset(1, "USD", 4), 2, new Asset(2, "BTC", 8), 3, new Asset(3, "APEX", 0));
     private static final Map<Integer, Listing> LISTINGS = Map.of(
@@ -36,18 +39,33 @@ class FrozenBlocksTest
     private static final Catalog CATALOG = new Catalog(LISTINGS::get, ASSETS::get);
 
     @ParameterizedTest
-    @ValueSource(strings = {"restored", "purged", "drop-copy"})
-    void shouldOpenAReleasedFile(final String name, @TempDir final Path directory) throws IOException, SQLException
-    {
-        assertAnswersAsTheRelease(name, new SqliteDatabase(directory.resolve(name + ".db")), directory);
-    }
-
-    static void assertAnswersAsTheRelease(final String name, final Database database, final Path directory)
+    @CsvSource({"9e918651, restored", "9e918651, purged", "9e918651, drop-copy", "a00d52fb, restored",
+        "a00d52fb, purged", "a00d52fb, drop-copy"})
+    void shouldOpenAReleasedFile(final String release, final String name, @TempDir final Path directory)
         throws IOException, SQLException
     {
-        FrozenArchive.unpack("9e918651/client-gateway.tar.gz", directory);
-        final List<String> released = Files.readAllLines(directory.resolve(name + ".txt"));
-        final List<String> answers = answers(database);
+        assertAnswersAsTheRelease(release, name, new SqliteDatabase(directory.resolve(name + ".db")), directory);
+    }
+
+    @Test
+    void shouldOpenTheRecordsOfTwoShards(@TempDir final Path directory) throws IOException, SQLException
+    {
+        FrozenArchive.unpack("a00d52fb-shards/client-gateway.tar.gz", directory);
+        assertAnswers(directory.resolve("shards.txt"),
+            answers(new SqliteDatabase(directory.resolve("shards.db")), OWNERS_WITH_SHARDS));
+    }
+
+    static void assertAnswersAsTheRelease(
+        final String release, final String name, final Database database, final Path directory)
+        throws IOException, SQLException
+    {
+        FrozenArchive.unpack(release + "/client-gateway.tar.gz", directory);
+        assertAnswers(directory.resolve(name + ".txt"), answers(database, OWNERS));
+    }
+
+    private static void assertAnswers(final Path file, final List<String> answers) throws IOException
+    {
+        final List<String> released = Files.readAllLines(file);
         assertEquals(released.size(), answers.size());
         for (int i = 0; i < answers.size(); i++)
         {
@@ -66,7 +84,7 @@ class FrozenBlocksTest
         return List.of(answer.split("(\\w*\\[|]|, )+"));
     }
 
-    private static List<String> answers(final Database database) throws SQLException
+    private static List<String> answers(final Database database, final List<Integer> owners) throws SQLException
     {
         try (Connection connection = database.connect())
         {
@@ -74,9 +92,9 @@ class FrozenBlocksTest
             final RecordsReader reader = new RecordsReader(connection, CATALOG);
             final List<Object> answers =
                 new ArrayList<>(List.of(Tables.REACHED.read(connection), reader.extent(), reader.completeFrom()));
-            for (final int owner : OWNERS)
+            for (final int owner : owners)
             {
-                final long accountId = OWNERS.indexOf(owner) + 1;
+                final long accountId = owners.indexOf(owner) + 1;
                 reader.rowsWithPayments(owner, 0, ALL).forEach(row -> answers.add(content(reader, row)));
                 answers.addAll(reader.positions(owner, accountId));
                 answers.addAll(reader.orders(new RecordsQuery(owner, accountId).open(true)).rows());

@@ -59,12 +59,14 @@ class PostgresRecordsTest extends RecordsTest
             release, new PostgresDatabase(FrozenStores.load(release + "/records.sql", server)));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"9e918651", "a00d52fb"})
     @Tag("frozen")
-    void shouldOpenAReleasedDatabaseOfBlocks(@TempDir final Path answers) throws IOException, SQLException
+    void shouldOpenAReleasedDatabaseOfBlocks(final String release, @TempDir final Path answers)
+        throws IOException, SQLException
     {
         FrozenBlocksTest.assertAnswersAsTheRelease(
-            "postgres", new PostgresDatabase(FrozenStores.load("9e918651/records.sql", server)), answers);
+            release, "postgres", new PostgresDatabase(FrozenStores.load(release + "/records.sql", server)), answers);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,5 +39,19 @@ class FrozenAlertsTest
             assertEquals(3, store.newAlertId());
         }
         assertEquals("1\n", Files.readString(directory.resolve("alerts.version")));
+    }
+
+    @Test
+    void shouldKeepTheAssetsOfAReleasedAlert(@TempDir final Path directory) throws IOException
+    {
+        FrozenArchive.unpack("a00d52fb/gateway.tar.gz", directory);
+        try (AlertStore store = new AlertStore(directory, 1_000, AlertStore.TRIGGER_ROOM))
+        {
+            store.open();
+            assertNull(store.alert(1));
+            assertEquals(new Condition(1, "AAPL", Condition.Kind.AT_OR_ABOVE, 0, "101.00", 10_100, "3/1"),
+                store.alert(2).condition());
+            assertTrue(store.trigger(1).json().contains("\"tradePrice\":\"100.00\""), store.trigger(1).json());
+        }
     }
 }

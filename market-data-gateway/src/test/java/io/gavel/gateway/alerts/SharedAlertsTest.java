@@ -493,6 +493,31 @@ class SharedAlertsTest
         await(() -> call(gateway, "GET", "/v1/alerts/triggers", "").at("/triggers/0/attempts").asInt() > 1);
     }
 
+    @Test
+    @Tag("frozen")
+    void shouldAnswerFromAReleasedDatabaseAsTheReleaseDid() throws Exception
+    {
+        url = FrozenStores.load("a00d52fb/alerts.sql", server).replaceFirst("&password=\\w+", "");
+        final List<JsonNode> released = Files.readAllLines(Path.of("src/test/resources/frozen/a00d52fb/alerts.jsonl"))
+            .stream().map(GatewayRig::parse).toList();
+        final Gateway gateway = launchWithMailbox();
+
+        final JsonNode alerts = call(gateway, "GET", "/v1/alerts", "");
+        // Not the symbol, as this venue has not had the rename.
+        for (final String field : List.of("alertId", "condition", "price"))
+        {
+            assertEquals(released.get(0).findValuesAsText(field), alerts.findValuesAsText(field), field);
+        }
+        final JsonNode trigger = call(gateway, "GET", "/v1/alerts/triggers", "").at("/triggers/0");
+        released.get(1).requiredAt("/triggers/0").properties()
+            .forEach(field -> assertEquals(field.getValue(), trigger.get(field.getKey()), field.getKey()));
+        final JsonNode settings = call(gateway, "GET", "/v1/notifier", "");
+        for (final String field : List.of("/choices/ALERT", "/email/address", "/push/key", "/webhook/secret"))
+        {
+            assertEquals(released.get(2).requiredAt(field), settings.at(field), field);
+        }
+    }
+
     /** Each gateway has its own id for another venue's market. One trade meets more alerts than a round stores. */
     @Test
     void shouldShareAlertsOnAnotherVenueAndBringBackHowWebhooksAnswer() throws Exception

@@ -39,11 +39,12 @@ class FrozenCheckpointTest
         assertEquals("CONTINUOUS", share.state().phase().name());
     }
 
-    @Test
-    void shouldRestoreTheLogOfCorporateActions(@TempDir final Path directory) throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"9e918651", "a00d52fb"})
+    void shouldRestoreTheLogOfCorporateActions(final String release, @TempDir final Path directory) throws IOException
     {
-        FrozenArchive.unpack("9e918651/gateway.tar.gz", directory);
-        assertEquals(FrozenStores.reached("9e918651"), new CheckpointFile(directory, markets).restore());
+        FrozenArchive.unpack(release + "/gateway.tar.gz", directory);
+        assertEquals(FrozenStores.reached(release), new CheckpointFile(directory, markets).restore());
         assertEquals(List.of(1L, 2L, 3L), markets.actions(List.of(), new CorporateActions.Range(0, 0, 10)).stream()
             .map(action -> action.terms().actionId()).toList());
         assertEquals(3, markets.market("BTC/USD").book().orderCount());

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
@@ -38,6 +39,10 @@ class FrozenHistoryTest
             "4: 125 at 600000, 1798208939971755671", "2: 125 at 600000, 1798208934864895931"),
         "96832047", List.of("3: 30 at 10000, 1798440849589595770", "1: 30 at 10000, 1798440833437936878",
             "4: 125 at 600000, 1798440854261026150", "2: 125 at 600000, 1798440841436632121"));
+    private static final Map<String, Long> MATCH_ID_AFTER_RESTORE =
+        Map.of("9e918651", 2_300_000_005L, "a00d52fb", 410_000_005L);
+    private static final Map<String, Long> RENAMED_NS =
+        Map.of("9e918651", 1798716606960609749L, "a00d52fb", 1798945899664961705L);
 
     @ParameterizedTest
     @ValueSource(strings = {"113992e2", "96832047"})
@@ -69,33 +74,41 @@ class FrozenHistoryTest
         }
     }
 
-    @Test
-    void shouldOpenTheHistoryOfARestoredVenue(@TempDir final Path directory) throws IOException, SQLException
+    @ParameterizedTest
+    @ValueSource(strings = {"9e918651", "a00d52fb"})
+    void shouldOpenTheHistoryOfARestoredVenue(final String release, @TempDir final Path directory)
+        throws IOException, SQLException
     {
-        FrozenArchive.unpack("9e918651/gateway.tar.gz", directory);
-        final HistoryStore store = new SqliteStore(directory.resolve(History.FILE_NAME));
+        FrozenArchive.unpack(release + "/gateway.tar.gz", directory);
+        assertOpensRestored(release, new SqliteStore(directory.resolve(History.FILE_NAME)));
+    }
+
+    static void assertOpensRestored(final String release, final HistoryStore store) throws SQLException
+    {
         try (Connection connection = store.connect())
         {
             assertTrue(store.claim(connection));
-            assertEquals(FrozenStores.reached("9e918651"), HistoryStore.REACHED.read(connection));
+            assertEquals(FrozenStores.reached(release), HistoryStore.REACHED.read(connection));
             final HistoryReader reader = new HistoryReader(connection);
-            assertEquals(List.of(2_300_000_005L, 4L),
+            assertEquals(List.of(MATCH_ID_AFTER_RESTORE.get(release), 4L),
                 reader.trades(2, 0, Long.MAX_VALUE, Long.MAX_VALUE, 10).stream().map(Trade::matchId).toList());
             final var renamed = reader.corporateActions(new CorporateActions.Range(2, 0, 10)).get(0);
-            assertEquals(List.of(1798716606960609749L, 3, "AAPL", "APEX"),
+            assertEquals(List.of(RENAMED_NS.get(release), 3, "AAPL", "APEX"),
                 List.of(renamed.timeNs(), renamed.assetId(), renamed.asset(), renamed.newAsset()));
         }
     }
 
-    @Test
-    void shouldGoOnWithTheRollOfDaysThatAReleaseStored(@TempDir final Path directory) throws IOException, SQLException
+    @ParameterizedTest
+    @CsvSource({"9e918651, 46", "a00d52fb, 45"})
+    void shouldGoOnWithTheRollOfDaysThatAReleaseStored(
+        final String release, final long eventSeq, @TempDir final Path directory) throws IOException, SQLException
     {
-        FrozenArchive.unpack("9e918651-shards/gateway.tar.gz", directory);
+        FrozenArchive.unpack(release + "-shards/gateway.tar.gz", directory);
         final HistoryStore store = new SqliteStore(directory.resolve(History.FILE_NAME));
         try (Connection connection = store.connect())
         {
             assertTrue(store.claim(connection));
-            assertEquals(List.of(46L), Sql.numbers(connection, "SELECT event_seq FROM day_roll"));
+            assertEquals(List.of(eventSeq), Sql.numbers(connection, "SELECT event_seq FROM day_roll"));
             final DayRolls rolls = DayRolls.read(connection);
             // 09:30 in New York, in winter and in summer.
             for (final String roll : List.of("2027-01-04T14:30:00Z", "2027-07-01T13:30:00Z"))

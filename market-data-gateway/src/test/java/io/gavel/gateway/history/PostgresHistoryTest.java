@@ -124,6 +124,14 @@ class PostgresHistoryTest extends HistoryTest
     }
 
     @Test
+    @Tag("frozen")
+    void shouldOpenTheReleasedDatabaseOfARestoredVenue() throws IOException, SQLException
+    {
+        FrozenHistoryTest.assertOpensRestored(
+            "a00d52fb", new PostgresStore(FrozenStores.load("a00d52fb/history.sql", server)));
+    }
+
+    @Test
     void shouldRunBesideANewerBuildUntilAStepBreaksIt() throws Exception
     {
         final HistoryStore store = newStore();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FrozenMarketFileTest
 {
     @ParameterizedTest
-    @ValueSource(strings = {"96832047", "9e918651"})
+    @ValueSource(strings = {"96832047", "9e918651", "a00d52fb"})
     void shouldReadEachEntryThatAReleaseWrote(final String release, @TempDir final Path directory) throws IOException
     {
         FrozenArchive.unpack(release + "/init.tar.gz", directory);

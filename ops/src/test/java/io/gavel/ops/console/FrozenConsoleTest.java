@@ -98,6 +98,32 @@ class FrozenConsoleTest
     }
 
     @Test
+    void shouldOpenTheAuditTrailOfAVenueRestoredUnderBehaviour21() throws IOException
+    {
+        FrozenArchive.unpack("a00d52fb/console.tar.gz", directory);
+        try (AuditTrail trail = new AuditTrail(directory.resolve("console/audit.db")))
+        {
+            assertEquals(33, trail.find("", 0, 100).size());
+            assertEquals("Restore", trail.find("epoch=41", 0, 100).get(0).action());
+            assertEquals(new Checkpoint(162, 10_464, 1798945951707554445L, 1798945885529L, 41), trail.reached());
+        }
+    }
+
+    @Test
+    void shouldOpenTheAuditTrailOfShardsUnderBehaviour21() throws IOException
+    {
+        FrozenArchive.unpack("a00d52fb-shards/console.tar.gz", directory);
+        try (AuditTrail trail = new AuditTrail(directory.resolve("console/audit.db")))
+        {
+            assertEquals(59, trail.reached(0).eventSeq());
+            assertEquals(new Checkpoint(35, 2_336, 1798946051764913231L, 1798946037624L, 0), trail.reached(1));
+            assertEquals(List.of(new AuditTrail.Entry(1798946051764913231L, "operator", "connection 15 on shard 1",
+                "Halt", "instrument=BTC/USD, phase=HALTED, reason=OPERATOR", "on shard 1", AuditTrail.Outcome.DONE,
+                "Event 34", 34)), trail.find("phase=HALTED", 0, 100));
+        }
+    }
+
+    @Test
     void shouldRefuseANewerAuditTrail() throws IOException, SQLException
     {
         unpack("113992e2");
