@@ -4,6 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
+import io.aeron.cluster.service.RecoveryState;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StartCheck;
@@ -19,7 +20,9 @@ final class CatchUp
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private long committed = UNKNOWN;
+    private long executedTermId;
     private boolean isDone;
+    private boolean hasJoinedTerm;
 
     /**
      * A node starts closed. Only one whose own log has the rules of release 0.1.0 starts open, as nodes of that
@@ -33,6 +36,31 @@ final class CatchUp
             format.markCatchingUp();
         }
         return new Strictness(behaviourVersion >= Behaviour.SECOND || format.isCatchingUp(), System::currentTimeMillis);
+    }
+
+    /** Notes the term of the snapshot that the service starts from, which Aeron shows only during the start. */
+    void onStart(final Cluster cluster)
+    {
+        final CountersReader counters = cluster.aeron().countersReader();
+        executedTermId = RecoveryState.getLeadershipTermId(
+            counters, RecoveryState.findCounterId(counters, cluster.context().clusterId()));
+    }
+
+    /** The service has executed the first entry of a term. */
+    void onTermBegun(final long termId)
+    {
+        executedTermId = termId;
+    }
+
+    /**
+     * Whether the service has caught up, and has also executed the first entry of its leader's term. That entry may
+     * begin an epoch, and can come after the election has ended.
+     */
+    boolean hasJoinedTerm(final Cluster cluster)
+    {
+        hasJoinedTerm = hasJoinedTerm || isDone && isElected(cluster) &&
+            executedTermId == counter(cluster, AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID);
+        return hasJoinedTerm;
     }
 
     boolean isDone()

@@ -196,7 +196,7 @@ public final class GavelNode implements AutoCloseable
         status.logInDoubt(powerCuts::isInDoubt);
         retention.timeSnapshotsBy(contexts.logClock()::timeMs);
         retention.start(new Retention.Node(driver.mediaDriver().context(), driver.consensusModule().context(),
-            status::isElected, figures::eventRecordedPosition, status::onSnapshotsDropped));
+            status::isElected, figures::eventRecordedPosition, figures::servedLogPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs,
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors, host).serve();

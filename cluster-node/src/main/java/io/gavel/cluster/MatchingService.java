@@ -3,7 +3,6 @@ package io.gavel.cluster;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -23,7 +22,6 @@ import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -61,6 +59,8 @@ final class MatchingService implements NodeService
     private ServiceOutput output;
     private long lastCheckNs;
     private long matchIdAtStart;
+    // Behind the last entry that is executed in full. The cluster's position moves before an entry is executed.
+    private long executedPosition;
     private boolean isLogBegun;
     private boolean isLeader;
 
@@ -97,7 +97,11 @@ final class MatchingService implements NodeService
             {
                 sessions.onOpened(session.id(), VenueAuthenticator.participantId(session.encodedPrincipal()));
             }
-            events = openEvents(eventPosition);
+            catchUp.onStart(cluster);
+            // The recording may end before what a reader has. Readers of older releases wait for it only while it is
+            // stopped, so it stays so until the node has caught up, or makes a new event.
+            events = EventPublisher.prepare(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(),
+                peers, exchange.eventSeq(), eventPosition);
             powerCuts.onRecordedEvents(events.timeAtStartNs());
             output.start(cluster, events, (seq) -> snapshots.hash(exchange, cluster.logPosition(), seq, figures));
             noteBehaviour();
@@ -109,17 +113,6 @@ final class MatchingService implements NodeService
         {
             throw stop(e);
         }
-    }
-
-    // After a power cut the recording stays short until there is a leader. While it is stopped, followers wait for it.
-    // If it ran, they would soon take it for the recording of another venue, and begin anew.
-    private EventPublisher openEvents(final long eventPosition)
-    {
-        final AeronArchive.Context archive = cluster.context().archiveContext();
-        final IdleStrategy idle = cluster.idleStrategy();
-        return powerCuts.isInDoubt() ?
-            EventPublisher.prepare(cluster.aeron(), archive, idle, peers, exchange.eventSeq(), eventPosition) :
-            EventPublisher.open(cluster.aeron(), archive, idle, peers, exchange.eventSeq(), eventPosition);
     }
 
     private long load(final Image snapshotImage)
@@ -258,6 +251,7 @@ final class MatchingService implements NodeService
                     epochs.afterSeq() + " are void");
             }
             room.look(exchange.venue());
+            catchUp.onTermBegun(leadershipTermId);
             applied();
         }
         catch (final RuntimeException | Error e)
@@ -310,7 +304,8 @@ final class MatchingService implements NodeService
             isLogBegun = true;
             figures.startTimes().end(StartTimes.Phase.ELECTION);
         }
-        figures.serviceLogPosition(cluster.logPosition());
+        executedPosition = cluster.logPosition();
+        figures.serviceLogPosition(executedPosition);
         figures.eventStream(events.eventSeq(), events.position());
         noteBehaviour();
     }
@@ -339,6 +334,7 @@ final class MatchingService implements NodeService
         {
             if (null != events && catchUp.poll(cluster))
             {
+                events.record();
                 noteBehaviour();
                 output.onCaughtUp();
                 format.markCaughtUp();
@@ -362,6 +358,7 @@ final class MatchingService implements NodeService
             events.awaitRecorded();
             figures.eventRecordedPosition(events.recordedPosition());
             snapshots.take(cluster, snapshotPublication, exchange, events.position());
+            executedPosition = cluster.logPosition();
         }
         catch (final RuntimeException | Error e)
         {
@@ -411,8 +408,7 @@ final class MatchingService implements NodeService
         try
         {
             noteLogTime();
-            events.checkRecording();
-            figures.eventRecordedPosition(events.recordedPosition());
+            checkRecording();
             figures.sessions(cluster.clientSessions().size());
             figures.tables().look(exchange.venue());
             if (catchUp.isDone())
@@ -436,12 +432,22 @@ final class MatchingService implements NodeService
         }
     }
 
+    private void checkRecording()
+    {
+        events.checkRecording();
+        final long recordedPosition = events.recordedPosition();
+        figures.eventRecordedPosition(recordedPosition);
+        if (recordedPosition == events.position() && catchUp.hasJoinedTerm(cluster))
+        {
+            figures.servedLogPosition(executedPosition);
+        }
+    }
+
     private void checkStart()
     {
         final StartTimes times = figures.startTimes();
         if (!times.isOver(StartTimes.Phase.LOG) && CatchUp.isElected(cluster))
         {
-            events.record();
             room.require(exchange.venue().capacity());
             times.endAll(figures.commandCount());
             errors.tell("takes part after " + times.text());

@@ -46,6 +46,7 @@ final class NodeStats
     private final EmergencyFigures emergency = new EmergencyFigures();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
+    private final AtomicLong servedLogPosition = new AtomicLong(-1);
     private final AtomicLong eventSeq = new AtomicLong();
     private final AtomicLong eventPosition = new AtomicLong();
     private final AtomicLong eventRecordedPosition = new AtomicLong();
@@ -83,6 +84,11 @@ final class NodeStats
     void serviceLogPosition(final long position)
     {
         serviceLogPosition.lazySet(position);
+    }
+
+    void servedLogPosition(final long position)
+    {
+        servedLogPosition.lazySet(position);
     }
 
     void behaviourVersion(final int version)
@@ -242,6 +248,12 @@ final class NodeStats
     long serviceLogPosition()
     {
         return serviceLogPosition.get();
+    }
+
+    /** Readers can replay the events of all entries up to this position; -1 until the node has caught up. */
+    long servedLogPosition()
+    {
+        return servedLogPosition.get();
     }
 
     long eventSeq()

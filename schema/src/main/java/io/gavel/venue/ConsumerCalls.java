@@ -8,6 +8,7 @@ import io.aeron.archive.codecs.ControlResponseCode;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -36,6 +37,9 @@ public final class ConsumerCalls
 
     /** Asks for the node's table of consumers. */
     public static final String LIST = "list";
+
+    /** Asks for the node's {@link LogProgress}. */
+    public static final String PROGRESS = "progress";
 
     /** The first line of an answer, where a release with retention began the venue. */
     public static final String NEW_VENUE = "new";
@@ -103,6 +107,27 @@ public final class ConsumerCalls
     public static Answer list(final AeronArchive archive)
     {
         return call(archive, LIST);
+    }
+
+    /**
+     * Asks a node how far its events cover its log.
+     *
+     * @return empty where the node is in an election, is of an earlier release, or tells only those who log on.
+     */
+    public static Optional<LogProgress> progress(final AeronArchive archive)
+    {
+        try
+        {
+            return call(archive, PROGRESS).lines().stream().findFirst().map(LogProgress::parse);
+        }
+        catch (final ArchiveException e)
+        {
+            if (ArchiveException.UNAUTHORISED_ACTION == e.errorCode())
+            {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     // Aeron's own search hands an error to the client's error handler, and then waits for its timeout.

@@ -1,6 +1,7 @@
 package io.gavel.cluster.retention;
 
 import io.aeron.Aeron;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
@@ -18,14 +19,17 @@ import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
+import io.gavel.venue.LogProgress;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.agrona.concurrent.status.CountersReader;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -51,7 +55,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
 
     /** What retention reads of its node, and tells it. */
     public record Node(MediaDriver.Context driver, ConsensusModule.Context module, BooleanSupplier isElected,
-        LongSupplier eventsRecorded, Runnable onSnapshotsDropped)
+        LongSupplier eventsRecorded, LongSupplier logServed, Runnable onSnapshotsDropped)
     {
     }
 
@@ -351,6 +355,10 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
             consumers.onLowDisk(words[1]);
             return origin;
         }
+        if (ConsumerCalls.PROGRESS.equals(call))
+        {
+            return origin + progress().map((found) -> "\n" + found.line()).orElse("");
+        }
         if (!isOperator)
         {
             throw new IllegalArgumentException("only an operator may do that");
@@ -365,6 +373,20 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
             return origin + "\n" + String.join("\n", consumers.lines());
         }
         throw new IllegalArgumentException("expected a report, forget or list");
+    }
+
+    // Empty while the log is not being recorded, as in an election.
+    private Optional<LogProgress> progress()
+    {
+        final NodeStorage found = storage;
+        if (null == found || null == found.log())
+        {
+            return Optional.empty();
+        }
+        final CountersReader counters = node.driver.countersManager();
+        final int id = RecordingPos.findCounterIdByRecording(counters, found.log().recordingId(), Aeron.NULL_VALUE);
+        return CountersReader.NULL_COUNTER_ID == id ? Optional.empty() :
+            Optional.of(new LogProgress(counters.getCounterValue(id), node.logServed.getAsLong()));
     }
 
     @Override
