@@ -501,7 +501,7 @@ public final class EventFeed implements Agent
             {
                 refuse(source, "it has other events than those up to eventSeq " + eventSeq);
             }
-            else if (!source.isProven && !counters.isProven && nowNs - source.currentNs > silentNs)
+            else if (!source.isProven && nowNs - source.currentNs > silentNs)
             {
                 refuse(source, "its events end before eventSeq " + eventSeq);
             }

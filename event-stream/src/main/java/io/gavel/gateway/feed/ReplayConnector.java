@@ -26,7 +26,9 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -54,6 +56,8 @@ final class ReplayConnector
     private final ArchiveCredentials credentials;
     private final long timeoutNs;
     private final BooleanSupplier running;
+    // Each node's last replay, if its recording was stopped then.
+    private final Map<Members.Node, StoppedReplay> stoppedReplays = new HashMap<>();
 
     ReplayConnector(
         final Aeron aeron, final ArchiveCredentials credentials, final long timeoutNs, final BooleanSupplier running)
@@ -66,6 +70,10 @@ final class ReplayConnector
 
     /** What an archive knows of its event recording. */
     record Recording(long recordingId, long startPosition, long recordedPosition, boolean isActive)
+    {
+    }
+
+    private record StoppedReplay(Recording recording, Checkpoint from)
     {
     }
 
@@ -146,19 +154,6 @@ final class ReplayConnector
     }
 
     /**
-     * Asks a node whether a restore has lost an event.
-     *
-     * @return null where it tells of none, or where this connector was told to stop.
-     */
-    LostEvents findRestore(final Members.Node node, final Checkpoint last) throws SourceUnavailableException
-    {
-        try (AeronArchive archive = connect(node))
-        {
-            return null == archive ? null : RestoreSearch.find(this, archive, node, find(archive, node.nodeId()), last);
-        }
-    }
-
-    /**
      * Starts to follow a node.
      *
      * @param from        where to begin; before that where the node is not as far.
@@ -186,7 +181,7 @@ final class ReplayConnector
             final boolean isDoubtful =
                 from.timeNs() < 0 || from.timeNs() > 0 && from.position() >= recording.recordedPosition();
             final LostEvents lost =
-                isAlone && isDoubtful ? RestoreSearch.find(this, archive, node, recording, from) : null;
+                isAlone && isDoubtful ? RestoreSearch.run(this, archive, node, recording, from).lost() : null;
             if (null != lost)
             {
                 throw new LostEventsException(lost);
@@ -196,6 +191,7 @@ final class ReplayConnector
                 null == missing || isHeldBack ? null : snapshot(archive, node, recording, from, missing);
             final Checkpoint begin = null == snapshot ? from : snapshot.place();
             check(recording, begin, node, isFarBehind);
+            checkNotReadOut(recording, begin, node);
             final long position = Math.min(begin.position(), recording.recordedPosition());
             final String alias = FeedPace.UNHURRIED == pace ? "|alias=" + EventStream.UNHURRIED_ALIAS : "";
             subscription = subscribe(node, REPLAY_STREAM_ID, alias);
@@ -204,6 +200,7 @@ final class ReplayConnector
             final Image image = awaitImage(subscription, (int)replaySession, node.nodeId());
             final ReplaySource source = new ReplaySource(
                 node.nodeId(), archive, subscription, image, recording.recordedPosition(), begin, snapshot);
+            stoppedReplays.put(node, recording.isActive() ? null : new StoppedReplay(recording, begin));
             subscription = null;
             return source;
         }
@@ -246,6 +243,17 @@ final class ReplayConnector
                 recording.recordedPosition() + (recording.isActive() ? "" : " and stopped") + ", expected about " +
                 from.position(),
                 SourceUnavailableException.NOTHING);
+        }
+    }
+
+    // The replay of a stopped recording ends at once. A feed that has all of it would ask for it over and over.
+    private void checkNotReadOut(final Recording recording, final Checkpoint from, final Members.Node node)
+        throws SourceUnavailableException
+    {
+        if (new StoppedReplay(recording, from).equals(stoppedReplays.get(node)))
+        {
+            throw SourceUnavailableException.lacking("node " + node.nodeId() + " has recorded up to position " +
+                recording.recordedPosition() + " and stopped", SourceUnavailableException.NOTHING);
         }
     }
 

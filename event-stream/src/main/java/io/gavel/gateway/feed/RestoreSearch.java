@@ -19,7 +19,7 @@ final class RestoreSearch implements FragmentHandler
     private final PackedEvents batches = new PackedEvents();
     private final Checkpoint last;
     private long position;
-    private boolean isOver;
+    private boolean hasLaterEvent;
     private LostEvents lost;
 
     private RestoreSearch(final Checkpoint last, final long position)
@@ -28,20 +28,32 @@ final class RestoreSearch implements FragmentHandler
         this.position = position;
     }
 
-    /** Null where the node has no later event, or that event tells of no such restore. */
-    static LostEvents find(final ReplayConnector connector, final AeronArchive archive, final Members.Node node,
+    /** Looks for a node's first event that is later than the last one. */
+    static RestoreSearch run(final ReplayConnector connector, final AeronArchive archive, final Members.Node node,
         final ReplayConnector.Recording recording, final Checkpoint last) throws SourceUnavailableException
     {
         if (recording.recordedPosition() == recording.startPosition())
         {
-            return null;
+            return new RestoreSearch(last, recording.startPosition());
         }
         final long start =
             connector.search(archive, node, recording, first -> first.timeNs() <= Math.abs(last.timeNs()));
         final RestoreSearch search = new RestoreSearch(last, start);
         connector.replay(archive, node, recording.recordingId(), start, recording.recordedPosition() - start, search,
-            () -> search.isOver);
-        return search.lost;
+            search::hasLaterEvent);
+        return search;
+    }
+
+    /** Any event is later than a place without a time. */
+    boolean hasLaterEvent()
+    {
+        return hasLaterEvent;
+    }
+
+    /** Null where the node has no later event, or that event tells of no such restore. */
+    LostEvents lost()
+    {
+        return lost;
     }
 
     @Override
@@ -54,12 +66,12 @@ final class RestoreSearch implements FragmentHandler
     private void onEvent(
         final int templateId, final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
     {
-        if (isOver || EventSearch.timeNs(buffer, offset) <= Math.abs(last.timeNs()))
+        if (hasLaterEvent || EventSearch.timeNs(buffer, offset) <= Math.abs(last.timeNs()))
         {
             return;
         }
-        isOver = true;
-        if (EpochBeganDecoder.TEMPLATE_ID == templateId && eventSeq <= last.eventSeq())
+        hasLaterEvent = true;
+        if (EpochBeganDecoder.TEMPLATE_ID == templateId && 0 != last.timeNs() && eventSeq <= last.eventSeq())
         {
             final EpochBeganDecoder began =
                 new EpochBeganDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());

@@ -1,6 +1,7 @@
 package io.gavel.gateway.feed;
 
 import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.TimeoutException;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
@@ -23,7 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Finds nodes to follow. Has a thread of its own, as talking to an archive blocks, and the feed's thread may not. */
 final class SourceSelector implements Runnable, AutoCloseable
@@ -33,6 +33,7 @@ final class SourceSelector implements Runnable, AutoCloseable
     private static final long RETRY_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long RETRY_MAX_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long AVOID_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long EXHAUSTED_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The next feed or search begins at this node, modulo their number: by chance in a process, and then in turn. */
@@ -49,12 +50,13 @@ final class SourceSelector implements Runnable, AutoCloseable
     private final Queue<ReplaySource> released = new ConcurrentLinkedQueue<>();
     private final String[] lastComplaint;
     private final long[] avoidUntilNs;
+    private final long[] askAgainNs;
     private final Thread thread;
     private volatile boolean running = true;
     private volatile boolean isExhausted;
-    // Nodes with other events than those of before, a bit each: they are not followed.
+    // Nodes that lacked the feed's last event, a bit each: they are not followed.
     private final AtomicLong others = new AtomicLong();
-    // Those of them that were not yet asked whether a restore is the reason.
+    // Those of them whose word does not count yet: a restore may be the reason, or that they have not caught up.
     private final AtomicLong unexplained = new AtomicLong();
     private final AtomicReference<LostEvents> lost = new AtomicReference<>();
     private final AtomicReference<PurgedEventsException> purged = new AtomicReference<>();
@@ -96,6 +98,7 @@ final class SourceSelector implements Runnable, AutoCloseable
         this.firstPositions = new long[size];
         this.avoidUntilNs = new long[size];
         Arrays.fill(avoidUntilNs, System.nanoTime());
+        this.askAgainNs = avoidUntilNs.clone();
         this.thread = Threads.daemons("event-feed-selector").newThread(this);
     }
 
@@ -137,8 +140,8 @@ final class SourceSelector implements Runnable, AutoCloseable
         return isExhausted;
     }
 
-    /** Any thread: follows a node no more, as it has other events than those of before. */
-    void refuse(final int nodeId)
+    /** Any thread: does not follow a node that lacks the feed's last event, until it turns out to have it. */
+    synchronized void refuse(final int nodeId)
     {
         unexplained.updateAndGet(before -> before | 1L << nodeId);
         others.updateAndGet(before -> before | 1L << nodeId);
@@ -156,8 +159,8 @@ final class SourceSelector implements Runnable, AutoCloseable
         return purged.getAndSet(null);
     }
 
-    /** True where a majority of the nodes has other events than those of before, and tells of no restore. */
-    boolean isContradicted()
+    /** True where a majority of the nodes has caught up, lacks the feed's last event, and tells of no restore. */
+    synchronized boolean isContradicted()
     {
         return Long.bitCount(others.get() & ~unexplained.get()) > members.nodes().size() / 2;
     }
@@ -230,38 +233,67 @@ final class SourceSelector implements Runnable, AutoCloseable
         CloseHelper.quietClose(ready.getAndSet(null));
     }
 
-    /** Asks the nodes with other events for a restore. Without one, a node differs from what was followed here. */
+    /** Finds out why nodes lacked the feed's last event. One that has not caught up is asked again later. */
     private void explainOthers()
     {
         for (final Members.Node node : members.nodes())
         {
-            final long bit = 1L << node.nodeId();
-            final Checkpoint last = counters.reached;
-            try
+            final int nodeId = node.nodeId();
+            if (0 != (unexplained.get() & 1L << nodeId) && System.nanoTime() - askAgainNs[nodeId] >= 0 &&
+                null == lost.get())
             {
-                if (0 == (unexplained.get() & bit))
-                {
-                    continue;
-                }
-                final LostEvents found = 0 == last.timeNs() ? null : connector.findRestore(node, last);
-                if (null != found)
-                {
-                    lost.set(found);
-                    return;
-                }
-                // A search that was cut short by the feed's end has found nothing, and proves nothing.
-                if (running && 0 != (unexplained.getAndUpdate(before -> before & ~bit) & bit) && counters.isProven)
-                {
-                    counters.mismatches.incrementAndGet();
-                    LOGGER.log(Level.ERROR,
-                        "event feed: EVENT STREAMS DIFFER: node " + node.nodeId() + " is not followed any more");
-                }
-            }
-            catch (final SourceUnavailableException | RuntimeException e)
-            {
-                complain(node.nodeId(), "node " + node.nodeId() + " does not say whether it was restored: " + e);
+                explain(node);
             }
         }
+    }
+
+    private void explain(final Members.Node node)
+    {
+        final int nodeId = node.nodeId();
+        try
+        {
+            final Checkpoint last = counters.reached;
+            final NodeHistory.Finding finding = NodeHistory.compare(connector, node, last);
+            switch (finding.verdict())
+            {
+                case RESTORED -> lost.set(finding.lost());
+                case DIFFERS -> countAsOther(nodeId);
+                case AGREES -> admit(nodeId);
+                default -> askLater(nodeId, "node " + nodeId + " lacks events of this feed, but has not caught up");
+            }
+        }
+        catch (final TimeoutException e)
+        {
+            // Asking on would hold up the search for other nodes. If it comes back as it was, it is refused again.
+            admit(nodeId);
+            complain(nodeId, "node " + nodeId + " does not say why it lacks events: " + firstSentence(e));
+        }
+        catch (final SourceUnavailableException | RuntimeException e)
+        {
+            askLater(nodeId, "node " + nodeId + " does not say why it lacks events: " + e);
+        }
+    }
+
+    private void countAsOther(final int nodeId)
+    {
+        final long bit = 1L << nodeId;
+        if (0 != (unexplained.getAndUpdate(before -> before & ~bit) & bit) && counters.isProven)
+        {
+            counters.mismatches.incrementAndGet();
+            LOGGER.log(Level.ERROR, "event feed: EVENT STREAMS DIFFER: node " + nodeId + " is not followed any more");
+        }
+    }
+
+    private void askLater(final int nodeId, final String complaint)
+    {
+        askAgainNs[nodeId] = System.nanoTime() + ASK_AGAIN_NS;
+        complain(nodeId, complaint);
+    }
+
+    private synchronized void admit(final int nodeId)
+    {
+        others.updateAndGet(before -> before & ~(1L << nodeId));
+        unexplained.updateAndGet(before -> before & ~(1L << nodeId));
     }
 
     /**
@@ -316,8 +348,8 @@ final class SourceSelector implements Runnable, AutoCloseable
     {
         final List<Integer> nodes = IntStream.range(0, attempts.length).filter(id -> Attempt.PURGED == attempts[id])
             .boxed().sorted(Comparator.comparingLong(id -> firstPositions[id])).toList();
-        final boolean isGone =
-            nodes.size() + Stream.of(attempts).filter(Attempt.BEHIND::equals).count() > attempts.length / 2;
+        // A node that is behind has no say: it may make the events again from its log.
+        final boolean isGone = nodes.size() > attempts.length / 2;
         if (null != wanted.missing())
         {
             // Nodes that are out of reach may have the events.

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.gavel.cluster.events.EventPositions;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.EventNode;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -453,7 +454,7 @@ class EventFeedTest
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 3, 1000", "2, 1, 1000", "2, 0, 100"})
+    @CsvSource({"0, 3, 1000", "2, 1, 1000"})
     void shouldBeginAnewWhereTheVenueWasRestoredToBeforeTheCheckpoint(
         final int same, final int others, final long timeoutMs)
     {
@@ -465,6 +466,60 @@ class EventFeedTest
         workUntilDelivered(2L * (same + others));
         workUntil(() -> FeedState.LIVE == feed.counters().state());
         assertEquals(List.of(6L, 0L), begun);
+    }
+
+    @Test
+    void shouldWaitForNodesWhoseEventsEndBeforeTheCheckpoint()
+    {
+        final Checkpoint checkpoint = checkpointOfTheVenue();
+        final List<byte[]> batches = otherBatches(4, 0);
+        first = restored(first, 0, batches.subList(0, 2));
+        second = restored(second, 1, batches.subList(0, 1));
+        follow(checkpoint, 300);
+        workUntilNoNodeIsLeft();
+
+        batches.subList(2, 4).forEach(first::publish);
+
+        workUntil(feed::isLive);
+        assertEquals(List.of(6L), begun);
+        assertEquals(List.of(7L, 8L), delivered);
+    }
+
+    @Test
+    void shouldWaitForNodesThatStillHaveEventsWhichTheVenueGaveUp()
+    {
+        final List<byte[]> venue = otherBatches(1, 3);
+        first.start();
+        second.start();
+        publishToBoth(4);
+        // Event 6 of the venue is an hour later than all that these nodes have.
+        final long timeNs = EventEncoder.FIRST_TIME_NS + TimeUnit.HOURS.toNanos(1) + TimeUnit.SECONDS.toNanos(3);
+        follow(new Checkpoint(6, 2 * EventPositions.after(0, venue.get(0).length), timeNs));
+        workUntilNoNodeIsLeft();
+
+        first = restored(first, 0, venue);
+
+        workUntil(feed::isLive);
+        assertEquals(List.of(6L), begun);
+        assertEquals(List.of(7L, 8L), delivered);
+    }
+
+    private void workUntilNoNodeIsLeft()
+    {
+        workUntil(() -> FeedState.DISCONNECTED == feed.counters().state() || begun.size() > 1);
+        assertEquals(1, begun.size(), "times that the feed has begun");
+    }
+
+    @Test
+    void shouldReadAStoppedRecordingOnceAndThenWait()
+    {
+        members = Members.parse(members.nodes().get(0).address());
+        first.start().publish(nextBatch());
+        first.stopRecording();
+        follow(Checkpoint.BEGINNING);
+        workUntil(() -> FeedState.DISCONNECTED == feed.counters().state() || feed.counters().switches() > 5);
+        assertEquals(FeedState.DISCONNECTED, feed.counters().state());
+        assertEquals(List.of(1L, 2L), delivered);
     }
 
     @Test
@@ -567,6 +622,18 @@ class EventFeedTest
             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(2)));
         workUntil(() -> FeedState.DISCONNECTED == feed.counters().state() || !delivered.isEmpty());
         assertEquals(List.of(), delivered);
+    }
+
+    @Test
+    void shouldSkipNothingOnTheWordOfANodeThatIsBehind()
+    {
+        final long position = purged();
+        first.snapshot(snapshot(10, position));
+        second = restored(second, 1, otherBatches(1, 0));
+        second.stopRecording();
+        follow(new EventFeed.Context().from(new Checkpoint(6, 64 * 6, Long.MAX_VALUE))
+            .beginWithSnapshot(Long.MAX_VALUE));
+        workUntilNoNodeIsLeft();
     }
 
     @Test
