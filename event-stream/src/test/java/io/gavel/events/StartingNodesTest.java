@@ -83,8 +83,8 @@ class StartingNodesTest
 
         await().atMost(Duration.ofMinutes(1)).until(() -> cluster.statusLong(0, "eventSeq") > 0);
         final Members.Node node = cluster.members().nodes().get(0);
-        try (AeronArchive archive = AeronArchive.connect(
-            ConsumerCalls.context(driver.aeron(), node, node.host(), TestCluster.FOLLOWER, TimeUnit.MINUTES.toNanos(1))))
+        try (AeronArchive archive = AeronArchive.connect(ConsumerCalls.context(
+            driver.aeron(), node, node.host(), TestCluster.FOLLOWER, TimeUnit.MINUTES.toNanos(1))))
         {
             final long[] events = {-1};
             archive.listRecordingsForUri(0, 1, EventStream.ALIAS, EventStream.STREAM_ID,
