@@ -1,6 +1,5 @@
 package io.gavel.cluster;
 
-import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ClusteredMediaDriver;
@@ -20,6 +19,7 @@ import io.gavel.cluster.consensus.LogJoin;
 import io.gavel.cluster.consensus.ProgressHooks;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.duty.DriverCounters;
+import io.gavel.cluster.duty.MappedClient;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
@@ -68,6 +68,7 @@ public final class GavelNode implements AutoCloseable
     private PowerCutRecovery powerCuts;
     private DriverDirectory driverDirectory;
     private ClusteredMediaDriver driver;
+    private MappedClient serviceClient;
     private ClusteredServiceContainer container;
     private MachineWatch machine;
     private NodeStatus status;
@@ -187,6 +188,7 @@ public final class GavelNode implements AutoCloseable
         retention = openRetention(format);
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
             room::takeNotice, retention, figures::behaviourVersion));
+        DriverCounters.keepMapped(driver.mediaDriver().context(), driver.archive().context());
         powerCuts.onLaunched();
         watchMachine(contexts.logClock(), state);
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
@@ -197,8 +199,8 @@ public final class GavelNode implements AutoCloseable
         retention.timeSnapshotsBy(contexts.logClock()::timeMs);
         retention.start(new Retention.Node(driver.mediaDriver().context(), driver.consensusModule().context(),
             status::isElected, figures::eventRecordedPosition, figures::servedLogPosition, status::onSnapshotsDropped));
-        figures.hops().start(contexts.clock()::timeNs,
-            driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
+        figures.hops().start(contexts.clock()::timeNs, DriverCounters.of(driver.mediaDriver().context(),
+            driver.consensusModule().context().commitPositionCounter())::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors, host).serve();
         awaitWarmUp(warmUp, out);
         snapshots = new SnapshotTaker(SnapshotListing.of(driver.consensusModule().context()), figures.snapshotTimes(),
@@ -206,7 +208,9 @@ public final class GavelNode implements AutoCloseable
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
             snapshots, powerCuts, files.logTo()));
-        container = ClusteredServiceContainer.launch(logJoin.install(contexts.service(service, service::afterWork)));
+        serviceClient = contexts.connectService();
+        container = ClusteredServiceContainer.launch(
+            logJoin.install(contexts.service(serviceClient, service, service::afterWork)));
     }
 
     private void watchMachine(final LogClock clock, final VenueState loaded)
@@ -365,8 +369,7 @@ public final class GavelNode implements AutoCloseable
         final ConsensusModule consensusModule = null == driver ? null : driver.consensusModule();
         final Archive archive = null == driver ? null : driver.archive();
         final MediaDriver mediaDriver = null == driver ? null : driver.mediaDriver();
-        // A service that died of an Error has not closed its client, whose thread reads the driver's memory.
-        final Aeron serviceClient = null == container ? null : container.context().aeron();
+        // Each part ends before those whose memory it uses.
         CloseHelper.closeAll(machine, figures.hops(), retention, snapshots, status, statusServer, consensusModule,
             container, serviceClient, archive, mediaDriver, driverDirectory, powerCuts, directory);
     }

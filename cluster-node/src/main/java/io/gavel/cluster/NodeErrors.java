@@ -155,6 +155,12 @@ public final class NodeErrors implements ErrorHandler
         closing = true;
     }
 
+    /** Whether the node has begun to close. */
+    public boolean isClosing()
+    {
+        return closing;
+    }
+
     long count()
     {
         return count.get();

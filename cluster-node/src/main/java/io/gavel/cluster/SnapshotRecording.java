@@ -9,6 +9,7 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.gavel.cluster.duty.MappedClient;
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import java.util.concurrent.TimeUnit;
@@ -60,14 +61,14 @@ final class SnapshotRecording implements IdleStrategy
         checkWanted();
         // A client of its own: that of the service waits by a strategy that belongs to the service's thread.
         // Without a handler, the archive's client throws its errors.
-        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(service.aeronDirectoryName())
-                .clientName("snapshot").epochClock(service.epochClock()).errorHandler(errors));
+        try (MappedClient client = new MappedClient(new Aeron.Context().aeronDirectoryName(service.aeronDirectoryName())
+                .clientName("snapshot").epochClock(service.epochClock()), errors);
             AeronArchive connected = AeronArchive.connect(service.archiveContext().clone().errorHandler(null)
-                .aeron(aeron).ownsAeronClient(false).idleStrategy(new SleepingMillisIdleStrategy(1))))
+                .aeron(client.aeron()).ownsAeronClient(false).idleStrategy(new SleepingMillisIdleStrategy(1))))
         {
             archive = connected;
             awaitStop(startPosition);
-            final long length = extend(aeron, snapshot);
+            final long length = extend(client.aeron(), snapshot);
             awaitStop(length);
             return length;
         }

@@ -154,6 +154,7 @@ public final class Backup implements AutoCloseable
         final String aeronDir = driverDirectory.path();
         driver = recovery.launch(() -> ClusterBackupMediaDriver.launch(
             driver(aeronDir), archive(aeronDir), clusterBackup(aeronDir)));
+        DriverCounters.keepMapped(driver.mediaDriver().context(), driver.archive().context());
         sync();
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDir).errorHandler(this::onError));
         readPositions();

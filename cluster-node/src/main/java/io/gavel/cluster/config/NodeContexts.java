@@ -24,6 +24,8 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.duty.ArchiveThrift;
+import io.gavel.cluster.duty.EndingWaits;
+import io.gavel.cluster.duty.MappedClient;
 import io.gavel.cluster.duty.SleepingThreads;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.ArchiveAdditions;
@@ -295,13 +297,21 @@ public final class NodeContexts
             .errorHandler(errors);
     }
 
-    /** Once, after {@link #launch}: connects the client that the service's container will own. */
-    public ClusteredServiceContainer.Context service(final ClusteredService service, final Runnable afterWork)
+    /** Once, after {@link #launch}: connects the service's client. */
+    public MappedClient connectService()
+    {
+        return new MappedClient(serviceClient.aeronDirectoryName(aeronDir).clientName(SERVICE_NAME).epochClock(clock)
+            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE), errors);
+    }
+
+    /** For the container that runs a service. The service's thread closes the client when it ends. */
+    public ClusteredServiceContainer.Context service(
+        final MappedClient client, final ClusteredService service, final Runnable afterWork)
     {
         return new ClusteredServiceContainer.Context()
-            .aeron(Aeron.connect(serviceClient.aeronDirectoryName(aeronDir).clientName(SERVICE_NAME).epochClock(clock)
-                .errorHandler(errors).subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)))
-            .ownsAeronClient(true)
+            .aeron(client.aeron())
+            .ownsAeronClient(false)
+            .threadFactory((agent) -> new Thread(() -> runAndClose(agent, client)))
             .aeronDirectoryName(aeronDir)
             .clusterDir(directory.cluster())
             .clusteredService(service)
@@ -309,9 +319,18 @@ public final class NodeContexts
             .serviceName(SERVICE_NAME)
             .appVersion(build.appVersion())
             .snapshotChannel(snapshotChannel())
-            .idleStrategySupplier(AfterWork.of(serviceIdle, afterWork))
+            .idleStrategySupplier(AfterWork.of(() -> new EndingWaits(serviceIdle.get(), errors::isClosing), afterWork))
             .terminationHook(onTermination)
             .errorHandler(errors);
+    }
+
+    // The consensus module learns of the service's end by that of its client.
+    private static void runAndClose(final Runnable agent, final MappedClient client)
+    {
+        try (client)
+        {
+            agent.run();
+        }
     }
 
     // A record of a snapshot is one frame, so that each is written, read and checked in one piece.

@@ -1,5 +1,7 @@
 package io.gavel.cluster.duty;
 
+import io.aeron.Counter;
+import io.aeron.archive.Archive;
 import io.aeron.driver.MediaDriver;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -17,5 +19,14 @@ public final class DriverCounters
     public static AtomicCounter of(final MediaDriver.Context driver, final AtomicCounter ofAgent)
     {
         return new AtomicCounter(driver.countersValuesBuffer(), ofAgent.id());
+    }
+
+    /**
+     * For an archive that was just launched. If its client times out, it unmaps its counters, and then counts down the
+     * replays that it closes. This has it count them in the driver's memory.
+     */
+    public static void keepMapped(final MediaDriver.Context driver, final Archive.Context archive)
+    {
+        archive.replaySessionCounter(new Counter(driver.countersManager(), archive.replaySessionCounter().id()));
     }
 }

@@ -115,9 +115,11 @@ public final class SleepingThreads
         return conductor;
     }
 
+    // A module whose client has timed out may idle once more, when its counters are unmapped.
     private boolean isElected()
     {
-        return ElectionState.CLOSED.code() == module.electionStateCounter().get();
+        return !module.electionStateCounter().isClosed() &&
+            ElectionState.CLOSED.code() == module.electionStateCounter().get();
     }
 
     private boolean isTrading()

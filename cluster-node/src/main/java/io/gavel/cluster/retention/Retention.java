@@ -9,6 +9,7 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeRetention;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.duty.DriverCounters;
+import io.gavel.cluster.duty.MappedClient;
 import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.NodeStorage;
@@ -85,7 +86,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private volatile NodeStorage storage;
     private volatile RetentionPlan plan = new RetentionPlan(0, 0, 0);
     private volatile boolean isNewVenue;
-    private Aeron aeron;
+    private MappedClient client;
     private long askedNs = System.nanoTime();
     private boolean isIdleTold;
 
@@ -162,13 +163,13 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         {
             throw new AeronException("the node starts or stops");
         }
-        if (null == aeron || aeron.isClosed())
+        if (null == client)
         {
-            aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(node.module.aeronDirectoryName())
-                .clientName("retention").epochClock(node.module.epochClock())
-                .errorHandler((error) -> warnings.accept("retention: " + error)));
+            client = new MappedClient(new Aeron.Context().aeronDirectoryName(node.module.aeronDirectoryName())
+                .clientName("retention").epochClock(node.module.epochClock()),
+                (error) -> warnings.accept("retention: " + error));
         }
-        return aeron;
+        return client.aeron();
     }
 
     private boolean isOn()
@@ -425,7 +426,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         }
         synchronized (this)
         {
-            CloseHelper.close(aeron);
+            CloseHelper.close(client);
         }
     }
 }
