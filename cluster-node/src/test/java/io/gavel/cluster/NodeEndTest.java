@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -85,13 +84,21 @@ class NodeEndTest
     @Test
     void shouldEndAWaitOfTheServiceWithoutInterruptingIt()
     {
-        final AtomicReference<Thread> waiting = new AtomicReference<>();
+        final AtomicBoolean isWaiting = new AtomicBoolean();
+        final AtomicBoolean wasInterrupted = new AtomicBoolean();
         final InvocationHandler waitAtStart = (proxy, method, arguments) ->
         {
             while ("onStart".equals(method.getName()))
             {
-                waiting.set(Thread.currentThread());
-                ((Cluster)arguments[0]).idleStrategy().idle();
+                try
+                {
+                    isWaiting.set(true);
+                    ((Cluster)arguments[0]).idleStrategy().idle();
+                }
+                finally
+                {
+                    wasInterrupted.set(Thread.currentThread().isInterrupted());
+                }
             }
             return int.class == method.getReturnType() ? 0 : null;
         };
@@ -101,10 +108,10 @@ class NodeEndTest
         try (GavelNode node =
             GavelNode.launch(context, TestCluster.BUILD, (parts) -> service, () -> seat, 0, System.err))
         {
-            awaitThat(() -> null != waiting.get() || node.isTerminated());
+            awaitThat(() -> isWaiting.get() || node.isTerminated());
         }
 
-        assertFalse(waiting.get().isInterrupted());
+        assertFalse(wasInterrupted.get());
     }
 
     @ParameterizedTest
