@@ -4,6 +4,9 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.ClientTimeoutException;
+import io.aeron.exceptions.ConductorServiceTimeoutException;
+import io.aeron.exceptions.DriverTimeoutException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -95,7 +98,7 @@ public final class NodeErrors implements ErrorHandler
         {
             onTermination.run();
         }
-        else if (error instanceof AgentTerminationException)
+        else if (error instanceof AgentTerminationException || isLostClient(error))
         {
             fail(error);
         }
@@ -176,6 +179,13 @@ public final class NodeErrors implements ErrorHandler
     Throwable failure()
     {
         return failure;
+    }
+
+    // The other parts end because of it, and some of them say that their end was expected.
+    private static boolean isLostClient(final Throwable error)
+    {
+        return error instanceof ConductorServiceTimeoutException || error instanceof ClientTimeoutException ||
+            error instanceof DriverTimeoutException;
     }
 
     // Aeron has no code for it. Errors quote callers, so it must come from the cut, and have no word but Aeron's.

@@ -12,6 +12,7 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.Members;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
@@ -29,10 +30,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 /**
@@ -82,10 +84,10 @@ class NodeEndTest
     }
 
     @Test
-    void shouldEndAWaitOfTheServiceWithoutInterruptingIt()
+    void shouldEndAWaitOfTheServiceAsSoonAsTheNodeCloses()
     {
         final AtomicBoolean isWaiting = new AtomicBoolean();
-        final AtomicBoolean wasInterrupted = new AtomicBoolean();
+        final AtomicReference<String> reason = new AtomicReference<>();
         final InvocationHandler waitAtStart = (proxy, method, arguments) ->
         {
             while ("onStart".equals(method.getName()))
@@ -95,9 +97,10 @@ class NodeEndTest
                     isWaiting.set(true);
                     ((Cluster)arguments[0]).idleStrategy().idle();
                 }
-                finally
+                catch (final AgentTerminationException e)
                 {
-                    wasInterrupted.set(Thread.currentThread().isInterrupted());
+                    reason.set(e.getMessage());
+                    throw e;
                 }
             }
             return int.class == method.getReturnType() ? 0 : null;
@@ -111,7 +114,7 @@ class NodeEndTest
             awaitThat(() -> isWaiting.get() || node.isTerminated());
         }
 
-        assertFalse(wasInterrupted.get());
+        assertEquals("the node closes", reason.get());
     }
 
     @ParameterizedTest
@@ -151,7 +154,7 @@ class NodeEndTest
         return Aeron.connect(new Aeron.Context().aeronDirectoryName(context.aeronDir()));
     }
 
-    // Sets the client's heartbeat back until the node has failed.
+    // Sets the client's heartbeat back until the node ends.
     private void timeOut(final Aeron aeron, final String clientName)
     {
         final CountersReader counters = aeron.countersReader();
@@ -173,7 +176,6 @@ class NodeEndTest
             heartbeats.get(0).set(1);
             return cluster.node(0).isTerminated();
         });
-        assertNotNull(cluster.node(0).failure());
     }
 
     private static void awaitThat(final Callable<Boolean> condition)

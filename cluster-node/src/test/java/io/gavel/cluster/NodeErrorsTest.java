@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.driver.exceptions.InvalidChannelException;
+import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.gavel.cluster.backup.StagedNode;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +37,14 @@ class NodeErrorsTest
         "node 0", new PrintStream(out, true, StandardCharsets.UTF_8), () ->
         {
         });
+
+    @Test
+    void shouldFailWhenAPauseHasTimedOutAClient()
+    {
+        final Exception timeout = new ConductorServiceTimeoutException("service interval exceeded");
+        errors.onError(timeout);
+        assertEquals(timeout, errors.failure());
+    }
 
     @Test
     void shouldOnlyWarnOfAMemberWhoseNameDoesNotResolve()
