@@ -209,8 +209,8 @@ final class FaultPlan
         return switch (fault)
         {
             case LONG_PAUSE -> random.nextInt(11_000, 20_000);
-            // At least one snapshot falls into it.
-            case SLOW_DISKS, STALLED_DISK -> random.nextInt(4_000, 8_000);
+            // At least one snapshot meets the bad disk.
+            case SLOW_DISKS, STALLED_DISK, FULL_DISK -> random.nextInt(4_000, 8_000);
             default -> random.nextInt(100, 2_500);
         };
     }

@@ -25,7 +25,9 @@ record FaultyVenue(DrillStage stage)
             setReadersAlive(step.isMend());
             return;
         }
-        if (!step.isMend() && step.fault() != Fault.FULL_DISK && step.fault().effect == Fault.Effect.DEAD)
+        // A node with a full disk has to end by itself.
+        final boolean kills = step.fault().effect == Fault.Effect.DEAD && step.fault() != Fault.FULL_DISK;
+        if (kills && !step.isMend())
         {
             // All die before the first disk is touched, which takes a while.
             for (final int node : step.nodes())
