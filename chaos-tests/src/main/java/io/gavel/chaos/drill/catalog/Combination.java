@@ -146,11 +146,22 @@ final class Combination
         final long eventSeq = stage.status(stage.awaitLeader()).eventSeq();
         for (int node = 0; node < stage.nodes(); node++)
         {
-            final int nodeId = node;
-            if (!watchUntil(PATIENCE, () -> hasCaughtUp(nodeId, eventSeq)))
+            awaitCaughtUp(node, eventSeq);
+        }
+    }
+
+    // A blank node takes every snapshot of the log again. So it is given more time for as long as it gets on.
+    private void awaitCaughtUp(final int node, final long eventSeq) throws IOException, InterruptedException
+    {
+        long reached = 0;
+        while (!watchUntil(PATIENCE, () -> hasCaughtUp(node, eventSeq)))
+        {
+            final long before = reached;
+            reached = stage.statusNow(node).map(NodeStatus::eventSeq).orElse(0L);
+            if (reached <= before || reached >= eventSeq)
             {
-                throw new IllegalStateException("all faults are mended, but node " + node + " did not catch up with " +
-                    "event " + eventSeq + " within " + PATIENCE.toSeconds() + " s: " + describeNodes());
+                throw new IllegalStateException("all faults are mended, but node " + node + " does not catch up " +
+                    "with event " + eventSeq + " and take part: " + describeNodes());
             }
         }
     }
