@@ -85,6 +85,13 @@ final class CatchUp
         return isDone;
     }
 
+    /** Whether the ballots are over. The node may still have to replay its log and to join its leader's. */
+    static boolean knowsLeader(final Cluster cluster)
+    {
+        final long state = counter(cluster, AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
+        return UNKNOWN != state && state > ElectionState.FOLLOWER_BALLOT.code();
+    }
+
     /** Whether the node is in no election. */
     static boolean isElected(final Cluster cluster)
     {

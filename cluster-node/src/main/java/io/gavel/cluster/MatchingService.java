@@ -99,7 +99,7 @@ final class MatchingService implements NodeService
             }
             catchUp.onStart(cluster);
             // The recording may end before what a reader has. Readers of older releases wait for it only while it is
-            // stopped, so it stays so until the node has caught up, or makes a new event.
+            // stopped, so it stays so until there is a leader, and the log has made its events again.
             events = EventPublisher.prepare(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(),
                 peers, exchange.eventSeq(), eventPosition);
             powerCuts.onRecordedEvents(events.timeAtStartNs());
@@ -332,9 +332,13 @@ final class MatchingService implements NodeService
     {
         try
         {
-            if (null != events && catchUp.poll(cluster))
+            // Extending the recording takes a while. In the leader's log, the service would fall behind by it.
+            if (null != events && events.isAtStoppedEnd() && CatchUp.knowsLeader(cluster))
             {
                 events.record();
+            }
+            if (null != events && catchUp.poll(cluster))
+            {
                 noteBehaviour();
                 output.onCaughtUp();
                 format.markCaughtUp();

@@ -63,6 +63,12 @@ public final class EventPublisher implements AutoCloseable
         }
     }
 
+    /** Whether the recording is still stopped, and the log has made all of its events again. */
+    public boolean isAtStoppedEnd()
+    {
+        return null == publication && eventSeq == recorded.eventSeq();
+    }
+
     private void record(final IdleStrategy waiting)
     {
         try (EventArchive archive = new EventArchive(archiveContext, waiting))
