@@ -3,9 +3,11 @@ package io.gavel.cluster.logon;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.RecordingSummary;
 import io.aeron.logbuffer.FragmentHandler;
+import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
@@ -161,6 +163,12 @@ public final class ArchiveInternals
         try
         {
             return reflection.get();
+        }
+        catch (final InvocationTargetException e)
+        {
+            // The archive's own failure, such as that a caller has gone before it is answered.
+            LangUtil.rethrowUnchecked(e.getCause());
+            throw new IllegalStateException(e);
         }
         catch (final ReflectiveOperationException e)
         {
