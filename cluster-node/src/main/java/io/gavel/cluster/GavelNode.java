@@ -16,6 +16,7 @@ import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.consensus.AnnouncedMembers;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.consensus.LogJoin;
+import io.gavel.cluster.consensus.MissedLog;
 import io.gavel.cluster.consensus.ProgressHooks;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.duty.DriverCounters;
@@ -59,6 +60,7 @@ public final class GavelNode implements AutoCloseable
 
     private final CountDownLatch terminated = new CountDownLatch(1);
     private final LogJoin logJoin = new LogJoin();
+    private final MissedLog missedLog = new MissedLog();
     private final NodeStats figures;
     private final NodeContext context;
     private final NodeBuild build;
@@ -180,6 +182,7 @@ public final class GavelNode implements AutoCloseable
         {
             powerCuts.install(module, host.seat().logFloor());
             logJoin.install(module);
+            missedLog.install(module);
             ProgressHooks.install(module, errors::warn);
             AnnouncedMembers.install(module, () -> host.seat().members());
         });
@@ -210,7 +213,7 @@ public final class GavelNode implements AutoCloseable
             snapshots, powerCuts, files.logTo()));
         serviceClient = contexts.connectService();
         container = ClusteredServiceContainer.launch(
-            logJoin.install(contexts.service(serviceClient, service, service::afterWork)));
+            missedLog.install(logJoin.install(contexts.service(serviceClient, service, service::afterWork))));
     }
 
     private void watchMachine(final LogClock clock, final VenueState loaded)

@@ -52,6 +52,7 @@ public final class ConsensusModulePatch
         stampTermsByTheLogsClock(agent);
         AnnouncedMembers.addTo(agent);
         ProgressPatch.addTo(agent, election, sessions, service);
+        MissedLog.addTo(agent, service);
         StoredTermPatch.addTo(agent, election);
         MatchedLog.addTo(agent);
         HeldVote.addTo(election);

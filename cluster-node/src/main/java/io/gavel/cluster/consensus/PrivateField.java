@@ -32,6 +32,7 @@ enum PrivateField
     AGENT_SERVICE_ADAPTER("ConsensusModuleAgent", "consensusModuleAdapter"),
     SERVICE_ACK_ID("service.ClusteredServiceAgent", "ackId"),
     SERVICE_MODULE_PROXY("service.ClusteredServiceAgent", "consensusModuleProxy"),
+    SERVICE_LOG_ADAPTER("service.ClusteredServiceAgent", "logAdapter"),
     SERVICE_TIME("service.ClusteredServiceAgent", "clusterTime"),
     SERVICE_ID("service.ClusteredServiceAgent", "serviceId");
 

@@ -1,5 +1,6 @@
 package io.gavel.cluster.consensus;
 
+import io.aeron.Image;
 import io.aeron.cluster.ElectionState;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -20,6 +21,8 @@ enum PrivateMethod
     POLL_MEMBERS("ConsensusAdapter", "poll"),
     POLL_SERVICE("ConsensusModuleAdapter", "poll"),
     REMOVE_RECORDING_LOG_ENTRY("RecordingLog", "removeEntry", long.class, int.class),
+    SERVICE_SET_LOG("service.BoundedLogAdapter", "image", Image.class),
+    SERVICE_SET_LOG_END("service.BoundedLogAdapter", "maxLogPosition", long.class),
     SERVICE_ACK("service.ConsensusModuleProxy", "ack", long.class, long.class, long.class, long.class, int.class);
 
     private final String owner;
