@@ -77,6 +77,7 @@ final class NodePages implements Monitored
             "\neventPosition=" + figures.eventPosition() + "\nsnapshotPosition=" + figures.snapshotPosition() +
             "\neventSeq=" + figures.eventSeq() + "\nexecutedPosition=" + runner.executedPosition() +
             "\nstartedWith=" + runner.startedWith() + "\n" + ClockMark.PAGE_KEY + "=" + runner.venueTimeNs() +
+            "\n" + KnownMembers.RECORDED_EVENTS + "=" + runner.eventRecordedPosition() +
             "\nterm=" + runner.termAtStop() + "\nproblem=" + line(figures.problem()) + "\nticket=" + given +
             "\nfailure=" + line(failure) + "\n");
     }

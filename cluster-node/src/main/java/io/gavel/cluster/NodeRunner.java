@@ -429,6 +429,13 @@ final class NodeRunner implements NodeHost
     }
 
     /** Of the copy, or of the node when it was stopped. */
+    /** 0 while the node does not run. */
+    long eventRecordedPosition()
+    {
+        final GavelNode running = node;
+        return null == running ? 0 : running.figures().eventRecordedPosition();
+    }
+
     VenueCopy.Figures figures()
     {
         final VenueCopy copying = copy;

@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,6 +36,8 @@ public final class KnownMembers implements Supplier<Members>
     public static final String MEMBERS = "members";
     /** The page's key of the lists before, with spaces between them. */
     public static final String EARLIER = "earlier";
+    /** The page's key of the position up to which a running node has recorded its events. */
+    public static final String RECORDED_EVENTS = "eventRecordedPosition";
 
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int TIMEOUT_MS = 1_000;
@@ -46,6 +49,7 @@ public final class KnownMembers implements Supplier<Members>
     private static final ScheduledExecutorService WATCHER = Executors.newScheduledThreadPool(1, DAEMONS);
 
     private final AtomicBoolean isAsking = new AtomicBoolean();
+    private final BiConsumer<Members.Node, Properties> pages;
     private volatile Members members;
     private volatile long askedNs = System.nanoTime();
     private int turn;
@@ -53,6 +57,13 @@ public final class KnownMembers implements Supplier<Members>
     /** Begins with a list that may be out of date, as long as one of its nodes still answers. */
     public KnownMembers(final Members configured)
     {
+        this(configured, (node, page) -> {});
+    }
+
+    /** The same for a holder who also reads the pages that the nodes give. It gets each on the thread that asks. */
+    public KnownMembers(final Members configured, final BiConsumer<Members.Node, Properties> pages)
+    {
+        this.pages = pages;
         members = configured;
         members.expectHosts();
     }
@@ -81,7 +92,9 @@ public final class KnownMembers implements Supplier<Members>
         Optional<Properties> page = Optional.empty();
         for (int i = 0; i < known.nodes().size() && page.isEmpty(); i++)
         {
-            page = page(known.nodes().get(Math.floorMod(turn++, known.nodes().size())));
+            final Members.Node node = known.nodes().get(Math.floorMod(turn++, known.nodes().size()));
+            page = page(node);
+            page.ifPresent((told) -> pages.accept(node, told));
         }
         page.flatMap((told) -> successor(known, told)).ifPresent((next) -> members = next);
         members.expectHosts();

@@ -43,6 +43,7 @@ public final class EventFeed implements Agent
     private static final int FRAGMENT_LIMIT = 64;
     private static final long STALE_NS = TimeUnit.MILLISECONDS.toNanos(300);
     static final long STALLED_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SILENT_TIMEOUTS = 5;
 
     private Members members;
@@ -81,6 +82,8 @@ public final class EventFeed implements Agent
     private final Missing missing;
     private int notifiedNode = -1;
     private long currentNs;
+    private boolean hasWorked;
+    private long quietSinceNs;
     private final long silentNs;
 
     /**
@@ -247,7 +250,10 @@ public final class EventFeed implements Agent
             return this;
         }
 
-        /** How many nodes to follow at once; by default the smaller half of them and one more. */
+        /**
+         * How many nodes to follow at once; by default the smaller half of them and one more. A feed that follows fewer
+         * needs some seconds to notice that its nodes are left behind.
+         */
         public Context nodesMax(final int nodes)
         {
             this.nodesMax = nodes;
@@ -382,6 +388,7 @@ public final class EventFeed implements Agent
         {
             check();
         }
+        hasWorked = work > 0;
         throwFailure();
         return work;
     }
@@ -422,7 +429,7 @@ public final class EventFeed implements Agent
                 throw e;
             }
         }
-        if (source.isOfBefore(eventSeq) || sources.stream().anyMatch(other -> other.nodeId() == source.nodeId()))
+        if (source.isOfBefore(eventSeq) || follows(source.nodeId()))
         {
             // Asked for before the feed began anew, or before another node was left.
             selector.release(source);
@@ -520,6 +527,7 @@ public final class EventFeed implements Agent
                 leave(source, "it is behind others");
             }
         }
+        leaveIfAnotherIsAhead(nowNs);
         if (sources.isEmpty())
         {
             goBackWhereLost();
@@ -539,6 +547,28 @@ public final class EventFeed implements Agent
         {
             state(FeedState.CATCHING_UP);
         }
+    }
+
+    /** A node that is cut off from its peers, or whose disk stalls, looks to its readers like a quiet venue. */
+    private void leaveIfAnotherIsAhead(final long nowNs)
+    {
+        if (hasWorked)
+        {
+            quietSinceNs = nowNs;
+        }
+        final NodeProgress other = selector.lastHeard();
+        final boolean isQuiet = sources.size() == sourcesMax && nowNs - quietSinceNs > QUIET_NS;
+        final boolean isBehind = other.eventPosition() > position && nowNs - other.heardNs() > STALE_NS;
+        if (isQuiet && isBehind && !follows(other.nodeId()))
+        {
+            selector.prefer(other.nodeId());
+            leave(sources.get(0), "node " + other.nodeId() + " has later events");
+        }
+    }
+
+    private boolean follows(final int nodeId)
+    {
+        return sources.stream().anyMatch(source -> source.nodeId() == nodeId);
     }
 
     private void refuse(final ReplaySource source, final String reason)

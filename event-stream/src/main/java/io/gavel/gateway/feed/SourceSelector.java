@@ -42,7 +42,8 @@ final class SourceSelector implements Runnable, AutoCloseable
     private final KnownMembers knownMembers;
     // Only this thread changes it.
     private volatile Members members;
-    private final int firstNode;
+    // The search for a node begins here.
+    private volatile int firstNode;
     private final FeedPace pace;
     private final FeedCounters counters;
     private final ReplayConnector connector;
@@ -54,6 +55,7 @@ final class SourceSelector implements Runnable, AutoCloseable
     private final Thread thread;
     private volatile boolean running = true;
     private volatile boolean isExhausted;
+    private volatile NodeProgress lastHeard = NodeProgress.NONE;
     // Nodes that lacked the feed's last event, a bit each: they are not followed.
     private final AtomicLong others = new AtomicLong();
     // Those of them whose word does not count yet: a restore may be the reason, or that they have not caught up.
@@ -86,7 +88,8 @@ final class SourceSelector implements Runnable, AutoCloseable
     SourceSelector(final EventFeed.Context context, final FeedCounters counters)
     {
         this.members = context.members();
-        this.knownMembers = new KnownMembers(members);
+        this.knownMembers =
+            new KnownMembers(members, (node, page) -> lastHeard = NodeProgress.of(node.nodeId(), page));
         this.counters = counters;
         this.pace = context.pace();
         this.connector =
@@ -119,6 +122,19 @@ final class SourceSelector implements Runnable, AutoCloseable
         isExhausted = false;
         wish = new Wish(followed, leftNode, missing, System.nanoTime());
         LockSupport.unpark(thread);
+    }
+
+    /** What the node that was last asked for the members has said of its events, unless it is refused. */
+    NodeProgress lastHeard()
+    {
+        final NodeProgress heard = lastHeard;
+        return 0 == (others.get() & 1L << heard.nodeId()) ? heard : NodeProgress.NONE;
+    }
+
+    /** Feed thread: has the next searches begin at a node. */
+    void prefer(final int nodeId)
+    {
+        firstNode = nodeId;
     }
 
     /** Feed thread: a source that was asked for, or null while there is none. */
@@ -306,12 +322,13 @@ final class SourceSelector implements Runnable, AutoCloseable
         final Attempt[] attempts = new Attempt[members.nodes().size()];
         // A blank follower that takes a snapshot loses nothing by it.
         final boolean isBlank = 0 == place.eventSeq() && null != wanted.missing() && !wanted.missing().isSkipped();
+        final int first = firstNode;
         boolean isAnyAnswered = false;
         for (int pass = 0; pass < 2 && (!isAnyAnswered || isPurged(attempts)); pass++)
         {
             for (int i = 0; i < attempts.length && wish == wanted && running; i++)
             {
-                final int nodeId = (firstNode + i) % attempts.length;
+                final int nodeId = (first + i) % attempts.length;
                 if (null == attempts[nodeId] && 0 == ((wanted.followed() | others.get()) & 1L << nodeId) &&
                     (1 == pass || System.nanoTime() - avoidUntilNs[nodeId] >= 0))
                 {

@@ -1,5 +1,6 @@
 package io.gavel.gateway.feed;
 
+import com.sun.net.httpserver.HttpServer;
 import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
@@ -15,6 +16,7 @@ import io.gavel.schema.SnapshotFreeSlotsEncoder;
 import io.gavel.schema.SnapshotVenueDecoder;
 import io.gavel.schema.SnapshotVenueEncoder;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +42,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -214,6 +218,40 @@ class EventFeedTest
             }
         }
         assertEquals(List.of(0, 1), followed.stream().sorted().toList());
+    }
+
+    @Test
+    void shouldLeaveItsOnlyNodeIfThatIsSilentWhileAnotherGoesOn() throws IOException
+    {
+        first.start();
+        second.start();
+        publishToBoth(1);
+        follow(new EventFeed.Context().nodesMax(1));
+        workUntilDelivered(2);
+        assertEquals(0, feed.counters().node());
+
+        final long position = second.publish(nextBatch());
+        final byte[] page =
+            ("members=" + members + "\nelected=true\neventRecordedPosition=" + position).getBytes(US_ASCII);
+        final HttpServer statusPort =
+            HttpServer.create(new InetSocketAddress("127.0.0.1", members.nodes().get(1).statusPort()), 0);
+        statusPort.createContext(KnownMembers.PATH, (exchange) ->
+        {
+            exchange.sendResponseHeaders(200, page.length);
+            exchange.getResponseBody().write(page);
+            exchange.close();
+        });
+        statusPort.start();
+        try
+        {
+            workUntilDelivered(4);
+        }
+        finally
+        {
+            statusPort.stop(0);
+        }
+
+        assertEquals(1, feed.counters().switches());
     }
 
     @Test
