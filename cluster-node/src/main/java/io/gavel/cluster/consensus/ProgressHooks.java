@@ -1,11 +1,14 @@
 package io.gavel.cluster.consensus;
 
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.agrona.concurrent.BackoffIdleStrategy;
 
 /**
  * Sees to it that a venue whose majority works has a leader that works, also in snapshots and on slow disks. It
@@ -55,7 +58,9 @@ public final class ProgressHooks
         agent = started;
         signsOfLife = new SignsOfLife(module, agent, stall, warn);
         agent.wrapIdleStrategy(signsOfLife::sentBy);
-        module.archiveContext().idleStrategy(signsOfLife.sentBy(module.archiveContext().idleStrategy()));
+        final AeronArchive.Context archive = module.archiveContext();
+        archive.idleStrategy(
+            signsOfLife.sentBy(Objects.requireNonNullElseGet(archive.idleStrategy(), BackoffIdleStrategy::new)));
     }
 
     /** When the election has entered a state, at the time from which Aeron counts that state's timeout. */
