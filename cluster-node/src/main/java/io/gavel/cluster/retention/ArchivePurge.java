@@ -247,10 +247,8 @@ public final class ArchivePurge
                 }
                 eventPositions.remove(snapshot.service().recordingId());
             }
-            if (!snapshots.isEmpty())
-            {
-                file.force(false);
-            }
+            // Also if none is dropped: the newest may not be synced yet, and the log before it is about to go.
+            file.force(false);
         }
     }
 

@@ -12,9 +12,11 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Cuts the files of a stopped node back to a state that the node once had.
@@ -69,7 +71,9 @@ public final class TailRepair
             Directories.create(files.cluster());
             Files.createFile(files.recordingLog());
         }
+        final boolean hadEntriesBehindHole = dropUnwrittenEntries(files);
         final TailRepair repair = new TailRepair(files);
+        repair.hasHole = hadEntriesBehindHole;
         repair.beginAtSnapshot();
         repair.readWholeEntries();
         repair.keepPartBeforeLastTerm();
@@ -99,6 +103,7 @@ public final class TailRepair
         {
             return;
         }
+        dropUnwrittenEntries(files);
         final TailRepair repair = new TailRepair(files);
         for (final Recording recording : repair.storage.catalog().recordings())
         {
@@ -117,6 +122,31 @@ public final class TailRepair
         final TailRepair repair = new TailRepair(files);
         repair.logEnd = repair.storage.endOf(repair.storage.log(), FaultException::raise);
         repair.writeRecordingLog(Files.readAllBytes(files.recordingLog()), repair.unreachedSnapshots());
+    }
+
+    /**
+     * Cuts the recording log off at its first entry of zeros. A power cut between an append and its sync can keep the
+     * file's new length without the new bytes. The node has not relied on such an entry yet.
+     *
+     * @return true if entries followed, which the disk may have written out of order, or which were synced after all.
+     */
+    private static boolean dropUnwrittenEntries(final NodeFiles files) throws IOException
+    {
+        final byte[] entries = Files.readAllBytes(files.recordingLog());
+        for (int offset = 0; offset + ENTRY_LENGTH <= entries.length; offset += ENTRY_LENGTH)
+        {
+            if (isZero(entries, offset, offset + ENTRY_LENGTH))
+            {
+                SyncedFiles.replace(files.recordingLog(), Arrays.copyOf(entries, offset));
+                return !isZero(entries, offset, entries.length);
+            }
+        }
+        return false;
+    }
+
+    private static boolean isZero(final byte[] bytes, final int from, final int to)
+    {
+        return IntStream.range(from, to).allMatch((index) -> 0 == bytes[index]);
     }
 
     private long firstHole(final Recording recording, final long from, final long to)

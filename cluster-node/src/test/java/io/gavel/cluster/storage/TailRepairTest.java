@@ -9,6 +9,8 @@ import io.gavel.cluster.StoppedVenue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -110,6 +112,33 @@ class TailRepairTest
 
         assertFalse(Files.exists(next));
         assertSound(files, snapshot);
+    }
+
+    @Test
+    void shouldDropEntriesOfTheRecordingLogWhoseBytesNeverReachedTheDisk() throws IOException
+    {
+        final NodeFiles files = copy();
+        final StartCheck.Result whole = StartCheck.run(files);
+        Files.write(files.recordingLog(), new byte[128], StandardOpenOption.APPEND);
+
+        assertEquals(new TailRepair.Result(whole.logTo(), false), TailRepair.afterPowerCut(files));
+
+        assertEquals(whole.snapshotPosition(), StartCheck.run(files).snapshotPosition());
+    }
+
+    @Test
+    void shouldCallItAHoleIfAWrittenEntryFollowsThose() throws IOException
+    {
+        final NodeFiles files = copy();
+        final long logEnd = StartCheck.run(files).logTo();
+        final int servicePart = NodeStorage.read(files).newestSnapshot().service().offset();
+        final byte[] entries = Files.readAllBytes(files.recordingLog());
+        Arrays.fill(entries, servicePart, servicePart + 64, (byte)0);
+        Files.write(files.recordingLog(), entries);
+
+        assertEquals(new TailRepair.Result(logEnd, true), TailRepair.afterPowerCut(files));
+
+        assertSound(files, logEnd);
     }
 
     @Test
