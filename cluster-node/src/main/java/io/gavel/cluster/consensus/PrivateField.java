@@ -104,7 +104,7 @@ enum PrivateField
 
     private IllegalStateException missing(final Throwable cause)
     {
-        return new IllegalStateException(
-            "expected Aeron " + ClassPatch.AERON_VERSION + ", found one without the field " + owner + "." + name, cause);
+        return new IllegalStateException("expected Aeron " + ClassPatch.AERON_VERSION +
+            ", found one without the field " + owner + "." + name, cause);
     }
 }
