@@ -30,6 +30,7 @@ public abstract class GatewayTrader implements AutoCloseable
     private FutureTask<Void> trading;
     private volatile boolean isTrading;
     volatile boolean usesShards;
+    private volatile boolean mayMeetFullDisk;
 
     GatewayTrader(final String name, final int participantId)
     {
@@ -48,6 +49,21 @@ public abstract class GatewayTrader implements AutoCloseable
         usesShards = true;
     }
 
+    /** From now on the venue may refuse its orders, as the leader's disk is nearly full. */
+    public void expectFullDisks()
+    {
+        mayMeetFullDisk = true;
+    }
+
+    /** Fails with the reason if the trader has had to give up. */
+    public void checkTrading() throws InterruptedException
+    {
+        if (isTrading && trading.isDone())
+        {
+            rest();
+        }
+    }
+
     /** While a shard is down: waits for so many more answers, although some requests can get none. */
     public void awaitAnswersBesideOutage(final String symbol, final int more) throws InterruptedException
     {
@@ -59,7 +75,7 @@ public abstract class GatewayTrader implements AutoCloseable
     /** Whether the venue may refuse a faultless order for this reason. */
     boolean isExpected(final String reason)
     {
-        return usesShards && REFUSALS_OF_SHARDS.contains(reason);
+        return usesShards && REFUSALS_OF_SHARDS.contains(reason) || mayMeetFullDisk && "DISK_FULL".equals(reason);
     }
 
     /** Waits until the gateway lets this trader in. */

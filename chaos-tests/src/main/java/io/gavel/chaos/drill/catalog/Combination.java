@@ -1,6 +1,7 @@
 package io.gavel.chaos.drill.catalog;
 
 import io.gavel.chaos.drill.DrillStage;
+import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
@@ -134,6 +135,10 @@ final class Combination
     private boolean answersPromptly() throws IOException, InterruptedException
     {
         final TradingLoad load = stage.load();
+        for (final GatewayTrader trader : load.gatewayTraders())
+        {
+            trader.checkTrading();
+        }
         final long answeredBefore = load.answered();
         load.clock().start(System.nanoTime());
         return watchUntil(PROMPT,

@@ -3,6 +3,7 @@ package io.gavel.chaos.drill.catalog;
 import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.Clients;
+import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeSetting;
@@ -71,6 +72,7 @@ public final class Mixed
     {
         final Set<Fault> possible = possibleFaults(stage);
         final ProcessWatch watch = new ProcessWatch(stage);
+        stage.load().gatewayTraders().forEach(GatewayTrader::expectFullDisks);
         for (int i = 1; i <= COMBINATIONS; i++)
         {
             new Combination(stage, watch).run(FaultPlan.draw(stage.random().nextLong(), possible));
