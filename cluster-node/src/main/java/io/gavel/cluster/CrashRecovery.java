@@ -1,9 +1,7 @@
 package io.gavel.cluster;
 
-import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
-import io.aeron.cluster.service.ClusterMarkFile;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.OpenRecordings;
@@ -46,9 +44,7 @@ public final class CrashRecovery
      */
     public void removeTraces()
     {
-        remove(new File(directory.archive(), ArchiveMarkFile.FILENAME));
-        remove(new File(directory.cluster(), ClusterMarkFile.FILENAME));
-        remove(new File(directory.cluster(), ClusterMarkFile.markFilenameForService(0)));
+        MarkFiles.of(directory).forEach(CrashRecovery::remove);
         if (!hasRecorded())
         {
             remove(new File(directory.archive(), "archive.catalog"));

@@ -178,14 +178,7 @@ public final class GavelNode implements AutoCloseable
             credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
-        contexts.setUpModuleBy((module) ->
-        {
-            powerCuts.install(module, host.seat().logFloor());
-            logJoin.install(module);
-            missedLog.install(module);
-            ProgressHooks.install(module, errors::warn);
-            AnnouncedMembers.install(module, () -> host.seat().members());
-        });
+        contexts.setUpModuleBy((module) -> addRules(module, host));
         contexts.resolveBy(new MovedNodes(context.members(), () -> host.seat().members()));
         powerCuts.begin();
         retention = openRetention(format);
@@ -214,6 +207,16 @@ public final class GavelNode implements AutoCloseable
         serviceClient = contexts.connectService();
         container = ClusteredServiceContainer.launch(
             missedLog.install(logJoin.install(contexts.service(serviceClient, service, service::afterWork))));
+        MarkFiles.reserveSpace(directory);
+    }
+
+    private void addRules(final ConsensusModule.Context module, final NodeHost host)
+    {
+        powerCuts.install(module, host.seat().logFloor());
+        logJoin.install(module);
+        missedLog.install(module);
+        ProgressHooks.install(module, errors::warn);
+        AnnouncedMembers.install(module, () -> host.seat().members());
     }
 
     private void watchMachine(final LogClock clock, final VenueState loaded)
