@@ -52,6 +52,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
     <chronicle-core.version>2026.3</chronicle-core.version>
+    <!-- The one that Chronicle Map brings. -->
+    <jna.version>5.5.0</jna.version>
     <slf4j.version>2.0.17</slf4j.version>
     <nassau.version>1.0.0</nassau.version>
     <juncture.version>1.0.0</juncture.version>
@@ -311,6 +313,11 @@
             <artifactId>chronicle-bytes</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.quickfixj</groupId>

@@ -696,6 +696,7 @@ public abstract class Projection<R> implements AutoCloseable
             if (null != commit)
             {
                 commit.done().join();
+                database.onCommitted();
                 onCommitted(commit.reached());
                 committedNs = System.nanoTime();
                 restedNs = committedNs + REST_PER_COMMIT * (committedNs - commit.begunNs());

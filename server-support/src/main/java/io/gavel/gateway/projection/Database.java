@@ -67,6 +67,11 @@ public interface Database
         return claim(connection, table);
     }
 
+    /** The writer has committed. Returns at once. */
+    default void onCommitted()
+    {
+    }
+
     /** The type of a column of 64 bits that is its table's key. */
     String keyType();
 

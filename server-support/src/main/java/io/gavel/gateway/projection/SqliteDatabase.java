@@ -23,11 +23,13 @@ public class SqliteDatabase implements Database
     private static final int LOG_PAGES = 16_000;
 
     private final Path file;
+    private final LogWriteBack writeBack;
 
     /** Opens nothing yet; the file is made by the first connection. */
     public SqliteDatabase(final Path file)
     {
         this.file = file;
+        writeBack = new LogWriteBack(file);
     }
 
     /** Another file of the same directory. */
@@ -118,6 +120,12 @@ public class SqliteDatabase implements Database
         Sql.execute(connection, "PRAGMA wal_autocheckpoint = " + LOG_PAGES);
         connection.commit();
         return true;
+    }
+
+    @Override
+    public final void onCommitted()
+    {
+        writeBack.onCommitted();
     }
 
     @Override
