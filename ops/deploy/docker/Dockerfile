@@ -3,12 +3,16 @@
 # A JRE is not enough: Chronicle Map compiles classes at run time.
 FROM eclipse-temurin:25-jdk
 
-RUN apt-get update && apt-get install -y --no-install-recommends curl openssl && rm -rf /var/lib/apt/lists/* \
+RUN apt-get update && apt-get install -y --no-install-recommends curl libcap2-bin openssl \
+    && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 gavel \
     && useradd --uid 10001 --gid gavel --home-dir /var/lib/gavel gavel \
     && install -d -o gavel -g gavel /var/lib/gavel /reports /notifier \
         /secrets/operator /secrets/door /secrets/master /secrets/follower /secrets/node \
     && ln -s /opt/gavel/gavel /usr/local/bin/gavel
+
+# A user other than root loses a container's added capabilities at its first program. This one hands SYS_NICE on.
+RUN install /usr/bin/setpriv /usr/local/bin/setpriv-nice && setcap cap_sys_nice=ep /usr/local/bin/setpriv-nice
 
 # A node that comes back has another address. The JVM would keep the old one for 30 seconds.
 RUN printf '\nnetworkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1\n' \

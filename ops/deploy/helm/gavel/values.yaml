@@ -35,6 +35,9 @@ nodes:
   image: ""
   # False lets nodes share a machine, which then takes the venue with it.
   separateMachines: true
+  # True gives the nodes the capability SYS_NICE, by which orders go before all other work of their machines.
+  # Only the Pod Security Standard "privileged" allows that.
+  realTime: false
   # The ids of nodes whose pods wait instead of starting them, so that you can work on their files.
   held: []
   # The same for further shards, by their ids, such as {"1": [2]}.

@@ -179,6 +179,11 @@ spec:
       image: {{ .values.image | default $root.Values.image | quote }}
       {{- with .script }}
       command:
+        {{- if $.values.realTime }}
+        - setpriv-nice
+        - --inh-caps=+sys_nice
+        - --ambient-caps=+sys_nice
+        {{- end }}
         - bash
         - -ec
         - |
@@ -229,7 +234,7 @@ spec:
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
+        capabilities: {drop: [ALL]{{ if .values.realTime }}, add: [SYS_NICE]{{ end }}}
       terminationMessagePolicy: FallbackToLogsOnError
       # No subPath: Kubernetes would not update such a file.
       volumeMounts:

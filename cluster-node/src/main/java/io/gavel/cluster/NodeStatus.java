@@ -21,6 +21,8 @@ import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.retention.Retention;
 import io.gavel.monitoring.JsonObject;
+import io.gavel.priority.Priorities;
+import io.gavel.priority.ThreadPriorities;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.io.File;
@@ -217,6 +219,7 @@ final class NodeStatus implements AutoCloseable
             .put("diskFreeBytes", context.dataDisk().getUsableSpace())
             .put("diskTotalBytes", context.dataDisk().getTotalSpace())
             .put("diskSyncMs", diskSyncMs())
+            .put("priorities", ThreadPriorities.inForce().map(Priorities::text).orElse(""))
             .put("capacity",
                 figures.capacity().jsonObject(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory()))
                     .put("bounds", figures.tables().json()))

@@ -85,6 +85,7 @@ import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
 import io.gavel.ops.venue.KitCommand;
 import io.gavel.ops.venue.NodeCommand;
+import io.gavel.ops.venue.ThreadClasses;
 import io.gavel.ops.venue.UpCommand;
 import io.gavel.ops.watch.BookCommand;
 import io.gavel.ops.watch.HashCommand;
@@ -226,6 +227,10 @@ public final class Gavel implements Runnable
             Output.object();
             SelectorProvider.provider();
         }, "prepare").start();
+        if (args.length > 0)
+        {
+            ThreadClasses.apply(args[0]);
+        }
         System.exit(execute(Caller.ofProcess(),
             new PrintWriter(System.out, true, StandardCharsets.UTF_8),
             new PrintWriter(System.err, true, StandardCharsets.UTF_8), args));

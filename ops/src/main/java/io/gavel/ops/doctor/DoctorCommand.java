@@ -47,7 +47,8 @@ public final class DoctorCommand extends VenueCommand
         }
         final MachineChecks machine = new MachineChecks(Path.of("/"));
         final List<Finding> findings = new ArrayList<>(List.of(MachineChecks.jdk(Runtime.version().feature()),
-            MachineChecks.openFiles(), machine.clock(), machine.clockSource(), machine.hugePages()));
+            MachineChecks.openFiles(), machine.clock(), machine.clockSource(), machine.hugePages(),
+            PriorityChecks.ofThisUser()));
         findings.addAll(config != null ? new NodeChecks(machine, config).findings() :
             List.of(MachineChecks.loopback(), machine.sharedMemory(""),
             MachineChecks.disk(Path.of(System.getProperty("java.io.tmpdir")), DEMO_DISK_BYTES)));

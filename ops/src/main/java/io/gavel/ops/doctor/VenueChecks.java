@@ -68,6 +68,8 @@ final class VenueChecks
                 findings.add(answer.isPresent() ? path(node, answer.get().document().path("mtu").asInt()) :
                     Finding.unknown("path to node " + node.nodeId(), node.host() + " is down, or out of reach"));
             }
+            answer.ifPresent(running ->
+                findings.add(PriorityChecks.ofNode(node.nodeId(), running.document().path("priorities").asText())));
         }
         return findings;
     }

@@ -256,6 +256,19 @@ class ChartTest
     }
 
     @Test
+    void shouldHandTheRightToRaisePrioritiesOnlyToNodesAndOnlyIfTold() throws IOException, InterruptedException
+    {
+        assertFalse(render().toString().contains("SYS_NICE"));
+
+        final Map<String, JsonNode> objects = render("nodes.realTime=true");
+        final JsonNode node = objects.remove("StatefulSet v-node").at("/spec/template/spec/containers/0");
+
+        assertEquals("SYS_NICE", node.at("/securityContext/capabilities/add/0").asText());
+        assertEquals("setpriv-nice", node.at("/command/0").asText());
+        assertFalse(objects.toString().contains("SYS_NICE"));
+    }
+
+    @Test
     void shouldServeFixAtEveryGatewayOfAGroupThatSharesItsSessions() throws IOException, InterruptedException
     {
         final Map<String, JsonNode> objects = render("clientGateways.groups[1].fixClaim=shared");

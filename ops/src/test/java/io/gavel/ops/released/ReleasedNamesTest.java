@@ -38,7 +38,8 @@ class ReleasedNamesTest
         constant(Class.forName("io.gavel.ops.market.CalendarFile"), "FIELDS")
             .forEach(field -> list.add("calendar " + field));
         scan(list, "venue", KEY, sources("ops/admin", "ops/venue/VenueFile.java"));
-        for (final Path reader : Stream.concat(Stream.of(LAUNCHER, sources("server-support", "monitoring")),
+        for (final Path reader : Stream.concat(
+            Stream.of(LAUNCHER, sources("server-support", "monitoring"), sources("server-support", "priority")),
             OPS_MODULES.stream().map(module -> sources(module, "ops"))).toList())
         {
             scan(list, "environment", VARIABLE, reader);

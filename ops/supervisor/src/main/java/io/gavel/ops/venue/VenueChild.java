@@ -45,6 +45,8 @@ public final class VenueChild
     public static void main(final String[] args) throws IOException, InterruptedException
     {
         watchParent();
+        // A command does that for itself, and has no row under this name.
+        ThreadClasses.apply(args[0]);
         switch (args[0])
         {
             case NODE -> System.exit(NodeMain.run(Path.of(args[1]), System.err));

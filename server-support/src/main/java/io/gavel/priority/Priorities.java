@@ -1,0 +1,57 @@
+package io.gavel.priority;
+
+import io.gavel.process.Linux;
+import io.gavel.process.LinuxCalls;
+
+import java.io.IOException;
+import java.util.Locale;
+
+/** How a process lets its order path go first. */
+public enum Priorities
+{
+    /** It has the right to raise priorities, and the order path runs before all ordinary threads. */
+    REAL_TIME,
+
+    /** It lacks that right, so the other threads give way. */
+    NICE,
+
+    /** All threads are alike. */
+    OFF;
+
+    /** With the value {@code off}, this environment variable leaves all threads alike. */
+    public static final String VARIABLE = "GAVEL_THREAD_CLASSES";
+
+    /** What a server would have, if the caller's user started it in the caller's environment. */
+    public static Priorities possible() throws IOException
+    {
+        if (areSwitchedOff() || !LinuxCalls.areAvailable())
+        {
+            return OFF;
+        }
+
+        // Without the kernel's count of each thread's time, nothing would notice a thread that starves the machine.
+        final KernelThread self = KernelThread.current();
+        if (self.times().isPresent() && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY))
+        {
+            Linux.setOrdinary(self.id());
+            return REAL_TIME;
+        }
+        return NICE;
+    }
+
+    static boolean areSwitchedOff()
+    {
+        final String value = System.getenv().getOrDefault(VARIABLE, "");
+        if (!value.isEmpty() && !"on".equals(value) && !"off".equals(value))
+        {
+            System.err.println(VARIABLE + "=" + value + ": expected on or off; threads get their priorities");
+        }
+        return "off".equals(value);
+    }
+
+    /** As a node's status has it: {@code real-time}, {@code nice} or {@code off}. */
+    public String text()
+    {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,132 @@
+package io.gavel.priority;
+
+import io.gavel.process.Linux;
+import io.gavel.process.Threads;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Gives this process's threads the priorities of their classes. One thread looks at all others again and again, as
+ * libraries and the JVM start threads of their own. It also guards the machine against those with real-time priority.
+ */
+public final class ThreadPriorities
+{
+    private static final System.Logger LOGGER = System.getLogger(ThreadPriorities.class.getName());
+    /** A process starts at its full speed, and one that ends at once does not load the native library. */
+    private static final long FIRST_LOOK_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long GUARD_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static volatile Priorities inForce;
+
+    private final ThreadTable table;
+    private final Map<KernelThread, ClassedThread> threads = new HashMap<>();
+    private final RealTimeBudget budget = new RealTimeBudget(Runtime.getRuntime().availableProcessors());
+    private boolean hasFailed;
+
+    private ThreadPriorities(final ThreadTable table)
+    {
+        this.table = table;
+    }
+
+    /** For the rest of the process's life. It does nothing for a command that has no row in the table. */
+    public static void start(final ThreadTable table)
+    {
+        if (!table.isEmpty())
+        {
+            Threads.daemons("priorities").newThread(new ThreadPriorities(table)::run).start();
+        }
+    }
+
+    /** Empty in a process's first seconds, and in one that has not called {@link #start}. */
+    public static Optional<Priorities> inForce()
+    {
+        return Optional.ofNullable(inForce);
+    }
+
+    private void run()
+    {
+        LockSupport.parkNanos(FIRST_LOOK_NS);
+        try
+        {
+            final Priorities possible = Priorities.possible();
+            inForce = possible;
+            if (Priorities.OFF != possible)
+            {
+                lookForEver(KernelThread.current(), Priorities.REAL_TIME == possible && table.hasOrderPath());
+            }
+        }
+        catch (final IOException e)
+        {
+            inForce = Priorities.OFF;
+            LOGGER.log(System.Logger.Level.WARNING, "threads get no priorities, as /proc cannot be read: " + e);
+        }
+    }
+
+    private void lookForEver(final KernelThread self, final boolean isGuard)
+    {
+        final int firstNice = Linux.nice(self.id());
+        final boolean givesRealTime = isGuard && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY);
+        long lookedNs = System.nanoTime();
+        while (true)
+        {
+            final long nowNs = System.nanoTime();
+            try
+            {
+                classify(firstNice);
+                if (givesRealTime)
+                {
+                    guard(nowNs - lookedNs);
+                }
+                hasFailed = false;
+            }
+            catch (final IOException | RuntimeException e)
+            {
+                onFailedLook(e);
+            }
+            lookedNs = nowNs;
+            LockSupport.parkNanos(table.hasOrderPath() ? GUARD_PERIOD_NS : PERIOD_NS);
+        }
+    }
+
+    private void classify(final int firstNice) throws IOException
+    {
+        final Set<KernelThread> running = KernelThread.all();
+        threads.keySet().retainAll(running);
+        for (final KernelThread thread : running)
+        {
+            threads.computeIfAbsent(thread, ClassedThread::new).classify(table, firstNice);
+        }
+    }
+
+    private void guard(final long periodNs) throws IOException
+    {
+        long runNs = 0;
+        for (final ClassedThread thread : threads.values())
+        {
+            if (thread.isOnOrderPath())
+            {
+                runNs += thread.measureRunNs(periodNs);
+            }
+        }
+        budget.onPeriod(periodNs, runNs);
+        threads.values().forEach(thread -> thread.allowRealTime(!budget.isExceeded()));
+    }
+
+    /** As when the process is out of file descriptors. A thread that can't be watched must not keep its priority. */
+    private void onFailedLook(final Exception failure)
+    {
+        threads.values().forEach(thread -> thread.allowRealTime(false));
+        if (!hasFailed)
+        {
+            LOGGER.log(System.Logger.Level.WARNING, "cannot look at this process's threads for now: " + failure);
+        }
+        hasFailed = true;
+    }
+}
