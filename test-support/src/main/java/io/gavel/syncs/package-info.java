@@ -1,0 +1,2 @@
+/** What a process writes between its syncs. */
+package io.gavel.syncs;
