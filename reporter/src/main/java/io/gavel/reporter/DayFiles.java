@@ -1,7 +1,9 @@
 package io.gavel.reporter;
 
 import io.gavel.format.Directories;
+import io.gavel.format.DiskPace;
 import io.gavel.format.Sha256;
+import io.gavel.format.SteadyOutput;
 import io.gavel.format.SyncedFiles;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;
@@ -153,7 +155,7 @@ final class DayFiles
     {
         final MessageDigest digest = Sha256.newDigest();
         try (Writer out = new OutputStreamWriter(
-            new QuickGzip(new DigestOutputStream(Files.newOutputStream(file), digest)), UTF_8))
+            new QuickGzip(new DigestOutputStream(new SteadyOutput(file, new DiskPace()), digest)), UTF_8))
         {
             reports.write(kind, query, Format.CSV, out);
         }

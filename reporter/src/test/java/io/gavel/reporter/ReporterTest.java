@@ -5,6 +5,7 @@ import io.gavel.events.EventSource;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.TypedEvents;
+import io.gavel.format.DiskPace;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.feed.Checkpoint;
@@ -15,6 +16,7 @@ import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
+import io.gavel.syncs.UnsyncedBytes;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +81,25 @@ class ReporterTest extends SmallMarket
         try (ReportedLedger late = new ReportedLedger(venue, context(behindSnapshot(snapshot))))
         {
             assertEquals("2.00\n", ReportedLedger.lines(late.rows(Kind.TAX, "account", "1"), "gain"));
+        }
+    }
+
+    @Test
+    void shouldSyncADaysLargeFileInSteps() throws IOException
+    {
+        try (UnsyncedBytes unsynced = new UnsyncedBytes())
+        {
+            for (int i = 0; i < 2_000; i++)
+            {
+                aliceBuys(1, 100 + i);
+                aliceSells(1, 100 + i);
+            }
+            on("2008-01-03");
+            aliceBuys(1, 100);
+            await().atMost(60, TimeUnit.SECONDS).until(() -> ledger.reporter.filedDays() > 0);
+
+            assertEquals(DiskPace.STEP_BYTES,
+                unsynced.atFirstSyncOf(directory.resolve("reporter/days/.draft/orders.csv.gz")));
         }
     }
 

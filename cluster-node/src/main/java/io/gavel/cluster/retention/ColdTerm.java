@@ -4,6 +4,9 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.FaultException;
+import io.gavel.format.DiskPace;
+import io.gavel.format.SteadyOutput;
+import io.gavel.format.SyncedFiles;
 import io.gavel.venue.EventStream;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
@@ -15,11 +18,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
@@ -42,6 +43,7 @@ final class ColdTerm implements AutoCloseable
     private final UnsafeBuffer frames = new UnsafeBuffer(bytes);
     private final CRC32C frameChecksum = new CRC32C();
     private final byte[] block = new byte[BLOCK];
+    private final DiskPace pace = new DiskPace();
     private long position;
 
     /** Its frames. Each has its checksum in place of a session id. */
@@ -169,18 +171,15 @@ final class ColdTerm implements AutoCloseable
     /** Writes a new cold file through to the disk. */
     void writeCold(final Path file) throws IOException
     {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING);
-            GZIPOutputStream out = new FastGzip(Channels.newOutputStream(channel)))
+        try (OutputStream raw = new SteadyOutput(file, pace); OutputStream out = new FastGzip(raw))
         {
             for (int at = 0; at < LENGTH; at += BLOCK)
             {
                 frames.getBytes(at, block);
                 out.write(block);
             }
-            out.finish();
-            channel.force(true);
         }
+        SyncedFiles.sync(file);
     }
 
     /** Whether a cold file is whole, and holds this very term. */

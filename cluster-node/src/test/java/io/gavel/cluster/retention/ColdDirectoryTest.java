@@ -4,6 +4,8 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.gavel.cluster.config.Keep;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.FaultException;
+import io.gavel.format.DiskPace;
+import io.gavel.syncs.UnsyncedBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,12 +16,14 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ColdDirectoryTest
 {
@@ -98,6 +102,22 @@ class ColdDirectoryTest
 
             assertEquals(segment,
                 assertThrows(FaultException.class, () -> term.readRecorded(segment, 0, 8 * TERM)).fault().file());
+        }
+    }
+
+    @Test
+    void shouldSyncALargeFileInSteps() throws IOException
+    {
+        final Path file = dir.resolve("draft");
+        final byte[] noise = new byte[2 * DiskPace.STEP_BYTES];
+        new Random(1).nextBytes(noise);
+        try (ColdTerm term = new ColdTerm(); UnsyncedBytes unsynced = new UnsyncedBytes())
+        {
+            term.frames().putBytes(0, noise);
+            term.writeCold(file);
+
+            assertEquals(DiskPace.STEP_BYTES, unsynced.atFirstSyncOf(file));
+            assertTrue(term.isIn(file));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.gavel.gateway.book;
 
+import io.gavel.format.DiskPace;
+import io.gavel.format.SteadyOutput;
 import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
@@ -9,7 +11,6 @@ import io.netty.buffer.Unpooled;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -267,7 +268,7 @@ public final class CheckpointFile
     {
         final long startNs = System.nanoTime();
         final Path written = file.resolveSibling(FILE_NAME + ".tmp");
-        try (FileOutputStream out = new FileOutputStream(written.toFile()))
+        try (SteadyOutput out = new SteadyOutput(written, new DiskPace()))
         {
             final CheckedOutputStream checked = new CheckedOutputStream(out, new CRC32C());
             write(checked, Unpooled.copyLong(FORMAT));

@@ -1,5 +1,7 @@
 package io.gavel.gateway.itch;
 
+import io.gavel.format.DiskPace;
+import io.gavel.format.SteadyOutput;
 import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
@@ -11,7 +13,6 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ record ItchCheckpoint(Checkpoint place, SessionState state)
     void write(final Path directory) throws IOException
     {
         final Path written = directory.resolve(FILE_NAME + ".tmp");
-        try (FileOutputStream file = new FileOutputStream(written.toFile()))
+        try (SteadyOutput file = new SteadyOutput(written, new DiskPace()))
         {
             final CheckedOutputStream checked = new CheckedOutputStream(file, new CRC32C());
             final DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_LENGTH));

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.format.DiskPace;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.schema.Side;
+import io.gavel.syncs.UnsyncedBytes;
 import io.gavel.venue.Listing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,6 +123,26 @@ class CheckpointFileTest
         final MarketsRecorder restored = new MarketsRecorder();
         assertEquals(1, new CheckpointFile(directory, restored.markets).restore().position());
         assertEquals(before, answers(restored.markets));
+    }
+
+    @Test
+    void shouldSyncALargeFileInSteps() throws IOException
+    {
+        final EventEncoder events = new EventEncoder();
+        apply(events.instrument(7, "AAPL", 1));
+        for (int orderId = 1; orderId <= 20_000; orderId++)
+        {
+            apply(events.added(7, orderId, Side.BUY, 100, 5));
+        }
+
+        try (UnsyncedBytes unsynced = new UnsyncedBytes())
+        {
+            new CheckpointFile(directory, alive.markets).close(this::place);
+
+            assertEquals(DiskPace.STEP_BYTES,
+                unsynced.atFirstSyncOf(directory.resolve(CheckpointFile.FILE_NAME + ".tmp")));
+        }
+        assertEquals(place(), new CheckpointFile(directory, new MarketsRecorder().markets).restore());
     }
 
     @Test
