@@ -175,7 +175,7 @@ public final class ArchivePurge
     }
 
     /**
-     * Deletes.
+     * Deletes. A long stretch of log or events takes several calls.
      *
      * @param logFrom    that of the plan, or an earlier position that somebody holds.
      * @param eventsFrom likewise.
@@ -220,8 +220,8 @@ public final class ArchivePurge
             .controlResponseStreamId(RESPONSE_STREAM_ID)))
         {
             unused.forEach((recording) -> purge(archive, recording));
-            cut(archive, log, logFrom, plan.logFrom());
-            cut(archive, events, eventsFrom, plan.eventsFrom());
+            cut(archive, log, RetentionPlan.nextCut(log, logFrom), plan.logFrom());
+            cut(archive, events, RetentionPlan.nextCut(events, eventsFrom), plan.eventsFrom());
         }
         return !dropped.isEmpty();
     }

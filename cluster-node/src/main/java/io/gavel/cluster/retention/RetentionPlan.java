@@ -19,6 +19,8 @@ record RetentionPlan(long snapshotsFrom, long logFrom, long eventsFrom)
     /** So many of the newest snapshots stay, whatever the limits say. */
     static final int SNAPSHOTS_MIN = 2;
 
+    private static final long CUT_BYTES_MAX = 32 << 20;
+
     /** A snapshot that the directory could start from. */
     record Snapshot(long logPosition, long eventPosition, long timeMs, long bytes)
     {
@@ -73,6 +75,15 @@ record RetentionPlan(long snapshotsFrom, long logFrom, long eventsFrom)
             isWithinLimits.test(new Snapshot(0, 0, log.recording().startTimestampMs(), 0));
         final long from = snapshots.get(oldest).logPosition();
         return new RetentionPlan(from, isWholeLog ? 0 : log.fileOf(from), eventsFrom);
+    }
+
+    /**
+     * How far one round cuts a recording that is to begin at a position: by 32 MiB at most, or by one larger file.
+     * The archive deletes the files on the thread that writes the log.
+     */
+    static long nextCut(final Recording recording, final long from)
+    {
+        return Math.min(from, recording.startPosition() + Math.max(CUT_BYTES_MAX, recording.segmentFileLength()));
     }
 
     /** Where something may begin that the limits want from one position, and somebody who is behind from another. */

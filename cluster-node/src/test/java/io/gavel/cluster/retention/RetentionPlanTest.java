@@ -54,6 +54,19 @@ class RetentionPlanTest
     }
 
     @Test
+    void shouldCutAFewFilesAtATimeAndAtLeastOne()
+    {
+        assertEquals(192 * MIB, RetentionPlan.nextCut(recording(160 * MIB, FILE), 900 * MIB));
+        assertEquals(176 * MIB, RetentionPlan.nextCut(recording(160 * MIB, FILE), 176 * MIB));
+        assertEquals(256 * MIB, RetentionPlan.nextCut(recording(128 * MIB, 8 * FILE), 900 * MIB));
+    }
+
+    private static Recording recording(final long startPosition, final int fileLength)
+    {
+        return new Recording(0, startPosition, -1, 0, 0, fileLength, FILE, 1408, 1, "", 0, true);
+    }
+
+    @Test
     void shouldDropNothingWithOneSnapshot()
     {
         assertEquals(new RetentionPlan(0, 0, 0), RetentionPlan.of(limits(new Keep(0, 0), 0, new Keep(0, 0)),
