@@ -200,7 +200,7 @@ public final class GavelNode implements AutoCloseable
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors, host).serve();
         awaitWarmUp(warmUp, out);
         snapshots = new SnapshotTaker(SnapshotListing.of(driver.consensusModule().context()), figures.snapshotTimes(),
-            errors, room.capacityMaxBytes());
+            errors, room.capacityMaxBytes(), context.sizes().durability());
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
             snapshots, powerCuts, files.logTo()));

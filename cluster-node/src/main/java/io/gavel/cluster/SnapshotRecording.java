@@ -55,8 +55,12 @@ final class SnapshotRecording implements IdleStrategy
         return recordingId;
     }
 
-    /** Writes the engine's records, and gives the recording's length once the archive has stopped it there. */
-    long append(final FrozenSnapshot snapshot, final ErrorHandler errors)
+    /**
+     * Writes the engine's records, and gives the recording's length once the archive has stopped it there.
+     *
+     * @param isPaced whether to leave the disk to the log between steps; asked at each step.
+     */
+    long append(final FrozenSnapshot snapshot, final BooleanSupplier isPaced, final ErrorHandler errors)
     {
         checkWanted();
         // A client of its own: that of the service waits by a strategy that belongs to the service's thread.
@@ -68,27 +72,29 @@ final class SnapshotRecording implements IdleStrategy
         {
             archive = connected;
             awaitStop(startPosition);
-            final long length = extend(client.aeron(), snapshot);
+            final long length = extend(client.aeron(), snapshot, isPaced);
             awaitStop(length);
             return length;
         }
     }
 
-    private long extend(final Aeron aeron, final FrozenSnapshot snapshot)
+    private long extend(final Aeron aeron, final FrozenSnapshot snapshot, final BooleanSupplier isPaced)
     {
         try (ExclusivePublication publication = aeron.addExclusivePublication(channel, service.snapshotStreamId()))
         {
             final String recorded = ChannelUri.addSessionId(service.snapshotChannel(), publication.sessionId());
             archive.extendRecording(recordingId, recorded, service.snapshotStreamId(), SourceLocation.LOCAL, true);
             await(() -> publication.isConnected() && AeronArchive.NULL_POSITION != recordedPosition());
-            final SnapshotOutput output = new SnapshotStream(this).to(publication);
+            final Runnable awaitRecorded = () -> await(() -> recordedPosition() == publication.position());
+            final SnapshotOutput output = new SteadySnapshot(
+                new SnapshotStream(this).to(publication), publication::position, awaitRecorded, isPaced);
             snapshot.write((buffer, offset, length) ->
             {
                 checkWanted();
                 reset();
                 output.onRecord(buffer, offset, length);
             });
-            await(() -> recordedPosition() == publication.position());
+            awaitRecorded.run();
             return publication.position();
         }
     }

@@ -3,6 +3,7 @@ package io.gavel.cluster;
 import io.aeron.ExclusivePublication;
 import io.aeron.cluster.service.Cluster;
 import io.gavel.cluster.NodeStats.StateHash;
+import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Exchange;
@@ -26,19 +27,22 @@ final class SnapshotTaker implements AutoCloseable
     private final SnapshotTimes times;
     private final NodeErrors errors;
     private final long roomBytes;
+    private final Durability durability;
     private volatile CompletableFuture<Boolean> written = CompletableFuture.completedFuture(true);
+    private volatile boolean isAwaited;
     private volatile boolean isClosed;
     // Null while there is no room for it.
     private FrozenSnapshot frozen;
 
     /** For a node whose heap holds so much of state and copy together. */
-    SnapshotTaker(
-        final SnapshotListing listing, final SnapshotTimes times, final NodeErrors errors, final long roomBytes)
+    SnapshotTaker(final SnapshotListing listing, final SnapshotTimes times, final NodeErrors errors,
+        final long roomBytes, final Durability durability)
     {
         this.listing = listing;
         this.times = times;
         this.errors = errors;
         this.roomBytes = roomBytes;
+        this.durability = durability;
     }
 
     /**
@@ -70,9 +74,22 @@ final class SnapshotTaker implements AutoCloseable
     {
         if (!written.isDone())
         {
-            errors.tell("stops trading until its snapshot is written: the next one is due");
-            written.join();
+            stopTradingUntilWritten("the next one is due");
         }
+    }
+
+    private void stopTradingUntilWritten(final String reason)
+    {
+        errors.tell("stops trading until its snapshot is written: " + reason);
+        isAwaited = true;
+        written.join();
+        isAwaited = false;
+    }
+
+    // A pace helps only orders that are being taken, and that wait for the disk.
+    private boolean isPaced()
+    {
+        return Durability.SYNC == durability && !isAwaited;
     }
 
     /** Begins to hash the state, on the service's thread. The figures show the hash as pending until it is known. */
@@ -129,7 +146,7 @@ final class SnapshotTaker implements AutoCloseable
         try
         {
             listing.awaitModule(recording.recordingId());
-            onWritten(logPosition, recording.append(snapshot, errors), "");
+            onWritten(logPosition, recording.append(snapshot, this::isPaced, errors), "");
             isWhole.complete(true);
         }
         catch (final RuntimeException | Error e)
@@ -154,8 +171,7 @@ final class SnapshotTaker implements AutoCloseable
     {
         if (!written.isDone() && !hasRoom(venue))
         {
-            errors.tell("stops trading until its snapshot is written: its heap has no more room beside the copy");
-            written.join();
+            stopTradingUntilWritten("its heap has no more room beside the copy");
         }
         if (written.isDone() && keepCopyIfItFits(venue))
         {
