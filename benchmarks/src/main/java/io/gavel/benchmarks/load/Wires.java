@@ -98,6 +98,12 @@ public final class Wires implements AutoCloseable
         }
     }
 
+    /** Ends another thread's wait in {@link #poll()}, so that it serves a wire that was opened meanwhile. */
+    public void wakeUp()
+    {
+        selector.wakeup();
+    }
+
     /** Serves all wires for a time. */
     public void serve(final Duration time) throws InterruptedException
     {
