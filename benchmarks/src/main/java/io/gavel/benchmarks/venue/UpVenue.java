@@ -65,8 +65,9 @@ final class UpVenue implements AutoCloseable
                 .run(START_BOUND);
             // One address stands for all clients here.
             final Path processes = folder.resolve("processes.yaml");
-            Files.writeString(processes,
-                Files.readString(processes).replaceAll("client-gateway serve|console(?= --venue)", "$0 --requests 0"));
+            Files.writeString(processes, Files.readString(processes)
+                .replaceAll("client-gateway serve|console(?= --venue)", "$0 --requests 0")
+                .replace("client-gateway serve", "client-gateway serve --connections 0"));
             file = VenueFile.read(folder.resolve(VenueFile.NAME));
             up.start();
             // A signal to this process alone would leave the venue running.

@@ -1,18 +1,20 @@
 package io.gavel.benchmarks.venue;
 
-import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.cluster.OrderLoad;
+import io.gavel.benchmarks.light.LightMembers;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.benchmarks.load.StepStats;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.Patience;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,7 +24,8 @@ import java.util.function.Function;
 
 /**
  * Puts all kinds of clients on a venue at once, step by step. The calling thread drives the SDK's connections, also
- * while it waits. REST, FIX, the streams and the looks at the lags have a thread each.
+ * while it waits. REST, FIX, the streams and the looks at the lags have a thread each, and the light members a
+ * process.
  */
 final class VenueDay implements AutoCloseable
 {
@@ -35,6 +38,7 @@ final class VenueDay implements AutoCloseable
     private final UpVenue venue;
     private final OrderLoad sdk;
     private final GatewayClients clients;
+    private final LightMembers light;
     private final Listeners listeners;
     private final Progress progress;
     private final VenueParts parts;
@@ -45,23 +49,43 @@ final class VenueDay implements AutoCloseable
     /**
      * What a step was like.
      *
-     * @param clients by their kind.
-     * @param cores   that each process has used, this one included.
+     * @param load  the clients of the load, by their kind.
+     * @param light the light members, by their kind; empty where they paused.
+     * @param uses  of each process, those of the clients included.
      */
-    record Step(Map<String, StepStats> clients, Map<String, Lags.Lag> lags, Map<String, Double> cores)
+    record Step(Map<String, StepStats> load, Map<String, StepStats> light, Map<String, Lags.Lag> lags,
+        Map<String, ProcessMeter.Use> uses)
     {
+        /** Of the load. */
         double perSecond()
         {
-            return clients.values().stream().mapToDouble(StepStats::achieved).sum();
+            return load.values().stream().mapToDouble(StepStats::achieved).sum();
+        }
+
+        boolean isSustained()
+        {
+            return load.values().stream().allMatch(StepStats::isSustained);
+        }
+
+        /** The processes whose lag grows. */
+        List<String> growing()
+        {
+            return lags.entrySet().stream().filter(each -> each.getValue().grows()).map(Map.Entry::getKey).toList();
+        }
+
+        boolean isCarried()
+        {
+            return isSustained() && growing().isEmpty();
         }
     }
 
-    VenueDay(final UpVenue venue, final OrderLoad sdk, final GatewayClients clients, final Listeners listeners,
-        final Progress progress)
+    VenueDay(final UpVenue venue, final OrderLoad sdk, final GatewayClients clients, final LightMembers light,
+        final Listeners listeners, final Progress progress)
     {
         this.venue = venue;
         this.sdk = sdk;
         this.clients = clients;
+        this.light = light;
         this.listeners = listeners;
         this.progress = progress;
         parts = new VenueParts(venue);
@@ -75,45 +99,47 @@ final class VenueDay implements AutoCloseable
     }
 
     /** The rates double from step to step, as a venue's compilers have had time before its market opens. */
-    void warmUp(final int sdkRate, final int gatewayRate, final int seconds) throws InterruptedException
+    void warmUp(final int sdkRate, final int gatewayRate, final int seconds) throws IOException, InterruptedException
     {
         for (int step = 1; step <= WARM_UP_STEPS && seconds >= WARM_UP_STEPS; step++)
         {
             final int halvings = WARM_UP_STEPS - step;
-            run("warming up", loop -> loop.open(Math.max(1, sdkRate >> halvings), seconds / WARM_UP_STEPS),
-                Math.max(1, gatewayRate >> halvings), seconds / WARM_UP_STEPS);
+            hold("warming up", Math.max(1, sdkRate >> halvings), Math.max(1, gatewayRate >> halvings),
+                seconds / WARM_UP_STEPS);
         }
     }
 
-    Step hold(final int sdkRate, final int gatewayRate, final int seconds) throws InterruptedException
+    Step hold(final String name, final int sdkRate, final int gatewayRate, final int seconds)
+        throws IOException, InterruptedException
     {
-        return run("holding the rate", loop -> loop.open(sdkRate, seconds), gatewayRate, seconds);
+        return run(name, loop -> loop.open(sdkRate, seconds), gatewayRate, seconds,
+            threads.submit(() -> light.run(seconds)));
     }
 
-    Step flatOut(final int gatewayRate, final int seconds) throws InterruptedException
+    /** The light members pause, as they would only time the queue that the load keeps full. */
+    Step flatOut(final int gatewayRate, final int seconds) throws IOException, InterruptedException
     {
-        return run("flat out", loop -> loop.closed(WINDOW, Duration.ofSeconds(seconds)), gatewayRate, seconds);
+        return run("flat out", loop -> loop.closed(WINDOW, Duration.ofSeconds(seconds)), gatewayRate, seconds,
+            CompletableFuture.completedFuture(Map.of()));
     }
 
     private Step run(final String name, final Function<LoadLoop, StepStats> manner, final int gatewayRate,
-        final int seconds) throws InterruptedException
+        final int seconds, final Future<Map<String, StepStats>> lightStats) throws IOException, InterruptedException
     {
         final Map<String, Long> pids = new LinkedHashMap<>(venue.pids());
         pids.put("clients", ProcessHandle.current().pid());
-        final Map<String, Double> cores = new LinkedHashMap<>();
-        pids.forEach((process, pid) -> cores.put(process, (double)-ProcessorUse.totalNs(pid)));
-        final long startNs = System.nanoTime();
+        pids.put("light-members", light.pid());
+        final ProcessMeter meter = new ProcessMeter(pids);
         final Future<StepStats> rest = threads.submit(() -> clients.rest.runAt(gatewayRate, seconds, name));
         final Future<StepStats> fix = threads.submit(() -> clients.fix.runAt(gatewayRate, seconds, name));
         final Future<Map<String, Lags.Lag>> looks = threads.submit(() -> look(seconds));
 
         final Map<String, StepStats> stats = new LinkedHashMap<>();
         stats.put("SDK", manner.apply(new LoadLoop(sdk, name, progress)));
-        final long elapsedNs = System.nanoTime() - startNs;
-        cores.replaceAll((process, beforeNs) -> (beforeNs + ProcessorUse.totalNs(pids.get(process))) / elapsedNs);
+        final Map<String, ProcessMeter.Use> uses = meter.read();
         stats.put("REST", await(rest));
         stats.put("FIX", await(fix));
-        return new Step(stats, await(looks), cores);
+        return new Step(stats, await(lightStats), await(looks), uses);
     }
 
     private Map<String, Lags.Lag> look(final int seconds) throws InterruptedException

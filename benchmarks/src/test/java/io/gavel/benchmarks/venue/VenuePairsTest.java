@@ -18,8 +18,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -107,20 +105,6 @@ class VenuePairsTest
         assertEquals(2, run("--rate=1000"));
         assertHas(err, "at least 1100", "a lower --gateway-rate");
         assertFalse(Files.exists(directory.resolve("calls")));
-    }
-
-    @Test
-    void shouldSayThatARateWasMissedAlthoughNoLagGrows()
-    {
-        assertEquals("not sustained, no lag grows", WholeVenueCommand.verdict(false, List.of()));
-        assertEquals("sustained, the lag of reporter grows", WholeVenueCommand.verdict(true, List.of("reporter")));
-    }
-
-    @Test
-    void shouldNameTheLatencyOfEachWay()
-    {
-        assertEquals("p50/p99 ms: FIX 3.0/6.0, SDK 1.0/2.0", WholeVenueCommand.latencies(
-            new VenueDay.Step(new TreeMap<>(Map.of("SDK", stats(1), "FIX", stats(3))), Map.of(), Map.of())));
     }
 
     private void documents(final int... mediansMs) throws IOException

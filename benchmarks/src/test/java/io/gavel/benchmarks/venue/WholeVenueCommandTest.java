@@ -31,11 +31,17 @@ class WholeVenueCommandTest
         final CommandLine command = new CommandLine(new WholeVenueCommand(new Jvm(Gavel.class).process().command()))
             .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         assertEquals(0, command.execute("--rate=400", "--gateway-rate=20", "--streams=20", "--warm-up=0", "--seconds=5",
-            "--flat-out=1", "--groups=2", "--dir=" + directory, "--json"), err::toString);
+            "--flat-out=1", "--groups=2", "--highest-rate", "--trial=1", "--dir=" + directory, "--json"),
+            err::toString);
 
         final JsonNode result = Output.JSON.readTree(out.toString());
         assertTrue(result.path("streamUpdates").asLong() > 0, out::toString);
         assertTrue(result.at("/held/commandsPerSecond").asLong() > 0, out::toString);
+        for (final String kind : List.of("sdk", "rest", "fix"))
+        {
+            assertEquals(500, result.path("lightMembers").path(kind).path("answers").asLong(), out::toString);
+        }
+        assertTrue(result.at("/highestRate/trials").size() > 1, out::toString);
         for (final String part : List.of("node0", "gateway", "client-gateway", "client-gateway1", "reporter"))
         {
             assertTrue(result.path("processes").path(part).has("caughtUpSeconds"), () -> part + " in " + out);
