@@ -23,13 +23,22 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     private static final String PATH = "command path";
     private static final String PEER = "exchange-core";
     private static final double MIB = 1 << 20;
+    private static final List<String> WAYS = List.of("SDK", "REST", "FIX");
 
     static final Topic VENUE = new Topic("The venue with all its services", Stream.of(
         venueStep("held", "/held"),
         List.of(new Figure("venue", "held: sustained, and no lag grows", run -> number(run, "/carried"), true),
             of("venue", "held: cores, with the clients'",
                 run -> each(run.path("processes")).mapToDouble(process -> number(process, "/cores")).sum())),
-        venueStep("flat out", "/flatOut")).flatMap(List::stream).toList());
+        venueStep("flat out", "/flatOut"),
+        lightMembers(),
+        List.of(of("venue", "held: the client gateway's cores", run -> ofClientGateways(run, "/cores")),
+            of("venue", "held: the client gateway's writes, MB a second",
+                run -> ofClientGateways(run, "/writtenBytesPerSecond") / 1e6))).flatMap(List::stream).toList());
+
+    /** Only {@code venue --highest-rate} has it. */
+    static final Topic HIGHEST_RATE = new Topic("The highest rate", List.of(
+        at("venue", "commands a second at which the light members' p99 is under the limit", "/highestRate/rate")));
 
     private static final List<Figure> NODES = List.of(
         at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
@@ -169,13 +178,34 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     {
         final List<Figure> figures = new ArrayList<>();
         figures.add(at("venue", step + ": commands a second", pointer + "/commandsPerSecond"));
-        for (final String way : List.of("SDK", "REST", "FIX"))
+        for (final String way : WAYS)
         {
             final String clients = pointer + "/" + way.toLowerCase(Locale.ROOT);
             figures.add(of("venue", step + ": " + way + " p50, ms", run -> answerMs(run.at(clients), "p50")));
             figures.add(of("venue", step + ": " + way + " p99, ms", run -> answerMs(run.at(clients), "p99")));
         }
         return figures;
+    }
+
+    private static List<Figure> lightMembers()
+    {
+        final List<Figure> figures = new ArrayList<>();
+        for (final String way : WAYS)
+        {
+            final String member = "/lightMembers/" + way.toLowerCase(Locale.ROOT);
+            figures.add(of("venue", "held: light " + way + " member p50, ms", run -> answerMs(run.at(member), "p50")));
+            figures.add(of("venue", "held: light " + way + " member p99, ms", run -> answerMs(run.at(member), "p99")));
+        }
+        figures.add(new Figure("venue", "held: the light members had real-time priority",
+            run -> number(run, "/lightMembers/priority"), true));
+        return figures;
+    }
+
+    // Each group has one.
+    private static double ofClientGateways(final JsonNode run, final String pointer)
+    {
+        return run.path("processes").properties().stream().filter(each -> each.getKey().startsWith("client-gateway"))
+            .mapToDouble(each -> number(each.getValue(), pointer)).reduce(Double::sum).orElse(Double.NaN);
     }
 
     private static Figure of(final String benchmark, final String what, final ToDoubleFunction<JsonNode> reader)

@@ -4,26 +4,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark.Report;
 import io.gavel.ops.cli.Output;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs {@code bench venue} of two builds in turns, and compares their figures.
+ * Runs {@code bench venue} on the venues of two builds in turns, and compares their figures. This build's clients
+ * measure both: a release has no benchmarks, and those of an older checkout lack figures.
  *
  * @param directory gets each run's JSON and log.
  */
 public record VenuePairs(Path launcher, Path otherLauncher, Path directory, Output output)
 {
-    /** Both builds get the same options, as their defaults may differ. A run that fails is named in the report. */
+    private static final String WHOSE = "A time is the load's, unless its row names a light member.";
+
+    /** Both builds get the same options. A run that fails is named in the report. */
     public Report measure(final List<String> options, final int pairs) throws InterruptedException
     {
-        // A release has no benchmarks, so this build's clients load its venue.
-        final boolean isCheckout = Files.exists(otherLauncher.resolveSibling("pom.xml"));
         final Step step = Step.of("venue").with(options);
-        final Step otherStep = isCheckout ? step : step.with(List.of("--launcher=" + otherLauncher));
+        final Step otherStep = step.with(List.of("--launcher=" + otherLauncher));
         final Build own = new Build(true, launcher, directory, output);
-        final Build other = new Build(false, isCheckout ? otherLauncher : launcher, directory, output);
+        final Build other = new Build(false, launcher, directory, output);
         for (int pair = 1; pair <= pairs; pair++)
         {
             for (final Build build : 1 == pair % 2 ? List.of(other, own) : List.of(own, other))
@@ -34,12 +34,14 @@ public record VenuePairs(Path launcher, Path otherLauncher, Path directory, Outp
         }
 
         final List<Build> builds = List.of(own, other);
-        final FigureTable table = new FigureTable(List.of(Figure.VENUE), builds, pairs);
+        final List<Figure.Topic> topics =
+            options.contains("--highest-rate") ? List.of(Figure.VENUE, Figure.HIGHEST_RATE) : List.of(Figure.VENUE);
+        final FigureTable table = new FigureTable(topics, builds, pairs);
         final List<String> notes = builds.stream().flatMap(build -> build.notes().stream()).toList();
         final ObjectNode document = Output.object().put("pairs", pairs).put("directory", directory.toString());
         document.set("figures", table.json());
         document.set("notes", Output.JSON.valueToTree(notes));
-        return new Report(document, "\n" + table.markdown() + "\n" + FigureTable.RATIO + " The runs are in " +
-            directory, notes.isEmpty() ? null : String.join(" ", notes));
+        return new Report(document, "\n" + table.markdown() + "\n" + WHOSE + " " + FigureTable.RATIO +
+            " The runs are in " + directory, notes.isEmpty() ? null : String.join(" ", notes));
     }
 }

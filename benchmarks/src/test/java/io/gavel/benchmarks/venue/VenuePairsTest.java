@@ -2,10 +2,8 @@ package io.gavel.benchmarks.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.benchmarks.load.StepStats;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,11 +59,26 @@ class VenuePairsTest
         assertEquals(0, run(against, "--rate=10000"), err::toString);
 
         assertHas(out, "| held: SDK p50, ms | 4 (1 to 8) | 20 (10 to 40) | 0.10 |",
-            "| flat out: FIX p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |", "clients' | 1.5 (1.5 to 1.5) |");
+            "| flat out: FIX p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |", "clients' | 1.5 (1.5 to 1.5) |",
+            "| held: light REST member p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |",
+            "real-time priority | in 3 of 3 | in 3 of 3 |", "the client gateway's cores | 0.5 (0.5 to 0.5) |",
+            "writes, MB a second | 8 (2 to 16) | 40 (20 to 80) | 0.10 |");
         assertFalse(out.toString().contains("not measured"), out::toString);
-        final String load = " bench venue --rate=10000 --gateway-rate=500 --streams=100 --warm-up=120 --seconds=600 " +
-            "--flat-out=60 --groups=1 --dir=" + directory + " --json";
-        assertEquals(Stream.of("old", "new", "new", "old", "old", "new").map(build -> build + load).toList(), calls());
+        final String load = "new bench venue --rate=10000 --gateway-rate=500 --streams=100 --warm-up=120 " +
+            "--seconds=600 --flat-out=60 --groups=1 --dir=" + directory;
+        final String own = load + " --json";
+        final String other = load + " --launcher=" + directory.resolve("old/gavel") + " --json";
+        assertEquals(List.of(other, own, own, other, other, own), calls());
+    }
+
+    @Test
+    void shouldCompareTheHighestRatesWhereTheyAreAskedFor() throws IOException
+    {
+        documents(10, 1);
+        assertEquals(0, run(against, "--pairs=1", "--highest-rate", "--trial=30"), err::toString);
+
+        assertHas(out, "under the limit | 20,000 | 2,000 | 10.00 |");
+        assertEquals(2, calls().stream().filter(call -> call.contains(" --highest-rate --trial=30 ")).count());
     }
 
     @Test
@@ -102,8 +115,11 @@ class VenuePairsTest
         assertEquals(2, run(against, "--pairs=0"));
         assertEquals(2, run(against, "--seconds=3600"));
         assertEquals(2, run("--against=" + directory));
+        assertEquals(2, run("--trial=30"));
+        assertEquals(2, run("--highest-rate", "--trial=0"));
+        assertEquals(2, run(against, "--highest-rate", "--trial=120"));
         assertEquals(2, run("--rate=1000"));
-        assertHas(err, "at least 1100", "a lower --gateway-rate");
+        assertHas(err, "at least 1100", "a lower --gateway-rate", "--trial needs", "lower --seconds or --trial");
         assertFalse(Files.exists(directory.resolve("calls")));
     }
 
@@ -114,20 +130,15 @@ class VenuePairsTest
             final ObjectNode step = Output.object().put("commandsPerSecond", 10_000);
             for (final String way : List.of("sdk", "rest", "fix"))
             {
-                step.set(way, stats(mediansMs[i]).json());
+                step.set(way, Steps.stats(mediansMs[i]).json());
             }
             Files.writeString(directory.resolve(i + 1 + ".json"), """
                 {"environment":{},"held":%s,"flatOut":%1$s,"carried":true,
-                "processes":{"node0":{"cores":1},"reporter":{"cores":0.5}}}""".formatted(step));
+                "lightMembers":%2$s,"highestRate":{"rate":%3$s},"processes":{"node0":{"cores":1},
+                "client-gateway":{"cores":0.25,"writtenBytesPerSecond":%4$s},
+                "client-gateway1":{"cores":0.25,"writtenBytesPerSecond":%4$s}}}""".formatted(
+                step, step.deepCopy().put("priority", true), 20_000 / mediansMs[i], mediansMs[i] * 1_000_000));
         }
-    }
-
-    private static StepStats stats(final int medianMs)
-    {
-        final Histogram latencyNs = new Histogram(4);
-        latencyNs.recordValue(medianMs * 1_000_000L);
-        latencyNs.recordValue(medianMs * 2_000_000L);
-        return new StepStats(2, 2, 0, 1_000_000_000, latencyNs);
     }
 
     private List<String> calls() throws IOException
