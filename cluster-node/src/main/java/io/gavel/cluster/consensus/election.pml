@@ -28,6 +28,12 @@
 #define CONFIRMED_LEADER      15  /* It follows only a leader that both other nodes have confirmed since its loss. */
 #define LOG_FLOOR             16  /* A new member leads only with all that the former members executed. */
 #define LOG_BEFORE_TERM       17  /* A node's disk has its log before the node stores a new term. */
+
+/* A snapshot only keeps a leader from appending. A search without any reaches the same logs, in fewer states. */
+#ifndef SNAPSHOTS
+#define SNAPSHOTS 1
+#endif
+
 #ifndef WITHOUT
 #define WITHOUT 0
 #endif
@@ -401,7 +407,7 @@ end:
      * A snapshot begins with the leader's newest entry, and ends once that is committed. Meanwhile the leader answers
      * canvasses and counts its followers. It may stay there for any time, also without a majority.
      */
-    :: d_step { isInOffice(_pid) && me.commit < me.length && !me.isInSnapshot; me.isInSnapshot = 1 }
+    :: d_step { SNAPSHOTS && isInOffice(_pid) && me.commit < me.length && !me.isInSnapshot; me.isInSnapshot = 1 }
     :: d_step { me.isInSnapshot && me.commit == me.length; me.isInSnapshot = 0 }
 
     :: d_step

@@ -118,10 +118,11 @@ class ElectionModelTest
     {
         Prerequisites.requireProgram("spin", "spin");
         Prerequisites.requireProgram("cc", "gcc");
+        final boolean isSmall = smallSizes().anyMatch(size::equals);
         Files.copy(MODEL, dir.resolve("election.pml"));
         run("spin", "-DTERMS=" + size.terms, "-DENTRIES=" + size.entries, "-DPOWER_CUTS=" + size.powerCuts,
             "-DLOST_DISKS=" + size.lostDisks, "-DRESIZED=" + (size.isResized ? 1 : 0), "-DWITHOUT=" + without,
-            "-DLOST_TERMS=" + (size.losesTerms ? 1 : 0), "-a", "election.pml");
+            "-DLOST_TERMS=" + (size.losesTerms ? 1 : 0), "-DSNAPSHOTS=" + (isSmall ? 1 : 0), "-a", "election.pml");
         run("cc", "-O1", "-w", "-DSAFETY", "-DNOREDUCE", "-DNOBOUNDCHECK", "-DMEMLIM=8192", "-o", "pan", "pan.c");
         return run(dir.resolve("pan").toString(), "-n", "-w25");
     }
