@@ -639,10 +639,6 @@
             <!-- The default is the file system's order, which differs from clone to clone. -->
             <runOrder>alphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>${tests.module.seconds}</forkedProcessTimeoutInSeconds>
-            <environmentVariables>
-              <!-- Tests keep all cores busy. A server that gave way to them would hardly run. -->
-              <GAVEL_THREAD_CLASSES>off</GAVEL_THREAD_CLASSES>
-            </environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.execution.timeout.default>${tests.method.seconds}</junit.jupiter.execution.timeout.default>

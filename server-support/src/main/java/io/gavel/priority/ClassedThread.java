@@ -41,10 +41,10 @@ final class ClassedThread
 
         looks++;
         threadClass = thread.name().flatMap(table::classOf).orElse(null);
-        if (null != threadClass && !Linux.setNice(thread.id(), firstNice + threadClass.niceWithRight()))
+        if (null != threadClass)
         {
-            // This fails too if a thread of a lower class has started this one, which then stays as low.
-            Linux.setNice(thread.id(), firstNice + threadClass.niceWithoutRight());
+            // Without the right, this fails if a thread of a lower class has started this one. It then stays as low.
+            Linux.setNice(thread.id(), firstNice + threadClass.nice());
         }
     }
 

@@ -18,13 +18,13 @@ public enum Priorities
     /** All threads are alike. */
     OFF;
 
-    /** With the value {@code off}, this environment variable leaves all threads alike. */
+    /** Threads get their classes only if this environment variable is {@code on}. */
     public static final String VARIABLE = "GAVEL_THREAD_CLASSES";
 
     /** What a server would have, if the caller's user started it in the caller's environment. */
     public static Priorities possible() throws IOException
     {
-        if (areSwitchedOff() || !LinuxCalls.areAvailable())
+        if (!areSwitchedOn() || !LinuxCalls.areAvailable())
         {
             return OFF;
         }
@@ -39,14 +39,14 @@ public enum Priorities
         return NICE;
     }
 
-    static boolean areSwitchedOff()
+    private static boolean areSwitchedOn()
     {
         final String value = System.getenv().getOrDefault(VARIABLE, "");
         if (!value.isEmpty() && !"on".equals(value) && !"off".equals(value))
         {
-            System.err.println(VARIABLE + "=" + value + ": expected on or off; threads get their priorities");
+            System.err.println(VARIABLE + "=" + value + ": expected on or off; all threads are alike");
         }
-        return "off".equals(value);
+        return "on".equals(value);
     }
 
     /** As a node's status has it: {@code real-time}, {@code nice} or {@code off}. */

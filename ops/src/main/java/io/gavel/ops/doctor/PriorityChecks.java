@@ -35,7 +35,7 @@ final class PriorityChecks
         {
             case REAL_TIME -> "the order path has real-time priority";
             case NICE -> "other threads give way to the order path; with CAP_SYS_NICE it would go first";
-            case OFF -> "all threads are alike";
+            case OFF -> "all threads are alike; " + Priorities.VARIABLE + "=on gives them classes";
         };
     }
 }
