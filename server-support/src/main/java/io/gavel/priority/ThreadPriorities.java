@@ -17,7 +17,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ThreadPriorities
 {
-    private static final System.Logger LOGGER = System.getLogger(ThreadPriorities.class.getName());
     /** A process starts at its full speed, and one that ends at once does not load the native library. */
     private static final long FIRST_LOOK_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
@@ -65,7 +64,7 @@ public final class ThreadPriorities
         catch (final IOException e)
         {
             inForce = Priorities.OFF;
-            LOGGER.log(System.Logger.Level.WARNING, "threads get no priorities, as /proc cannot be read: " + e);
+            warn("threads get no priorities, as /proc cannot be read: " + e);
         }
     }
 
@@ -125,8 +124,14 @@ public final class ThreadPriorities
         threads.values().forEach(thread -> thread.allowRealTime(false));
         if (!hasFailed)
         {
-            LOGGER.log(System.Logger.Level.WARNING, "cannot look at this process's threads for now: " + failure);
+            warn("cannot look at this process's threads for now: " + failure);
         }
         hasFailed = true;
+    }
+
+    /** This class loads before the process has chosen its log's format, which the first logger would fix. */
+    private static void warn(final String message)
+    {
+        System.getLogger(ThreadPriorities.class.getName()).log(System.Logger.Level.WARNING, message);
     }
 }
