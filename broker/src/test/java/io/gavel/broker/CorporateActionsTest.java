@@ -142,7 +142,7 @@ class CorporateActionsTest
             assertTrue(firm.notified(carol).contains("A dividend paid 1000 USD on your 2000 AAPL. " +
                 "That is AWAY's part of 1 USD a share, as several venues keep the shares"));
             assertEquals(List.of(List.of("HOME"), List.of("HOME", "AWAY")), offered);
-            assertEquals("", firm.balances(Balance.HOUSE));
+            firm.awaitBalances(Balance.HOUSE, "");
         }
     }
 
