@@ -5,6 +5,7 @@ import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
+import io.gavel.gateway.projection.SqliteDatabase;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -62,6 +63,7 @@ final class Tables
         steps.add(new Migration(false, DayStarts::create));
         steps.add(Migration.additive(
             "CREATE TABLE IF NOT EXISTS record_keys (event_seq BIGINT PRIMARY KEY, key_id TEXT NOT NULL)"));
+        steps.add(new Migration(false, connection -> storeOpenOrdersByAge(database, connection)));
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
     }
 
@@ -118,6 +120,27 @@ final class Tables
             // The orders from the row first_id on are young. It is 0 where none is.
             Sql.execute(connection, "ALTER TABLE record_open RENAME TO record_aged",
                 "CREATE TABLE record_young (first_id BIGINT NOT NULL)", "INSERT INTO record_young VALUES (0)");
+        }
+    }
+
+    /**
+     * SQLite sorts a table's rows by a key of the type INTEGER. Order ids come in no order, so each new row would
+     * change another page. With a BIGINT, rows are appended, and only a narrow index is sorted by the id. PostgreSQL
+     * does that anyway.
+     */
+    private static void storeOpenOrdersByAge(final Database database, final Connection connection) throws SQLException
+    {
+        if (database instanceof SqliteDatabase)
+        {
+            Sql.execute(connection,
+                "CREATE TABLE record_by_age (order_id BIGINT NOT NULL PRIMARY KEY, participant_id INTEGER NOT NULL, " +
+                    "first_id BIGINT NOT NULL, time_ns BIGINT NOT NULL, account_id BIGINT NOT NULL, " +
+                    "instrument_id INTEGER NOT NULL, side INTEGER NOT NULL, last_id BIGINT NOT NULL, " +
+                    "body BYTEA NOT NULL)",
+                "INSERT INTO record_by_age SELECT * FROM record_aged",
+                "DROP TABLE record_aged",
+                "ALTER TABLE record_by_age RENAME TO record_aged",
+                "CREATE INDEX record_open_own ON record_aged (participant_id, first_id)");
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class YoungOrders
 {
     // Both bound what a reader has to go through.
-    private static final long AGE_NS_MAX = TimeUnit.SECONDS.toNanos(3);
+    private static final long AGE_NS_MAX = TimeUnit.SECONDS.toNanos(30);
     private static final long AGE_EVENTS_MAX = 250_000;
 
     private final Long2ObjectHashMap<OpenOrder> orders = new Long2ObjectHashMap<>(8, 0.55f, false);

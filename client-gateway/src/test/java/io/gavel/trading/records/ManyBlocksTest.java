@@ -34,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -90,7 +91,7 @@ class ManyBlocksTest
         for (int i = 1; i <= 1_500; i++)
         {
             // Orders stay young for about a hundred commits.
-            orders.at(ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(30 * i));
+            orders.at(ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(300 * i));
             happen(0 == i % 500 ? 700 : 4);
             if (0 == random.nextInt(100))
             {
@@ -180,10 +181,10 @@ class ManyBlocksTest
         restart(0);
         for (int i = 1; i <= 100; i++)
         {
-            orders.at(ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(100 * i));
+            orders.at(ReportedOrders.FIRST_NS + TimeUnit.SECONDS.toNanos(i));
             happen(20);
         }
-        final long agedNs = ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(7_050);
+        final long agedNs = ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(70_500);
         final List<Order> open = orders.all.stream().filter(Order::isOpen).toList();
         assertTrue(open.stream().anyMatch(order -> order.placedNs > agedNs));
         assertEquals(open.stream().filter(order -> order.placedNs < agedNs).map(order -> order.orderId).toList(),
@@ -193,6 +194,31 @@ class ManyBlocksTest
         restart(0);
         assertEquals(List.of((long)open.size()), Sql.numbers(connection, "SELECT COUNT(*) FROM record_aged"));
         check(order -> true);
+    }
+
+    @Test
+    void shouldWriteFewPagesForOpenOrdersWhoseIdsComeInNoOrder() throws SQLException
+    {
+        restart(0);
+        final int count = 200;
+        listAsOpen(1, 20 * count);
+        Sql.execute(connection, "COMMIT", "PRAGMA wal_checkpoint(TRUNCATE)", "BEGIN");
+
+        listAsOpen(20 * count + 1, count);
+
+        final long logPages = directory.resolve(Records.FILE_NAME + "-wal").toFile().length() / 4_096;
+        assertTrue(logPages > 0 && logPages < count / 3, logPages + " pages for " + count + " orders");
+    }
+
+    private void listAsOpen(final long firstId, final int count) throws SQLException
+    {
+        orders.place(0, 0, 1, "order-" + firstId, 1);
+        happen(0);
+        final byte[] body = reader.rows(0, 1).get(0).body();
+        writer.store.open(LongStream.range(firstId, firstId + count)
+            .mapToObj(id -> new Row(id, 0, id, (1L + random.nextInt(1_000)) << 32 | id, body))
+            .map(row -> new YoungOrders.OpenOrder(row, row)).toList());
+        connection.commit();
     }
 
     @Test

@@ -20,7 +20,7 @@ public class SqliteDatabase implements Database
     private static final int BUSY_TIMEOUT_MS = 10_000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int CACHE_KIB = 32 * 1024;
-    private static final int LOG_PAGES = 16_000;
+    private static final int LOG_PAGES = 1_000;
 
     private final Path file;
     private final LogWriteBack writeBack;
@@ -116,7 +116,7 @@ public class SqliteDatabase implements Database
     @Override
     public final boolean claim(final Connection connection, final String table) throws SQLException
     {
-        // A page that many commits change is copied from the log to the file once for all of them.
+        // A checkpoint writes the log's pages all at once, and a node's sync of an order may wait behind that.
         Sql.execute(connection, "PRAGMA wal_autocheckpoint = " + LOG_PAGES);
         connection.commit();
         return true;
