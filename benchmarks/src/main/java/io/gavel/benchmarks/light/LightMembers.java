@@ -18,9 +18,6 @@ import java.util.Optional;
  */
 public final class LightMembers implements AutoCloseable
 {
-    /** Orders a second of each member. */
-    public static final int RATE = 100;
-
     /** What they bid for. Nobody may sell it. */
     public static final String SYMBOL = "LIGHT";
 
@@ -61,10 +58,10 @@ public final class LightMembers implements AutoCloseable
         return process.pid();
     }
 
-    /** Has them send for a time, and gives their figures by kind. A wrong answer is a {@link CommandFailure}. */
-    public Map<String, StepStats> run(final int seconds) throws IOException
+    /** Has each send for a time, and gives their figures by kind. A wrong answer is a {@link CommandFailure}. */
+    public Map<String, StepStats> run(final int ordersPerSecond, final int seconds) throws IOException
     {
-        return ask(Integer.toString(seconds));
+        return ask(ordersPerSecond + " " + seconds);
     }
 
     private Map<String, StepStats> ask(final String line) throws IOException

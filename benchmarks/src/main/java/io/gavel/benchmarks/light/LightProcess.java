@@ -23,8 +23,8 @@ import java.util.concurrent.Future;
 
 /**
  * The process of the light members. The first line of its input has their {@link Logons}, and each further one the
- * seconds of a step. It answers each by a {@link StepLine}. It ends with its input, also in the middle of a step, so it
- * does not outlive a benchmark that was killed.
+ * rate and the seconds of a step. It answers each by a {@link StepLine}. It ends with its input, also in the middle of
+ * a step, so it does not outlive a benchmark that was killed.
  */
 public final class LightProcess
 {
@@ -41,7 +41,7 @@ public final class LightProcess
         final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         final String logons = input.readLine();
         answer(() -> process.logOn(Output.JSON.readValue(logons, Logons.class)));
-        input.lines().forEach(seconds -> process.threads.execute(() -> answer(() -> process.run(seconds))));
+        input.lines().forEach(step -> process.threads.execute(() -> answer(() -> process.run(step))));
         process.threads.shutdownNow();
         CloseHelper.closeAll(Throwable::printStackTrace, process.members.values());
         // The threads of a member that failed to log on would keep the process alive.
@@ -71,9 +71,12 @@ public final class LightProcess
         return Map.of();
     }
 
-    private Map<String, StepStats> run(final String seconds) throws InterruptedException
+    private Map<String, StepStats> run(final String step) throws InterruptedException
     {
-        final Schedule first = new Schedule(Long.parseLong(seconds) * LightMembers.RATE, LightMembers.RATE);
+        final String[] words = step.split(" ");
+        final int ordersPerSecond = Integer.parseInt(words[0]);
+        final long seconds = Long.parseLong(words[1]);
+        final Schedule first = new Schedule(seconds * ordersPerSecond, ordersPerSecond);
         final Map<String, Future<StepStats>> running = new LinkedHashMap<>();
         members.forEach((kind, member) ->
         {

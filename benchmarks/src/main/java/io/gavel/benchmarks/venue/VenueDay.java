@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Puts all kinds of clients on a venue at once, step by step. The calling thread drives the SDK's connections, also
@@ -56,10 +57,11 @@ final class VenueDay implements AutoCloseable
     record Step(Map<String, StepStats> load, Map<String, StepStats> light, Map<String, Lags.Lag> lags,
         Map<String, ProcessMeter.Use> uses)
     {
-        /** Of the load. */
+        /** Of all clients. */
         double perSecond()
         {
-            return load.values().stream().mapToDouble(StepStats::achieved).sum();
+            return Stream.concat(load.values().stream(), light.values().stream())
+                .mapToDouble(StepStats::achieved).sum();
         }
 
         boolean isSustained()
@@ -99,21 +101,18 @@ final class VenueDay implements AutoCloseable
     }
 
     /** The rates double from step to step, as a venue's compilers have had time before its market opens. */
-    void warmUp(final int sdkRate, final int gatewayRate, final int seconds) throws IOException, InterruptedException
+    void warmUp(final Rates rates, final int seconds) throws IOException, InterruptedException
     {
         for (int step = 1; step <= WARM_UP_STEPS && seconds >= WARM_UP_STEPS; step++)
         {
-            final int halvings = WARM_UP_STEPS - step;
-            hold("warming up", Math.max(1, sdkRate >> halvings), Math.max(1, gatewayRate >> halvings),
-                seconds / WARM_UP_STEPS);
+            hold("warming up", rates.halved(WARM_UP_STEPS - step), seconds / WARM_UP_STEPS);
         }
     }
 
-    Step hold(final String name, final int sdkRate, final int gatewayRate, final int seconds)
-        throws IOException, InterruptedException
+    Step hold(final String name, final Rates rates, final int seconds) throws IOException, InterruptedException
     {
-        return run(name, loop -> loop.open(sdkRate, seconds), gatewayRate, seconds,
-            threads.submit(() -> light.run(seconds)));
+        return run(name, loop -> loop.open(rates.sdkLoad(), seconds), rates.gatewayLoad(), seconds,
+            threads.submit(() -> light.run(rates.light(), seconds)));
     }
 
     /** The light members pause, as they would only time the queue that the load keeps full. */

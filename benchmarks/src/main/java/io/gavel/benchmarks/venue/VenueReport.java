@@ -3,7 +3,6 @@ package io.gavel.benchmarks.venue;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark.Report;
-import io.gavel.benchmarks.light.LightMembers;
 import io.gavel.benchmarks.load.StepStats;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
@@ -53,7 +52,7 @@ final class VenueReport
             latencies(flatOut.load()), allSeconds));
     }
 
-    void addLightMembers(final VenueDay.Step held, final Optional<String> whyNoPriority)
+    void addLightMembers(final VenueDay.Step held, final int ordersPerSecond, final Optional<String> whyNoPriority)
     {
         final Table table = clientsTable();
         addRows(table, "held", held.light());
@@ -62,7 +61,7 @@ final class VenueReport
             .orElse("with real-time priority, as if each had a machine of its own.");
         sections.add("The light members, " + priority + "\n" + table);
 
-        final ObjectNode members = document.putObject("lightMembers").put("ordersPerSecondEach", LightMembers.RATE)
+        final ObjectNode members = document.putObject("lightMembers").put("ordersPerSecondEach", ordersPerSecond)
             .put("priority", whyNoPriority.isEmpty());
         whyNoPriority.ifPresent(why -> members.put("whyNoPriority", why));
         put(members, LIGHT, held.light());

@@ -33,7 +33,7 @@ public final class WholeVenueCommand extends Benchmark
     private List<String> launcher;
 
     @Option(names = "--rate", defaultValue = "43000", paramLabel = "COUNT",
-        description = "Commands a second of the load, without those of the light members (default: ${DEFAULT-VALUE}).")
+        description = "Commands a second of all clients together (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(names = "--gateway-rate", defaultValue = "500", paramLabel = "COUNT",
@@ -135,16 +135,32 @@ public final class WholeVenueCommand extends Benchmark
         progress.onProgress("starting the venue", 0, 1);
         final Duration life = CATCH_UP_BOUND.multipliedBy(findsHighestRate ? 4 + RateSearch.TRIALS_MAX : 4)
             .plusSeconds(2L * (seconds + otherSeconds()));
-        try (UpVenue venue = new UpVenue(launcher, directory, List.of("--groups=" + groups), life);
-            GatewayClients clients = new GatewayClients(venue);
+        try (UpVenue venue = new UpVenue(launcher, directory, List.of("--groups=" + groups), life))
+        {
+            try
+            {
+                return measure(venue, progress);
+            }
+            catch (final IOException | RuntimeException e)
+            {
+                output.progress("The ends of the logs:" + venue.logs());
+                throw e;
+            }
+        }
+    }
+
+    private Report measure(final UpVenue venue, final Progress progress) throws IOException, InterruptedException
+    {
+        try (GatewayClients clients = new GatewayClients(venue);
             LightMembers light = new LightMembers(addLightMembers(venue));
             OrderLoad sdk = new OrderLoad(venue.members(), venue.connectOperator(2), SDK_CONNECTIONS);
             Listeners listeners = new Listeners(venue.clientGateway(), sdk.symbols(), streams);
             VenueDay day = new VenueDay(venue, sdk, clients, light, listeners, progress))
         {
-            day.warmUp(rate - 2 * gatewayRate, gatewayRate, warmUpSeconds);
+            final Rates rates = new Rates(rate, gatewayRate);
+            day.warmUp(rates, warmUpSeconds);
             day.catchUp(CATCH_UP_BOUND);
-            final VenueDay.Step held = day.hold("holding the rate", rate - 2 * gatewayRate, gatewayRate, seconds);
+            final VenueDay.Step held = day.hold("holding the rate", rates, seconds);
             final Optional<RateSearch> search = findsHighestRate ? Optional.of(search(day, held)) : Optional.empty();
             final VenueDay.Step flatOut = day.flatOut(gatewayRate, flatOutSeconds);
             final Map<String, Duration> caughtUp = day.catchUp(CATCH_UP_BOUND);
@@ -152,7 +168,7 @@ public final class WholeVenueCommand extends Benchmark
 
             final VenueReport report = new VenueReport(rate, seconds, groups);
             report.addLoad(held, flatOut, caughtUp);
-            report.addLightMembers(held, light.whyNoPriority());
+            report.addLightMembers(held, rates.light(), light.whyNoPriority());
             search.ifPresent(found -> report.addSearch(found, trialSeconds));
             report.addProcesses(held, caughtUp);
             report.addChecks(streams, listeners, day.silences());
@@ -196,8 +212,7 @@ public final class WholeVenueCommand extends Benchmark
         for (OptionalInt next = search.next(); next.isPresent(); next = search.next())
         {
             final int tried = next.getAsInt();
-            search.add(tried,
-                day.hold("trying " + tried + " a second", tried - 2 * gatewayRate, gatewayRate, trialSeconds));
+            search.add(tried, day.hold("trying " + tried + " a second", new Rates(tried, gatewayRate), trialSeconds));
             day.catchUp(CATCH_UP_BOUND);
         }
         return search;

@@ -24,7 +24,7 @@ class VenueReportTest
     void shouldSayWhoseEachFigureIs()
     {
         report.addLoad(HELD, HELD, Map.of("reporter", Duration.ZERO));
-        report.addLightMembers(HELD, Optional.empty());
+        report.addLightMembers(HELD, 2, Optional.empty());
 
         assertSays("(the load's p50/p99 ms: SDK 50.0/100.0), sustained",
             "light members with priority at the held rate (p50/p99 ms: FIX 3.0/6.0, SDK 1.0/2.0)");
@@ -38,7 +38,7 @@ class VenueReportTest
     @Test
     void shouldSayThatTheLightMembersHadNoPriority()
     {
-        report.addLightMembers(HELD, Optional.of("not permitted"));
+        report.addLightMembers(HELD, 2, Optional.of("not permitted"));
 
         assertSays("WITHOUT real-time priority (not permitted)", "light members WITHOUT priority");
         assertFalse(at("/lightMembers/priority").asBoolean(true));

@@ -39,7 +39,7 @@ class WholeVenueCommandTest
         assertTrue(result.at("/held/commandsPerSecond").asLong() > 0, out::toString);
         for (final String kind : List.of("sdk", "rest", "fix"))
         {
-            assertEquals(500, result.path("lightMembers").path(kind).path("answers").asLong(), out::toString);
+            assertEquals(20, result.path("lightMembers").path(kind).path("answers").asLong(), out::toString);
         }
         assertTrue(result.at("/highestRate/trials").size() > 1, out::toString);
         for (final String part : List.of("node0", "gateway", "client-gateway", "client-gateway1", "reporter"))
