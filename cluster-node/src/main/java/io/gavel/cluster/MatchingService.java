@@ -456,6 +456,8 @@ final class MatchingService implements NodeService
             times.endAll(figures.commandCount());
             errors.tell("takes part after " + times.text());
         }
+        // A blank node's service may still be far behind its log when the election is over.
+        figures.hasCaughtUp(catchUp.hasJoinedTerm(cluster));
     }
 
     @Override

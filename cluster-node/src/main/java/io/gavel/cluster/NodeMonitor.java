@@ -52,8 +52,8 @@ record NodeMonitor(
 
     private Page shardsPage()
     {
-        // Until its start is over, the node may have noted a map of the log that it replays.
-        final boolean isCurrent = isReady() && figures.startTimes().isOver(StartTimes.Phase.LOG);
+        // Until it has caught up, the node may have noted a map of the log that it replays.
+        final boolean isCurrent = isReady() && figures.hasCaughtUp();
         return figures.shards().map().map((map) -> new Page(200, "text/plain; charset=utf-8",
             map.text() + ShardPage.ELECTED + "=" + isCurrent + "\n"))
             .orElseGet(() -> Page.error(503, "STARTING", "the node has not loaded its state yet"));

@@ -51,6 +51,7 @@ final class NodeStats
     private final AtomicLong eventPosition = new AtomicLong();
     private final AtomicLong eventRecordedPosition = new AtomicLong();
     private final AtomicInteger behaviourVersion = new AtomicInteger();
+    private volatile boolean hasCaughtUp;
     private volatile int sessions;
     private volatile long trades;
     private volatile CommandTimes commandTimes;
@@ -89,6 +90,17 @@ final class NodeStats
     void servedLogPosition(final long position)
     {
         servedLogPosition.lazySet(position);
+    }
+
+    void hasCaughtUp(final boolean isSo)
+    {
+        hasCaughtUp = isSo;
+    }
+
+    /** Whether the figures are of a state that has all that the venue had committed when the node joined it. */
+    boolean hasCaughtUp()
+    {
+        return hasCaughtUp;
     }
 
     void behaviourVersion(final int version)

@@ -175,6 +175,11 @@ final class Merge implements AutoCloseable
 
             return null != map;
         }
+        if (newest.isSharded() && newest.merged().current() < epoch)
+        {
+            // A node that is behind tells such a map. After a loss comes a newer epoch, or shard 0's feed notices it.
+            return false;
+        }
         if (!newest.isSharded() || newest.merged().current() != epoch && newest.merged().keptSeq(epoch, 0) < seq)
         {
             throw new Lost(
@@ -191,7 +196,7 @@ final class Merge implements AutoCloseable
                 .forEach((each) -> each.open(sources, false));
         }
 
-        return newest.merged().current() == epoch;
+        return true;
     }
 
     // All shards begin with their first event, or all with a snapshot, as far as they have one.

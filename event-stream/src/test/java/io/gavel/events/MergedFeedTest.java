@@ -340,6 +340,31 @@ class MergedFeedTest
     }
 
     @Test
+    void shouldKeepItsEventsWhileANodeThatIsBehindTellsTheMapOfAnEarlierEpoch()
+    {
+        addShards();
+        final ShardMap ofTheLastSnapshot = map;
+        merged = merged.then(9, expected.size());
+        publishMap();
+        trade(1);
+        merge(1);
+        trade(2);
+        merge(2);
+        final Follower follower = new Follower(false);
+        assertHasAllAfter(0, follower);
+
+        map = ofTheLastSnapshot;
+        follower.poll(10);
+        follower.restart();
+        follower.poll(10);
+        publishMap();
+        trade(0);
+
+        assertHasAllAfter(0, follower);
+        assertEquals(0, follower.losses);
+    }
+
+    @Test
     void shouldAskForAMergeOnceAndDeliverNothingWithout()
     {
         addShards();

@@ -64,9 +64,8 @@ final class ReaderSession implements Updates.PartiesListener
         }
         epochs = venue.epochs();
         epoch = null != epochs && venue.hasShards() ? Math.max(logon.epoch(), epochs.current()) : logon.epoch();
-        // Only the records' own feed knows where the one sequence of several shards ends.
         if (null == epochs || venue.counters().node() < 0 || source.records().epoch() < epoch ||
-            venue.hasShards() && (epochs.current() < epoch || FROM_NOW == fromId && !venue.isLive()))
+            venue.hasShards() && !knowsSequence(fromId))
         {
             endIfStalled();
             connection.later(() -> begin(participantId, fromId));
@@ -82,6 +81,15 @@ final class ReaderSession implements Updates.PartiesListener
         venue.logonChecks.add(logonCheck);
         checkLogon();
         subscription = source.updates().subscribe(participantId, epoch, epochs.seq(lastId), this);
+    }
+
+    /** Whether enough is known of the one sequence of several shards. */
+    private boolean knowsSequence(final long fromId)
+    {
+        // A node that is behind tells an older map, by which the reader's executions would look lost.
+        final boolean isMapOld = epochs.current() < Math.max(epoch, source.records().epoch());
+        // Only the records' own feed knows where the sequence ends.
+        return !isMapOld && (FROM_NOW != fromId || venue.isLive());
     }
 
     private long newestSeq()

@@ -204,12 +204,17 @@ final class WatchedVenue implements EventSource, ShardSources
         return new WatchedStream(from, records, bytesMax);
     }
 
-    /** First surveys the venue from its newest snapshot on, as the records may begin behind what they depend on. */
+    /**
+     * First surveys the venue from its newest snapshot on, as the records may begin behind what they depend on. The
+     * survey must reach the records' place, or the listings and restores in between would stay unknown.
+     */
     private final class WatchedStream implements Projection.Stream, EventListener
     {
         private final Checkpoint from;
         private final EventListener records;
         private EventFeed feed = new EventFeed(feeds.get().beginWithReferenceData().nodesMax(1).listener(notes));
+        // Null unless the survey's node has fewer events than the records. It notices if the venue has lost them.
+        private EventFeed lookout;
 
         private final long bytesMax;
 
@@ -226,15 +231,38 @@ final class WatchedVenue implements EventSource, ShardSources
         {
             if (null == epochs && feed.isLive())
             {
-                surveyedSeq = feed.checkpoint().eventSeq();
-                final EventFeed.Context next = nextFeed();
-                feed.onClose();
-                feed = new EventFeed(next.listener(this));
-                counters = feed.counters();
-                epochs = noted;
-                feed.onStart();
+                if (feed.checkpoint().eventSeq() >= from.eventSeq())
+                {
+                    endSurvey();
+                }
+                else if (null == lookout)
+                {
+                    lookout = new EventFeed(feeds.get().from(from).listener(new LossListener()));
+                    lookout.onStart();
+                }
             }
-            return feed.doWork();
+            return feed.doWork() + (null == lookout ? 0 : lookout.doWork());
+        }
+
+        private void endSurvey()
+        {
+            surveyedSeq = feed.checkpoint().eventSeq();
+            final EventFeed.Context next = nextFeed();
+            closeFeeds();
+            feed = new EventFeed(next.listener(this));
+            counters = feed.counters();
+            epochs = noted;
+            feed.onStart();
+        }
+
+        private void closeFeeds()
+        {
+            feed.onClose();
+            if (null != lookout)
+            {
+                lookout.onClose();
+                lookout = null;
+            }
         }
 
         // Only a reader for the one sequence bridges a purge, as that can't skip events.
@@ -301,7 +329,23 @@ final class WatchedVenue implements EventSource, ShardSources
         {
             epochs = null;
             counters = new FeedCounters();
-            feed.onClose();
+            closeFeeds();
+        }
+
+        private final class LossListener implements EventListener
+        {
+            @Override
+            public void onEvent(
+                final int templateId, final DirectBuffer buffer, final int offset, final int length, final long seq)
+            {
+                // The records get their events once the survey is over.
+            }
+
+            @Override
+            public void onLost(final LostEvents lost)
+            {
+                WatchedStream.this.onLost(lost);
+            }
         }
     }
 }

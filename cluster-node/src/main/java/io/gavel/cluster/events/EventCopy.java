@@ -150,7 +150,7 @@ public final class EventCopy implements Agent
         if (null != copied && copied.stopPosition() > copied.startPosition() && sourceStart > copied.stopPosition())
         {
             fail("events of node " + nodeId + " were purged up to position " + sourceStart +
-                ", the copy ends at " + copied.stopPosition() + ": begin a new copy in a blank directory");
+                ", the copy ends at " + copied.stopPosition() + ": another node may still have them");
             return;
         }
         if (null != admission)

@@ -261,7 +261,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     {
         return Consumers.of(sample.status()).rows().stream().filter(row -> !row.path("warning").asText().isEmpty())
             .map(row -> warning("A consumer is behind the venue's retention.", row.path("warning").asText(),
-                (row.path("lost").asBoolean() ? "Start it anew" : "Let it catch up") +
+                (row.path("lost").asBoolean() ? "Start it and let it say whether it must begin anew" :
+                "Let it catch up") +
                 ", or run ./gavel consumer forget " + row.path("name").asText() + "."));
     }
 
