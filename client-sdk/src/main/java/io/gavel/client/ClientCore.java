@@ -91,6 +91,8 @@ final class ClientCore implements ShardCore
 
     private static final Duration ATTEMPT_TIMEOUT_MAX = Duration.ofSeconds(3);
     private static final long ROOM_POLL_NS = 50_000;
+    private static final long OUTAGE_NS = 50_000_000;
+    private static final long OUTAGE_POLL_NS = 1_000_000;
     private static final int RAW_POOL_MIN = 16;
     private static final int RAW_POOL_MAX = 256;
 
@@ -404,7 +406,9 @@ final class ClientCore implements ShardCore
                 throw new BackPressureException("interrupted while waiting for room: nothing was sent",
                     Duration.ofNanos(System.nanoTime() - startNs));
             }
-            LockSupport.parkNanos(ROOM_POLL_NS);
+            // Throughout an outage, the shortest pauses would take a good part of a core.
+            final boolean isOutage = System.nanoTime() - startNs > OUTAGE_NS;
+            LockSupport.parkNanos(isOutage ? OUTAGE_POLL_NS : ROOM_POLL_NS);
         }
     }
 
