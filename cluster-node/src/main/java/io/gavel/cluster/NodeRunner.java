@@ -428,7 +428,6 @@ final class NodeRunner implements NodeHost
         return NodeState.STANDBY == state && context.copiesFrom().idOf(context.node()) < 0;
     }
 
-    /** Of the copy, or of the node when it was stopped. */
     /** 0 while the node does not run. */
     long eventRecordedPosition()
     {
@@ -436,6 +435,7 @@ final class NodeRunner implements NodeHost
         return null == running ? 0 : running.figures().eventRecordedPosition();
     }
 
+    /** Of the copy, or of the node when it was stopped. */
     VenueCopy.Figures figures()
     {
         final VenueCopy copying = copy;
