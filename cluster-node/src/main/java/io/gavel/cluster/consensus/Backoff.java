@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
  * the archive's catalog, so on slow disks no round would end within fixed timeouts. Once the member's term has a
  * commit, they are halved again after each heartbeat timeout, until they are as configured.
  *
+ * <p>A candidate repeats an election's first lost ballot as configured. Two candidates split the votes on quick disks
+ * too, and Aeron would wait out the doubled heartbeat timeout before the next ballot.
+ *
  * <p>It sets the timeouts in the module's context, where Aeron reads them. For the consensus module's thread.
  */
 final class Backoff
@@ -22,6 +25,7 @@ final class Backoff
     private int doublings;
     private ElectionState state = ElectionState.INIT;
     private boolean isInRound;
+    private boolean hasFailedRound;
     private long roundBeganNs;
     private long halvedNs;
 
@@ -47,7 +51,7 @@ final class Backoff
                 ElectionState.FOLLOWER_LOG_REPLICATION == state || ElectionState.FOLLOWER_REPLAY == state;
             if (isInRound && !hasProgressed && nowNs - roundBeganNs >= ballotNs)
             {
-                doubleTimeouts();
+                onFailedRound();
             }
             isInRound = false;
         }
@@ -71,6 +75,7 @@ final class Backoff
         if (isInRound)
         {
             isInRound = false;
+            hasFailedRound = false;
             halvedNs = nowNs;
         }
         else if (doublings > 0 && nowNs - halvedNs >= heartbeatNs)
@@ -81,9 +86,11 @@ final class Backoff
         }
     }
 
-    private void doubleTimeouts()
+    private void onFailedRound()
     {
-        if (stretched(Math.min(ballotNs, heartbeatNs)) < TIMEOUT_MAX_NS)
+        final boolean mayBeSplitVote = !hasFailedRound && ElectionState.CANDIDATE_BALLOT == state;
+        hasFailedRound = true;
+        if (!mayBeSplitVote && stretched(Math.min(ballotNs, heartbeatNs)) < TIMEOUT_MAX_NS)
         {
             doublings++;
             setTimeouts();

@@ -21,9 +21,9 @@ class BackoffTest
     @Test
     void shouldDoubleAfterEachBallotThatRunsOutOfTimeUpToABound()
     {
-        round(200, CANDIDATE_BALLOT);
+        round(200, FOLLOWER_BALLOT);
         assertTimeoutsMs(400, 800);
-        round(400, FOLLOWER_BALLOT);
+        round(400, CANDIDATE_BALLOT);
         assertTimeoutsMs(800, 1_600);
 
         for (int i = 0; i < 100; i++)
@@ -31,6 +31,23 @@ class BackoffTest
             round(8_000, CANDIDATE_BALLOT);
         }
         assertTimeoutsMs(8_000, 8_000);
+    }
+
+    @Test
+    void shouldRepeatOneSplitVoteOfEachElectionAsConfigured()
+    {
+        for (int election = 0; election < 2; election++)
+        {
+            round(200, CANDIDATE_BALLOT);
+            assertTimeoutsMs(200, 400);
+            round(200, CANDIDATE_BALLOT);
+            assertTimeoutsMs(400, 800);
+
+            backoff.onState(CLOSED, nowNs);
+            committedAfter(0);
+            committedAfter(400);
+            assertTrue(backoff.isAtRest());
+        }
     }
 
     @Test
@@ -54,7 +71,7 @@ class BackoffTest
     @Test
     void shouldHalveOnceTheTermHasACommitAndBeginTheNextElectionAsConfigured()
     {
-        round(200, CANDIDATE_BALLOT);
+        round(200, FOLLOWER_BALLOT);
         round(400, CANDIDATE_BALLOT);
         backoff.onState(CLOSED, nowNs);
 
@@ -75,7 +92,7 @@ class BackoffTest
     {
         final Backoff patient = new Backoff(module.leaderHeartbeatTimeoutNs(60_000 * MS));
 
-        patient.onState(CANDIDATE_BALLOT, 0);
+        patient.onState(FOLLOWER_BALLOT, 0);
         patient.onState(CANVASS, 200 * MS);
 
         assertTimeoutsMs(400, 60_000);
