@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** A broker that is logged on: takes its application messages, and keeps watch for it. For the link's thread. */
+/** A broker that is logged on: takes its application messages, and keeps watch for it. For the link's cycles. */
 final class BrokerSession extends ApplicationAdapter implements Link.Desk
 {
     private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(200);

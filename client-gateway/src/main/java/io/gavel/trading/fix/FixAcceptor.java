@@ -5,7 +5,6 @@ import io.gavel.gateway.Certificates;
 import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
-import io.gavel.process.Threads;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;
@@ -18,7 +17,6 @@ import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.Message;
@@ -32,10 +30,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -52,13 +48,13 @@ public final class FixAcceptor implements AutoCloseable
     private final Settings settings;
     // Null in a bare acceptor.
     private final Upstream upstream;
-    private final BiFunction<Link, Message, Link.Desk> desks;
-    private final Set<Link> links = ConcurrentHashMap.newKeySet();
+    private final Link.Shared shared;
+    // Each with its end.
+    private final Map<Link, CompletableFuture<Void>> links = new ConcurrentHashMap<>();
     private final EventLoopGroup sockets = EventLoops.start(1, "fix-sockets");
-    private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("fix", true));
     private final FixCounts counts = new FixCounts();
-    private final Journals journals = new Journals();
     private final Channel server;
+    private boolean isClosed;
 
     /** How an acceptor listens. */
     public static final class Settings
@@ -90,7 +86,7 @@ public final class FixAcceptor implements AutoCloseable
     {
         this.settings = settings;
         this.upstream = upstream;
-        this.desks = desks;
+        shared = new Link.Shared(settings, counts, new Journals(), new LinkLoop(System::nanoTime), desks);
         final ChannelFuture bound = EventLoops.server(this::accept).group(sockets)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .bind(settings.host, settings.port).awaitUninterruptibly();
@@ -155,10 +151,11 @@ public final class FixAcceptor implements AutoCloseable
 
     private void accept(final Channel channel)
     {
-        final Link link = new Link(settings, counts, journals, channel);
+        final Link link = new Link(shared, channel);
         final InetAddress address = link.transport().address();
-        if (links.size() >= CONNECTIONS_MAX ||
-            links.stream().filter(each -> each.transport().address().equals(address)).count() >= settings.connections)
+        final long ofAddress =
+            links.keySet().stream().filter(each -> each.transport().address().equals(address)).count();
+        if (links.size() >= CONNECTIONS_MAX || ofAddress >= settings.connections)
         {
             channel.close();
             return;
@@ -171,18 +168,9 @@ public final class FixAcceptor implements AutoCloseable
                 .addLast(settings.isPlainToo ? new OptionalSslHandler(tls) : tls.newHandler(channel.alloc()));
         }
         channel.pipeline().addLast(link.transport());
-        links.add(link);
-        threads.execute(() ->
-        {
-            try
-            {
-                link.run(desks);
-            }
-            finally
-            {
-                links.remove(link);
-            }
-        });
+        final CompletableFuture<Void> ended = link.start();
+        links.put(link, ended);
+        ended.thenRun(() -> links.remove(link));
     }
 
     public void register(final Meters meters)
@@ -208,7 +196,7 @@ public final class FixAcceptor implements AutoCloseable
     /** Cuts every connection without a Logout. */
     public void dropConnections()
     {
-        links.forEach(link -> link.transport().close());
+        links.keySet().forEach(link -> link.transport().close());
     }
 
     /** Frees the port, and begins to log the sessions out. */
@@ -218,7 +206,7 @@ public final class FixAcceptor implements AutoCloseable
         {
             server.close().awaitUninterruptibly();
         }
-        links.forEach(link -> link.logOut("the gateway is stopping"));
+        links.keySet().forEach(link -> link.logOut("the gateway is stopping"));
     }
 
     /** Logs the sessions out. */
@@ -231,14 +219,15 @@ public final class FixAcceptor implements AutoCloseable
     /** The same, but cuts the sessions that have not logged out after the time. */
     public synchronized void close(final Duration time)
     {
-        if (threads.isShutdown())
+        if (isClosed)
         {
             return;
         }
+        isClosed = true;
         logOut();
-        threads.shutdown();
-        Threads.await(() -> threads.awaitTermination(time.toNanos(), TimeUnit.NANOSECONDS));
-        threads.shutdownNow();
+        CompletableFuture.allOf(links.values().toArray(CompletableFuture[]::new))
+            .completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS).join();
+        links.keySet().forEach(Link::cut);
         CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
         CloseHelper.close(error -> SessionLog.LOGGER.log(System.Logger.Level.WARNING, "cannot list the stores", error),

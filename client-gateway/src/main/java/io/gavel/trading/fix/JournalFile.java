@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -63,8 +64,12 @@ final class JournalFile implements AutoCloseable
         return isFull;
     }
 
-    /** Returns once the record is on disk. The first of a group writes for all. */
-    void append(final long key, final ByteBuf record) throws IOException
+    /**
+     * Takes a copy of the record. The future completes once that is on disk.
+     *
+     * @param writer writes and syncs the record's group, if this is its first. Records join it until then.
+     */
+    CompletableFuture<Void> append(final long key, final ByteBuf record, final Executor writer)
     {
         final int checksum = checksum(record);
         final CompletableFuture<Void> before;
@@ -84,11 +89,22 @@ final class JournalFile implements AutoCloseable
         }
         if (own != before)
         {
-            lead(before, own);
+            writer.execute(() -> lead(before, own));
+        }
+        return own;
+    }
+
+    /** Returns once an appended record is on disk. */
+    static void await(final CompletableFuture<Void> synced) throws IOException
+    {
+        if (!synced.isDone())
+        {
+            // Its group may wait for a later step of the loop.
+            LinkLoop.leave();
         }
         try
         {
-            own.join();
+            synced.join();
         }
         catch (final CompletionException e)
         {

@@ -54,22 +54,23 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
 
 /**
- * One connection, with a thread of its own: whatever it waits for, no other session does. A cycle reads, answers and
- * commits. Only then does anything leave for the broker or the venue.
+ * One connection. A cycle reads, answers and commits. Only then does anything leave for the broker or the venue. Its
+ * {@link Cycles} run one after the other, so they may use the link's parts without a lock, on whatever thread.
  */
 final class Link extends ApplicationAdapter
 {
-    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int LOGOUT_TICKS_MAX = 15;
     private static final int MESSAGES_PER_CYCLE = 256;
     private static final int BEHIND_GAP_MAX = 2_000;
@@ -90,12 +91,16 @@ final class Link extends ApplicationAdapter
     private final Journals journals;
     private final SessionRegistry registry;
     private final Transport transport;
-    private final Semaphore news = new Semaphore(0);
+    private final BiFunction<Link, Message, Desk> desks;
+    private final Cycles cycles;
+    private final long connectedNs = System.nanoTime();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Queue<Message> published = new LinkedBlockingQueue<>(PUBLISHED_MAX);
     private final NavigableSet<Integer> behindGap = new TreeSet<>();
     private final AtomicInteger publishedEntries = new AtomicInteger();
     private int behindGapBytes;
     private volatile String logoutText;
+    private volatile boolean isCut;
     private SessionLog log;
     private SessionDefinition definition;
     private FixVersion version;
@@ -114,7 +119,7 @@ final class Link extends ApplicationAdapter
     private Desk desk;
     private Application application;
 
-    /** What stands behind the session layer. The link's thread calls it. */
+    /** What stands behind the session layer. The link's cycles call it. */
     interface Desk extends AutoCloseable
     {
         /** The store is the link's now, and the Logon comes next. */
@@ -152,35 +157,47 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    Link(final FixAcceptor.Settings settings, final FixCounts counts, final Journals journals, final Channel channel)
+    private interface Step
     {
-        this.journals = journals;
-        this.counts = counts;
-        this.settings = settings;
+        void run() throws IOException, SQLException, InvalidMessage, FieldNotFound, ConfigError;
+    }
+
+    /** What all links of an acceptor share. {@code desks} refuses a Logon by an IllegalArgumentException. */
+    record Shared(FixAcceptor.Settings settings, FixCounts counts, Journals journals, LinkLoop loop,
+        BiFunction<Link, Message, Desk> desks)
+    {
+    }
+
+    Link(final Shared shared, final Channel channel)
+    {
+        settings = shared.settings;
+        counts = shared.counts;
+        journals = shared.journals;
+        desks = shared.desks;
         registry = new SessionRegistry(settings.directory);
         transport = new Transport(channel, this::wake, counts.badInput);
         log = new SessionLog(transport.getRemoteAddress());
+        cycles = new Cycles(shared.loop, channel.eventLoop(), () -> attempt(this::beginCycle));
     }
 
-    /** Serves the connection to its end. {@code desks} refuses a Logon by an IllegalArgumentException. */
-    void run(final BiFunction<Link, Message, Desk> desks)
+    /** Begins to serve the connection. The future completes once it has ended, and has let go of its store. */
+    CompletableFuture<Void> start()
     {
+        cycles.startTicks();
+        return ended;
+    }
+
+    /** A failure ends the connection. */
+    private void attempt(final Step step)
+    {
+        boolean hasFailed = true;
         try
         {
-            final String first = awaitFirst();
-            if (first != null)
-            {
-                logonArrival = settings.clock.instant();
-                hasAsked = true;
-                final Message logon = admit(first);
-                desk = desks.apply(this, logon);
-                open(logon);
-                receive(first);
-                serve();
-            }
+            step.run();
+            hasFailed = false;
         }
         catch (final IOException | SQLException | InvalidMessage | FieldNotFound | FieldException |
-            IllegalArgumentException | UnknownFormatException | InterruptedException e)
+            IllegalArgumentException | UnknownFormatException e)
         {
             log.log(Level.WARNING, "disconnected: " + e.getMessage());
         }
@@ -197,22 +214,54 @@ final class Link extends ApplicationAdapter
         }
         finally
         {
-            counts.sessions.add(wasLoggedOn ? -1 : 0);
-            counts.refusedLogons.add(hasAsked && !wasLoggedOn ? 1 : 0);
-            CloseHelper.closeAll(desk, session, store, transport::close);
+            if (hasFailed && !ended.isDone())
+            {
+                end();
+            }
         }
     }
 
-    private String awaitFirst() throws IOException, InterruptedException
+    private void beginCycle() throws IOException, SQLException, InvalidMessage, FieldNotFound, ConfigError
     {
-        final long endNs = System.nanoTime() + settings.logonTimeout.toNanos();
-        String first = transport.poll();
-        while (first == null && !transport.isEnded() && logoutText == null && System.nanoTime() - endNs < 0)
+        if (isCut)
         {
-            idle(TICK_NS);
-            first = transport.poll();
+            throw new IOException("the gateway is stopping, and the broker has not logged out in time");
         }
-        return first;
+        if (session == null)
+        {
+            lookForLogon();
+        }
+        else
+        {
+            serve();
+        }
+    }
+
+    private void lookForLogon() throws IOException, SQLException, InvalidMessage, FieldNotFound, ConfigError
+    {
+        final String first = transport.poll();
+        final boolean isLate = System.nanoTime() - connectedNs >= settings.logonTimeout.toNanos();
+        if (first != null)
+        {
+            LinkLoop.leave();
+            logonArrival = settings.clock.instant();
+            hasAsked = true;
+            final Message logon = admit(first);
+            desk = desks.apply(this, logon);
+            open(logon);
+            receive(first);
+            // The Logon is answered before the first tick.
+            cycles.takeTick();
+            serve();
+        }
+        else if (transport.isEnded() || logoutText != null || isLate)
+        {
+            end();
+        }
+        else
+        {
+            cycles.rest();
+        }
     }
 
     private Message admit(final String first) throws InvalidMessage, IOException
@@ -267,49 +316,75 @@ final class Link extends ApplicationAdapter
         logonRoute = Route.backTo(logon);
     }
 
-    private void serve() throws IOException, SQLException, InterruptedException
+    private void serve() throws IOException, SQLException
     {
-        long tickNs = System.nanoTime();
-        boolean isOpen = true;
-        while (isOpen)
+        if (cycles.takeTick())
         {
-            if (System.nanoTime() - tickNs >= TICK_NS)
-            {
-                tickNs = System.nanoTime();
-                onTick();
-            }
-            if (session.isLoggedOn() && !session.isLogoutSent())
-            {
-                desk.beforeCommit();
-                for (int count = published.size(); count > 0; count--)
-                {
-                    publishedEntries.addAndGet(-entries(published.element()));
-                    send(published.remove());
-                }
-            }
-            final boolean hasMore = read();
-            store.commit();
-            final boolean isDone = desk.afterCommit();
-            if (transport.flush())
-            {
-                store.commitAhead();
-            }
-            isOpen = session.isLoggedOn() && !transport.isEnded();
-            idle(hasMore || !isOpen ? 0 : isDone ? TICK_NS : TimeUnit.MILLISECONDS.toNanos(1));
+            onTick();
         }
-        session.disconnect("the connection has ended", false);
-        // What was read before a Logout still goes to the venue.
-        while (!desk.afterCommit() && System.nanoTime() - tickNs < settings.logonTimeout.toNanos())
+        if (session.isLoggedOn() && !session.isLogoutSent())
         {
-            idle(TimeUnit.MILLISECONDS.toNanos(1));
+            desk.beforeCommit();
+            for (int count = published.size(); count > 0; count--)
+            {
+                publishedEntries.addAndGet(-entries(published.element()));
+                send(published.remove());
+            }
         }
+        if (read())
+        {
+            wake();
+        }
+        final CompletableFuture<Void> synced = store.beginCommit(cycles.loop());
+        synced.whenComplete((done, failure) -> cycles.loop().execute(() -> attempt(() -> endCycle(synced))));
     }
 
-    private void idle(final long timeoutNs) throws InterruptedException
+    private void endCycle(final CompletableFuture<Void> synced) throws IOException, SQLException
     {
-        if (news.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS))
+        JournalFile.await(synced);
+        final boolean isDone = desk.afterCommit();
+        if (transport.flush())
         {
-            news.drainPermits();
+            store.commitAhead();
+        }
+        if (!session.isLoggedOn() || transport.isEnded())
+        {
+            disconnect();
+            return;
+        }
+        if (!isDone)
+        {
+            cycles.wakeAfter(RETRY_NS);
+        }
+        cycles.rest();
+    }
+
+    private void disconnect() throws IOException
+    {
+        LinkLoop.leave();
+        session.disconnect("the connection has ended", false);
+        // What was read before a Logout still goes to the venue.
+        final long endNs = System.nanoTime() + settings.logonTimeout.toNanos();
+        while (!desk.afterCommit() && !isCut && System.nanoTime() - endNs < 0)
+        {
+            LockSupport.parkNanos(RETRY_NS);
+        }
+        end();
+    }
+
+    /** No cycle follows. */
+    private void end()
+    {
+        LinkLoop.leave();
+        counts.sessions.add(wasLoggedOn ? -1 : 0);
+        counts.refusedLogons.add(hasAsked && !wasLoggedOn ? 1 : 0);
+        try
+        {
+            CloseHelper.closeAll(cycles::stopTicks, desk, session, store, transport::close);
+        }
+        finally
+        {
+            ended.complete(null);
         }
     }
 
@@ -579,7 +654,7 @@ final class Link extends ApplicationAdapter
         application.onLogout(id);
     }
 
-    /** Sends with the next commit. For the link's thread. */
+    /** Sends with the next commit. For the link's cycles. */
     void send(final Message message)
     {
         counts.sent.increment();
@@ -607,10 +682,17 @@ final class Link extends ApplicationAdapter
         logoutText = text;
     }
 
+    /** For any thread: ends the connection without waiting for a Logout. */
+    void cut()
+    {
+        isCut = true;
+        wake();
+    }
+
     /** For any thread: has a cycle run. */
     void wake()
     {
-        news.release();
+        cycles.wake();
     }
 
     SessionLog log()

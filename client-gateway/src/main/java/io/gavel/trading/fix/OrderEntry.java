@@ -60,7 +60,7 @@ import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** Hands a session's requests to the venue, and finds out what became of each. For the link's thread. */
+/** Hands a session's requests to the venue, and finds out what became of each. For the link's cycles. */
 final class OrderEntry
 {
     /** The venue gives any other reason only once it has found a new order's id free. */

@@ -59,7 +59,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Answers each request of a session once, and reports each event of its orders once and in order. A request is stored
- * before the venue sees it, and leaves the store in the commit that has its answer. For the link's thread.
+ * before the venue sees it, and leaves the store in the commit that has its answer. For the link's cycles.
  */
 final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoCloseable
 {
@@ -136,7 +136,12 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
 
     static <T> T await(final CompletableFuture<T> answer)
     {
-        return (answer.isDone() ? answer : answer.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)).join();
+        if (answer.isDone())
+        {
+            return answer.join();
+        }
+        LinkLoop.leave();
+        return answer.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     /** Takes the time that the broker's clock shows now. */

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Whether the venue still serves a session's participant. A session that logs on by its own password has no API key
- * whose end would tell. For the link's thread.
+ * whose end would tell. For the link's cycles.
  */
 final class OwnerWatch
 {

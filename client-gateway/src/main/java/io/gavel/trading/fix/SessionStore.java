@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -344,21 +346,33 @@ final class SessionStore implements MessageStore, AutoCloseable
     /** Returns once all changes are on disk. Without any, it still saves the file when that is due. */
     void commit() throws IOException, SQLException
     {
-        commit(UNSAVED_NS_MAX);
+        JournalFile.await(beginCommit(Runnable::run));
     }
 
-    /** The same for a moment when nobody waits: it also makes a save that would soon hold up an order. */
+    /**
+     * The same without waiting for the journal's sync. Nobody may use the store until the future has completed.
+     *
+     * @param writer as in {@link JournalFile#append}.
+     */
+    CompletableFuture<Void> beginCommit(final Executor writer) throws IOException, SQLException
+    {
+        return beginCommit(UNSAVED_NS_MAX, writer);
+    }
+
+    /** A commit for a moment when nobody waits: it also makes a save that would soon hold up an order. */
     void commitAhead() throws IOException, SQLException
     {
-        commit(EARLY_SAVE_NS);
+        JournalFile.await(beginCommit(EARLY_SAVE_NS, Runnable::run));
     }
 
-    private void commit(final long unsavedNsMax) throws IOException, SQLException
+    private CompletableFuture<Void> beginCommit(final long unsavedNsMax, final Executor writer)
+        throws IOException, SQLException
     {
         // Whatever changes a table also moves a mark.
         final boolean hasChanged = !changed.isEmpty();
         if (hasChanged && (mustSave || journal.isFull()) || isSaveDue(unsavedNsMax))
         {
+            LinkLoop.leave();
             marks.put(Mark.JOURNAL_KEY, KEYS.nextLong());
             save();
             if (journal == null || journal.isFull())
@@ -369,8 +383,9 @@ final class SessionStore implements MessageStore, AutoCloseable
         }
         else if (hasChanged)
         {
-            append();
+            return append(writer);
         }
+        return CompletableFuture.completedFuture(null);
     }
 
     private boolean isSaveDue(final long unsavedNsMax)
@@ -379,14 +394,15 @@ final class SessionStore implements MessageStore, AutoCloseable
             journaledBytes > 0 && System.nanoTime() - journaledNs > unsavedNsMax;
     }
 
-    private void append() throws IOException
+    private CompletableFuture<Void> append(final Executor writer)
     {
         changed.forEach(mark -> unsaved.onMark(mark, get(mark)));
-        journal.append(get(Mark.JOURNAL_KEY), unsaved.record());
+        final CompletableFuture<Void> synced = journal.append(get(Mark.JOURNAL_KEY), unsaved.record(), writer);
         journaledNs = journaledBytes == 0 ? System.nanoTime() : journaledNs;
         journaledBytes += unsaved.record().readableBytes();
         unsaved.record().clear();
         changed.clear();
+        return synced;
     }
 
     private void save() throws SQLException

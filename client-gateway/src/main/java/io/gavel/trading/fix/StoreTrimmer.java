@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Deletes a session's oldest messages, and the ids of its orders that ended by then, a slice in a commit. Open orders
- * and unanswered requests stay. For the link's thread.
+ * and unanswered requests stay. For the link's cycles.
  */
 final class StoreTrimmer
 {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** Tells the phase of each group of instruments, and a subscriber its changes. For the link's thread. */
+/** Tells the phase of each group of instruments, and a subscriber its changes. For the link's cycles. */
 final class TradingStatus
 {
     private final Link link;

@@ -28,7 +28,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** Cuts a socket's bytes into messages, and bounds what waits in both directions. For the thread of its link. */
+/** Cuts a socket's bytes into messages, and bounds what waits in both directions. For the link's cycles. */
 final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Responder
 {
     static final int MESSAGE_BYTES_MAX = 16 * 1024;
@@ -196,13 +196,21 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         {
             write(ByteBuffer.wrap(unsent.toString().getBytes(ISO_8859_1)));
             unsent.setLength(0);
-            if ((isEnded || !channel.isWritable()) &&
-                !written.awaitUninterruptibly(WRITE_SECONDS_MAX, TimeUnit.SECONDS))
+            if (isEnded || !channel.isWritable())
             {
-                throw new IOException("the broker has not read for " + WRITE_SECONDS_MAX + " s");
+                awaitWritten();
             }
         }
         return hasUnsent;
+    }
+
+    private void awaitWritten() throws IOException
+    {
+        LinkLoop.leave();
+        if (!written.awaitUninterruptibly(WRITE_SECONDS_MAX, TimeUnit.SECONDS))
+        {
+            throw new IOException("the broker has not read for " + WRITE_SECONDS_MAX + " s");
+        }
     }
 
     /** Wakes the sockets' thread only for TLS, and for what the socket does not take at once. */

@@ -175,9 +175,9 @@ class SessionJournalTest
         final Path path = directory.resolve("journal");
         try (JournalFile file = new JournalFile(path))
         {
-            file.append(1, Unpooled.copiedBuffer("first", US_ASCII));
-            file.append(2, Unpooled.copiedBuffer("other", US_ASCII));
-            file.append(1, Unpooled.copiedBuffer("later", US_ASCII));
+            JournalFile.await(file.append(1, Unpooled.copiedBuffer("first", US_ASCII), Runnable::run));
+            JournalFile.await(file.append(2, Unpooled.copiedBuffer("other", US_ASCII), Runnable::run));
+            JournalFile.await(file.append(1, Unpooled.copiedBuffer("later", US_ASCII), Runnable::run));
         }
         final int recordBytes = RECORD_HEAD_BYTES + "first".length();
         final byte[] whole = Arrays.copyOf(Files.readAllBytes(path), HEADER_BYTES + 3 * recordBytes);
