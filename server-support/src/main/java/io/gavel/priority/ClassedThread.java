@@ -32,7 +32,7 @@ final class ClassedThread
      *
      * @param firstNice with which the process began.
      */
-    void classify(final ThreadTable table, final int firstNice) throws IOException
+    void classify(final ThreadTable table, final Priorities priorities, final int firstNice) throws IOException
     {
         if (looks == NAME_LOOKS)
         {
@@ -44,7 +44,7 @@ final class ClassedThread
         if (null != threadClass)
         {
             // Without the right, this fails if a thread of a lower class has started this one. It then stays as low.
-            Linux.setNice(thread.id(), firstNice + threadClass.nice());
+            Linux.setNice(thread.id(), firstNice + threadClass.nice(priorities));
         }
     }
 

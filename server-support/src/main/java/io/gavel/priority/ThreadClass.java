@@ -38,11 +38,11 @@ enum ThreadClass
     }
 
     /**
-     * What is added to the nice value with which the process began. That needs no right, and keeps the order path ahead
-     * while it has no real-time priority.
+     * What is added to the nice value with which the process began. That needs no right. Where the order path can go
+     * first, a client's thread keeps its place, as it would only fall behind other programs.
      */
-    int nice()
+    int nice(final Priorities priorities)
     {
-        return nice;
+        return CLIENT == this && Priorities.REAL_TIME == priorities ? 0 : nice;
     }
 }

@@ -58,7 +58,7 @@ public final class ThreadPriorities
             inForce = possible;
             if (Priorities.OFF != possible)
             {
-                lookForEver(KernelThread.current(), Priorities.REAL_TIME == possible && table.hasOrderPath());
+                lookForEver(KernelThread.current(), possible);
             }
         }
         catch (final IOException e)
@@ -68,8 +68,9 @@ public final class ThreadPriorities
         }
     }
 
-    private void lookForEver(final KernelThread self, final boolean isGuard)
+    private void lookForEver(final KernelThread self, final Priorities priorities)
     {
+        final boolean isGuard = Priorities.REAL_TIME == priorities && table.hasOrderPath();
         final int firstNice = Linux.nice(self.id());
         final boolean givesRealTime = isGuard && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY);
         long lookedNs = System.nanoTime();
@@ -78,7 +79,7 @@ public final class ThreadPriorities
             final long nowNs = System.nanoTime();
             try
             {
-                classify(firstNice);
+                classify(priorities, firstNice);
                 if (givesRealTime)
                 {
                     guard(nowNs - lookedNs);
@@ -94,13 +95,13 @@ public final class ThreadPriorities
         }
     }
 
-    private void classify(final int firstNice) throws IOException
+    private void classify(final Priorities priorities, final int firstNice) throws IOException
     {
         final Set<KernelThread> running = KernelThread.all();
         threads.keySet().retainAll(running);
         for (final KernelThread thread : running)
         {
-            threads.computeIfAbsent(thread, ClassedThread::new).classify(table, firstNice);
+            threads.computeIfAbsent(thread, ClassedThread::new).classify(table, priorities, firstNice);
         }
     }
 

@@ -75,6 +75,7 @@ class ThreadPrioritiesTest
             awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 10);
             final int firstNice = field(server, "unlisted", NICE_FIELD);
             assertEquals(Math.min(19, firstNice + 10), field(server, "reports", NICE_FIELD));
+            assertEquals(firstNice, field(server, "answers", NICE_FIELD));
             assertEquals(0, field(server, "answers", REAL_TIME_PRIORITY_FIELD));
 
             toggleSpinning(server);

@@ -22,7 +22,7 @@ final class LinkLoop implements Executor
     static final long STEP_NS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long THREAD_START_NS_MAX = TimeUnit.SECONDS.toNanos(1);
-    private static final int IDLE_THREAD_SECONDS = 2;
+    private static final int IDLE_THREAD_SECONDS = 10;
     private static final ThreadLocal<Runner> OF_THREAD = new ThreadLocal<>();
 
     // They end when they are idle. Besides the loop, each connection takes at most one.

@@ -40,7 +40,10 @@ public final class Console implements Monitored, AutoCloseable
     private static final int AUDIT_SECONDS = 60;
 
     private final ScheduledExecutorService chores =
-        Executors.newScheduledThreadPool(5, task -> new Thread(task, "console-chores"));
+        Executors.newScheduledThreadPool(4, task -> new Thread(task, "console-chores"));
+    // It has a name of its own, by which it gives way to other threads.
+    private final ScheduledExecutorService auditing =
+        Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "console-audit"));
     private final List<View> views = new ArrayList<>();
     private final Sessions sessions;
     private final AuditTrail audit;
@@ -172,7 +175,7 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new DrillsView(settings));
         final AuditAdapters adapters = new AuditAdapters(settings, overview, audit, sessions::onAccessChanged);
         views.add(new AuditView(audit, adapters));
-        every(AUDIT_SECONDS, () -> adapters.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
+        every(AUDIT_SECONDS, auditing, () -> adapters.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }
 
     private interface Chore
@@ -182,7 +185,12 @@ public final class Console implements Monitored, AutoCloseable
 
     private void every(final int seconds, final Chore chore)
     {
-        chores.scheduleWithFixedDelay(() ->
+        every(seconds, chores, chore);
+    }
+
+    private static void every(final int seconds, final ScheduledExecutorService threads, final Chore chore)
+    {
+        threads.scheduleWithFixedDelay(() ->
         {
             try
             {
@@ -222,6 +230,7 @@ public final class Console implements Monitored, AutoCloseable
     public void close()
     {
         chores.shutdownNow();
+        auditing.shutdownNow();
         CloseHelper.closeAll(server, () -> CloseHelper.closeAll(views), sessions, ownLogon, audit);
     }
 }
