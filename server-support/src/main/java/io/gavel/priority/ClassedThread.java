@@ -10,7 +10,6 @@ final class ClassedThread
 {
     /** A new thread may not have its own name at the first look. */
     private static final int NAME_LOOKS = 2;
-    private static final int SPINNING_PERCENT = 90;
     /** The kernel counts a wait only when it ends, so one period alone may make a spinning thread look calm. */
     private static final int CALM_PERIODS_MIN = 3;
 
@@ -65,8 +64,7 @@ final class ClassedThread
         }
 
         final Times spent = times.since(before);
-        final boolean hasSpun = spent.runNs() + spent.waitNs() > periodNs * SPINNING_PERCENT / 100;
-        calmPeriods = hasSpun ? 0 : Math.min(CALM_PERIODS_MIN, calmPeriods + 1);
+        calmPeriods = spent.hasSpun(periodNs) ? 0 : Math.min(CALM_PERIODS_MIN, calmPeriods + 1);
         return spent.runNs();
     }
 
