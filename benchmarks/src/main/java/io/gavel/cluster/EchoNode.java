@@ -1,5 +1,6 @@
 package io.gavel.cluster;
 
+import io.gavel.ops.venue.ThreadClasses;
 import io.gavel.ops.venue.VenueChild;
 import java.nio.file.Path;
 
@@ -29,6 +30,7 @@ public final class EchoNode
     public static void main(final String[] args)
     {
         VenueChild.watchParent();
+        ThreadClasses.apply("node");
         final boolean withEvents = Boolean.getBoolean(WITH_EVENTS);
         final boolean withBatches = Boolean.getBoolean(WITH_BATCHES);
         System.exit(NodeMain.run(
