@@ -3,6 +3,7 @@ package io.gavel.benchmarks.load;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -10,6 +11,8 @@ import java.util.function.Supplier;
 public final class HttpLoad extends ChainedLoad implements AutoCloseable
 {
     private static final int PACED_CONNECTIONS_MAX = 100;
+    // The gateway ends a connection that has been idle for 30 seconds.
+    private static final long IDLE_NS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final List<Connection> connections = new ArrayList<>();
     private final Wires wires;
@@ -59,11 +62,21 @@ public final class HttpLoad extends ChainedLoad implements AutoCloseable
     @Override
     protected void sendNext(final int slot)
     {
+        closeIdleBehind(slot);
         if (slot == connections.size())
         {
             connections.add(new Connection(slot));
         }
         connections.get(slot).send(calls.get());
+    }
+
+    /** An open loop takes the lowest free slot, so it needs the last connections only after a delay. */
+    private void closeIdleBehind(final int slot)
+    {
+        for (int last = connections.size() - 1; last > slot && connections.get(last).isIdle(); last--)
+        {
+            connections.remove(last).wire.close();
+        }
     }
 
     @Override
@@ -82,6 +95,7 @@ public final class HttpLoad extends ChainedLoad implements AutoCloseable
     {
         private final Wires.Wire wire = wires.open(server, this::onMessage);
         private final int slot;
+        // Null between an answer and the next request.
         private Call call;
         private long sentNs;
 
@@ -97,10 +111,16 @@ public final class HttpLoad extends ChainedLoad implements AutoCloseable
             wire.send(call.request.get());
         }
 
+        private boolean isIdle()
+        {
+            return null == call && System.nanoTime() - sentNs > IDLE_NS_MAX;
+        }
+
         private void onMessage(final CharSequence answer)
         {
             if (call.isAnswer.test(answer.toString()))
             {
+                call = null;
                 onAnswer(System.nanoTime() - sentNs);
                 onDone(slot);
                 return;

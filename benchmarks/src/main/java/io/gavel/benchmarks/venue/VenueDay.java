@@ -125,6 +125,11 @@ final class VenueDay implements AutoCloseable
     private Step run(final String name, final Function<LoadLoop, StepStats> manner, final int gatewayRate,
         final int seconds, final Future<Map<String, StepStats>> lightStats) throws IOException, InterruptedException
     {
+        if (listening.isDone())
+        {
+            // The streams have failed, and the load is not the intended one without them.
+            await(listening);
+        }
         final Map<String, Long> pids = new LinkedHashMap<>(venue.pids());
         pids.put("clients", ProcessHandle.current().pid());
         pids.put("light-members", light.pid());
