@@ -12,7 +12,6 @@ import quickfix.DefaultDataDictionaryProvider;
 import quickfix.DefaultMessageFactory;
 import quickfix.DefaultSessionFactory;
 import quickfix.FieldException;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
@@ -26,10 +25,8 @@ import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
-import quickfix.field.BeginString;
 import quickfix.field.DefaultApplVerID;
 import quickfix.field.EndSeqNo;
-import quickfix.field.GapFillFlag;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MaxMessageSize;
 import quickfix.field.MsgSeqNum;
@@ -37,11 +34,6 @@ import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
 import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.NoMDEntries;
-import quickfix.field.OrigSendingTime;
-import quickfix.field.PossDupFlag;
-import quickfix.field.SenderCompID;
-import quickfix.field.SendingTime;
-import quickfix.field.TargetCompID;
 import quickfix.field.TestMessageIndicator;
 
 import java.io.IOException;
@@ -49,8 +41,6 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.TreeSet;
@@ -78,7 +68,6 @@ final class Link extends ApplicationAdapter
     static final int WAITING_BYTES_MAX = 1 << 20;
     private static final int PUBLISHED_MAX = 10_000;
     private static final int PUBLISHED_ENTRIES_MAX = 100_000;
-    private static final int RESEND_PAGE = 1_000;
     private static final int MAX_MESSAGE_SIZE_MIN = 1_024;
     // The engine counts up to each NewSeqNo.
     private static final int NEW_SEQ_NO_MAX = 100_000_000;
@@ -117,6 +106,7 @@ final class Link extends ApplicationAdapter
     private int missedSeqNum;
     private int logonSeqNum;
     private Desk desk;
+    private Resends resends;
     private Application application;
 
     /** What stands behind the session layer. The link's cycles call it. */
@@ -314,6 +304,7 @@ final class Link extends ApplicationAdapter
         session.setHeartBeatInterval(logon.isSetField(HeartBtInt.FIELD) ? logon.getInt(HeartBtInt.FIELD) : 0);
         session.setResponder(transport);
         logonRoute = Route.backTo(logon);
+        resends = new Resends(this, desk, logonRoute, settings.clock);
     }
 
     private void serve() throws IOException, SQLException
@@ -442,7 +433,7 @@ final class Link extends ApplicationAdapter
             session.next(message);
             if (missedSeqNum != 0 && session.isLoggedOn())
             {
-                fillGap(resendPages(missedSeqNum, logonSeqNum - 1, 0), logonSeqNum + 1);
+                resends.fillGap(resends.resendPages(missedSeqNum, logonSeqNum - 1, 0), logonSeqNum + 1);
                 missedSeqNum = 0;
             }
             final int seqNum = message.getHeader().getInt(MsgSeqNum.FIELD);
@@ -507,7 +498,8 @@ final class Link extends ApplicationAdapter
             // The engine gets the request for the last page.
             final int asked = message.getInt(EndSeqNo.FIELD);
             final int last = Math.min(asked == 0 ? Integer.MAX_VALUE : asked, store.getNextSenderMsgSeqNum() - 1);
-            message.setInt(BeginSeqNo.FIELD, resendPages(message.getInt(BeginSeqNo.FIELD), last, RESEND_PAGE));
+            final int first = message.getInt(BeginSeqNo.FIELD);
+            message.setInt(BeginSeqNo.FIELD, resends.resendPages(first, last, Resends.PAGE));
         }
     }
 
@@ -561,73 +553,6 @@ final class Link extends ApplicationAdapter
         {
             message.setInt(MaxMessageSize.FIELD, Transport.MESSAGE_BYTES_MAX);
         }
-    }
-
-    /**
-     * Resends until at most {@code leftMax} numbers are left, and returns the number that the broker expects then. The
-     * engine would hold a whole day's messages in memory.
-     */
-    private int resendPages(final int first, final int last, final int leftMax) throws FieldNotFound
-    {
-        int next = Math.max(1, first);
-        final int goneSeqNum = (int)store.trimmer().goneSeqNum();
-        if (next <= goneSeqNum)
-        {
-            publish(Reports.news("Messages are not kept", "Messages " + next + " to " + Math.min(last, goneSeqNum) +
-                " are no longer kept, and their gap is filled: ask for the status of your orders"));
-        }
-        try
-        {
-            for (int from = Math.max(next, goneSeqNum + 1); (long)from + leftMax <= last; from += RESEND_PAGE)
-            {
-                store.commit();
-                desk.onResending();
-                final List<String> page = new ArrayList<>();
-                store.get(from, from + RESEND_PAGE - 1, page);
-                for (final String text : page)
-                {
-                    next = resend(version.parse(text), next);
-                }
-                transport.flush();
-            }
-        }
-        catch (final IOException | SQLException | InvalidMessage e)
-        {
-            throw new IllegalStateException("cannot resend", e);
-        }
-        return next;
-    }
-
-    private int resend(final Message message, final int expectedSeqNum) throws FieldNotFound
-    {
-        final FieldMap header = message.getHeader();
-        final int seqNum = header.getInt(MsgSeqNum.FIELD);
-        if (seqNum > expectedSeqNum)
-        {
-            fillGap(expectedSeqNum, seqNum);
-        }
-        sendAgain(message, header.getString(SendingTime.FIELD));
-        return seqNum + 1;
-    }
-
-    private void fillGap(final int seqNum, final int newSeqNum)
-    {
-        final Message gapFill = logonRoute.address(Reports.message(MsgType.SEQUENCE_RESET));
-        gapFill.getHeader().setString(BeginString.FIELD, version.beginString());
-        gapFill.getHeader().setString(SenderCompID.FIELD, definition.venueCompId);
-        gapFill.getHeader().setString(TargetCompID.FIELD, definition.compId);
-        gapFill.getHeader().setInt(MsgSeqNum.FIELD, seqNum);
-        gapFill.setBoolean(GapFillFlag.FIELD, true);
-        gapFill.setInt(NewSeqNo.FIELD, newSeqNum);
-        sendAgain(gapFill, FixTime.text(settings.clock.instant()));
-    }
-
-    private void sendAgain(final Message message, final String firstSent)
-    {
-        message.getHeader().setBoolean(PossDupFlag.FIELD, true);
-        message.getHeader().setString(OrigSendingTime.FIELD, firstSent);
-        message.getHeader().setString(SendingTime.FIELD, FixTime.text(settings.clock.instant()));
-        transport.send(message.toString());
     }
 
     @Override
