@@ -37,8 +37,8 @@ final class JournalFile implements AutoCloseable
     private static final int RECORD_HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
     // They are written ahead, as a sync that leaves the size alone need not wait for the file system's own journal.
     private static final int ZEROS_AHEAD_BYTES = 256 * 1024;
-    // Linux may cache a write as one large page, and each sync then works through all of that.
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(16 * 1024);
+    // Linux may cache a write as one large page, and each sync would then write all of that.
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(4 * 1024);
 
     private final FileChannel channel;
     // Guarded by this: the group that takes records, the one before it, and the end of the newest one.
