@@ -71,6 +71,7 @@ final class StreamRelay extends ContainerLifeCycle
     StreamRelay()
     {
         connector.setSelectors(SELECTORS);
+        connector.setConnectTimeout(Duration.ofSeconds(OPENING_SECONDS));
         // The other half of the threads go on with streams that had to wait.
         final QueuedThreadPool threads = new QueuedThreadPool(2 * SELECTORS, 2 * SELECTORS);
         threads.setName("stream-relay");
