@@ -56,10 +56,10 @@ public final class LoadLoop
                 sent++;
             }
             poll();
+            progress.onProgress(step, Math.min(nowNs - startNs, lengthNs), lengthNs);
             // At a high rate something is always due: a client that never paused would take a core from the nodes.
             if (sent - before < BURST)
             {
-                progress.onProgress(step, Math.min(nowNs - startNs, lengthNs), lengthNs);
                 idle();
             }
         }
