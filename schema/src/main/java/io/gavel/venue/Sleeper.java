@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +57,8 @@ public final class Sleeper implements IdleStrategy
     private LongSupplier stir = () -> 0;
     private long seenStir;
     private long stirredNs;
+    private long stirredSleepMinNs;
+    private LongUnaryOperator timeLeftNs = (nowNs) -> Long.MAX_VALUE;
 
     public Sleeper()
     {
@@ -80,6 +83,20 @@ public final class Sleeper implements IdleStrategy
     public Sleeper stirredBy(final LongSupplier number)
     {
         stir = number;
+        return this;
+    }
+
+    /** Before its thread begins: a stir alone makes no sleep shorter than this. */
+    public Sleeper stirredSleepMinMs(final int durationMs)
+    {
+        stirredSleepMinNs = TimeUnit.MILLISECONDS.toNanos(durationMs);
+        return this;
+    }
+
+    /** Before its thread begins: no sleep outlasts a deadline. The function gets the time, and says how far that is. */
+    public Sleeper dueIn(final LongUnaryOperator nanoseconds)
+    {
+        timeLeftNs = nanoseconds;
         return this;
     }
 
@@ -176,16 +193,23 @@ public final class Sleeper implements IdleStrategy
         thread = Thread.currentThread();
         final long nowNs = clock.nanoTime();
         noteActivity(nowNs);
-        final long calmNs = Math.min(nowNs - alertedNs, nowNs - stirredNs);
         final Selector watched = sockets.get();
         // A sender may wait for room, and the news of it comes to a socket that is not watched.
         final boolean isNap = null != watched && nowNs - alertedNs < NAPPING_NS;
         selector = isNap ? null : watched;
         if (state.compareAndSet(AWAKE, ASLEEP))
         {
-            sleep(isNap ? NAP_NS : Math.max(sleepMinNs, Math.min(sleepMaxNs, calmNs / CALM_PER_SLEEP)));
+            sleep(isNap ? NAP_NS : sleepNs(nowNs));
         }
         state.getAndSet(AWAKE);
+    }
+
+    long sleepNs(final long nowNs)
+    {
+        final long afterAlertNs = (nowNs - alertedNs) / CALM_PER_SLEEP;
+        final long afterStirNs = Math.max(stirredSleepMinNs, (nowNs - stirredNs) / CALM_PER_SLEEP);
+        final long limitNs = Math.min(sleepMaxNs, timeLeftNs.applyAsLong(nowNs));
+        return Math.max(sleepMinNs, Math.min(limitNs, Math.min(afterAlertNs, afterStirNs)));
     }
 
     /** The thread waits for its readers to make room: it wakes them, and pauses for half a millisecond at most. */
@@ -236,8 +260,8 @@ public final class Sleeper implements IdleStrategy
         }
         try
         {
-            // What is ready stays so for the owner of the selector.
-            selector.select(SelectionKey::isValid, TimeUnit.NANOSECONDS.toMillis(durationNs));
+            // It is rounded up, or a second sleep would follow before a deadline. What is ready stays so for the owner.
+            selector.select(SelectionKey::isValid, TimeUnit.NANOSECONDS.toMillis(durationNs - 1) + 1);
         }
         catch (final IOException e)
         {

@@ -70,6 +70,20 @@ class SleeperTest
         assertEquals(1, count.get());
     }
 
+    @Test
+    void shouldSleepLongerAfterAStirIfToldButNeverBeyondItsDeadline()
+    {
+        final AtomicLong leftNs = new AtomicLong(Long.MAX_VALUE);
+        final Sleeper sleeper = new Sleeper(nowNs::get).alertedBy(() -> 0).stirredBy(count::incrementAndGet)
+            .stirredSleepMinMs(5).dueIn(now -> leftNs.get());
+        nowNs.set(HOUR_NS);
+        sleeper.idle(0);
+
+        assertEquals(TimeUnit.MILLISECONDS.toNanos(5), sleeper.sleepNs(HOUR_NS));
+        leftNs.set(TimeUnit.MILLISECONDS.toNanos(2));
+        assertEquals(leftNs.get(), sleeper.sleepNs(HOUR_NS));
+    }
+
     private Sleeper deepSleeper()
     {
         return new Sleeper(() -> nowNs.addAndGet(HOUR_NS)).alertedBy(() -> 0).sleepMaxNs(HOUR_NS);

@@ -26,6 +26,8 @@ public final class ClientAgent implements Runnable
     private static final int YIELDS = 20;
     private static final long PARK_MIN_NS = 1_000;
     private static final long PARK_MAX_NS = 1_000_000;
+    // Longer than most rounds of the leader, so that the thread wakes only for the answer.
+    private static final long PENDING_SLEEP_MAX_NS = 5_000_000;
     private static final long CONNECT_PARK_NS = 50_000;
 
     private final VenueSession session;
@@ -236,7 +238,7 @@ public final class ClientAgent implements Runnable
             isBackingOff = !isBackingOff;
         }
         // The venue's call for a packet that it has missed wakes nobody.
-        sleeper.sleepMaxNs(session.commands().pending().size() > 0 ? PARK_MAX_NS : Sleeper.SLEEP_MAX_NS);
+        sleeper.sleepMaxNs(session.commands().pending().size() > 0 ? PENDING_SLEEP_MAX_NS : Sleeper.SLEEP_MAX_NS);
         final IdleStrategy strategy = switch (idleMode)
         {
             case SPIN -> BusySpinIdleStrategy.INSTANCE;
