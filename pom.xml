@@ -639,6 +639,10 @@
             <!-- The default is the file system's order, which differs from clone to clone. -->
             <runOrder>alphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>${tests.module.seconds}</forkedProcessTimeoutInSeconds>
+            <!-- Tests run side by side. A server of one test must not give way to the compilers of all others. -->
+            <environmentVariables>
+              <GAVEL_THREAD_CLASSES>off</GAVEL_THREAD_CLASSES>
+            </environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.execution.timeout.default>${tests.method.seconds}</junit.jupiter.execution.timeout.default>

@@ -130,9 +130,6 @@ The template of a pod. It takes:
 {{- with .values.heap }}
 {{- $_ := set $env "GAVEL_JAVA_OPTS" (print (ternary (print "-Xms" . " ") "" (hasSuffix "node" $.component)) "-Xmx" .) }}
 {{- end }}
-{{- if .values.realTime }}
-{{- $_ := set $env "GAVEL_THREAD_CLASSES" "on" }}
-{{- end }}
 {{- $hasNotifier := and .usesNotifier (include "gavel.notifierFile" $root) }}
 {{- if $hasNotifier }}
 {{- $_ := set $mounts "/etc/notifier" $root.Values.notifier.secret }}

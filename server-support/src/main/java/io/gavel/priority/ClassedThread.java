@@ -1,6 +1,5 @@
 package io.gavel.priority;
 
-import io.gavel.priority.KernelThread.Times;
 import io.gavel.process.Linux;
 
 import java.io.IOException;
@@ -10,14 +9,16 @@ final class ClassedThread
 {
     /** A new thread may not have its own name at the first look. */
     private static final int NAME_LOOKS = 2;
-    /** The kernel counts a wait only when it ends, so one period alone may make a spinning thread look calm. */
+    private static final int SPINNING_PERCENT = 90;
+    /** So a thread that keeps spinning is without its priority for most of the time, also on a busy machine. */
     private static final int CALM_PERIODS_MIN = 3;
 
     private final KernelThread thread;
     private int looks;
     // Null while the table has no row for it.
     private ThreadClass threadClass;
-    private Times times;
+    // Null until it has been measured.
+    private Long runNs;
     private int calmPeriods;
     private boolean isRealTime;
 
@@ -47,28 +48,39 @@ final class ClassedThread
         }
     }
 
+    /** Whether further looks change nothing while the thread sleeps. */
+    boolean isSettled(final boolean mayGetRealTime)
+    {
+        final boolean awaitsRealTime = mayGetRealTime && isOnOrderPath() && calmPeriods < CALM_PERIODS_MIN;
+        return NAME_LOOKS == looks && !awaitsRealTime;
+    }
+
     boolean isOnOrderPath()
     {
         return null != threadClass && threadClass.isOnOrderPath();
     }
 
-    /** Notes whether it has slept in the period that has just ended, and gives the time for which it has run. */
+    /**
+     * Notes whether it has filled a core in the period that has just ended, and gives the time for which it has run.
+     * Its wait for a core does not count: a thread that is starved never gets to sleep, and needs its priority most.
+     */
     long measureRunNs(final long periodNs) throws IOException
     {
-        final Times before = times;
-        times = thread.times().orElse(null);
-        if (null == before || null == times)
+        final Long beforeNs = runNs;
+        runNs = thread.runNs().orElse(null);
+        if (null == beforeNs || null == runNs)
         {
             calmPeriods = 0;
             return 0;
         }
 
-        final Times spent = times.since(before);
-        calmPeriods = spent.hasSpun(periodNs) ? 0 : Math.min(CALM_PERIODS_MIN, calmPeriods + 1);
-        return spent.runNs();
+        final long spentNs = runNs - beforeNs;
+        final boolean hasSpun = spentNs > periodNs * SPINNING_PERCENT / 100;
+        calmPeriods = hasSpun ? 0 : Math.min(CALM_PERIODS_MIN, calmPeriods + 1);
+        return spentNs;
     }
 
-    /** Gives or takes real-time priority. Only a thread of the order path that sleeps now and then gets it. */
+    /** Gives or takes real-time priority. Only a thread of the order path that does not fill a core gets it. */
     void allowRealTime(final boolean isAllowed)
     {
         final boolean isDue = isAllowed && isOnOrderPath() && CALM_PERIODS_MIN == calmPeriods;

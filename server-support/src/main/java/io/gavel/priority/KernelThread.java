@@ -16,27 +16,6 @@ import java.util.Set;
 record KernelThread(int id)
 {
     private static final String TASKS = "/proc/self/task/";
-    private static final String SLEEPS = "\nvoluntary_ctxt_switches:";
-
-    /** Since the thread began: how long it has had a core, how long it has waited for one, and how often it slept. */
-    record Times(long runNs, long waitNs, long sleeps)
-    {
-        private static final int SPINNING_PERCENT = 90;
-        // A garbage collection puts even a spinning thread to sleep.
-        private static final int SPINNING_SLEEPS_MAX = 2;
-
-        Times since(final Times before)
-        {
-            return new Times(runNs - before.runNs, waitNs - before.waitNs, sleeps - before.sleeps);
-        }
-
-        /** On a busy machine, a thread that sleeps between its tasks also waits for a core most of the time. */
-        boolean hasSpun(final long periodNs)
-        {
-            final long busyNs = sleeps > SPINNING_SLEEPS_MAX ? runNs : runNs + waitNs;
-            return busyNs > periodNs * SPINNING_PERCENT / 100;
-        }
-    }
 
     static KernelThread current() throws IOException
     {
@@ -66,19 +45,10 @@ record KernelThread(int id)
         return read("comm");
     }
 
-    /** Empty if the thread has ended, or the kernel does not count them. */
-    Optional<Times> times() throws IOException
+    /** How long it has had a core since it began; empty if the thread has ended, or the kernel does not count that. */
+    Optional<Long> runNs() throws IOException
     {
-        final Optional<Long> sleeps = read("status").flatMap(KernelThread::sleeps);
-        return read("schedstat").map(text -> text.split(" ")).flatMap(fields ->
-            sleeps.map(count -> new Times(Long.parseLong(fields[0]), Long.parseLong(fields[1]), count)));
-    }
-
-    private static Optional<Long> sleeps(final String status)
-    {
-        final int at = status.indexOf(SLEEPS);
-        return at < 0 ? Optional.empty() :
-            status.substring(at + SLEEPS.length()).lines().findFirst().map(count -> Long.valueOf(count.strip()));
+        return read("schedstat").map(text -> Long.valueOf(text.substring(0, text.indexOf(' '))));
     }
 
     private Optional<String> read(final String file) throws IOException

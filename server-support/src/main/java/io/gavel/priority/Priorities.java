@@ -12,13 +12,13 @@ public enum Priorities
     /** It has the right to raise priorities, and the order path runs before all ordinary threads. */
     REAL_TIME,
 
-    /** It lacks that right, so the other threads give way. */
+    /** It lacks that right, or its order path spins. So the other threads give way. */
     NICE,
 
     /** All threads are alike. */
     OFF;
 
-    /** Threads get their classes only if this environment variable is {@code on}. */
+    /** All threads stay alike if this environment variable is {@code off}. */
     public static final String VARIABLE = "GAVEL_THREAD_CLASSES";
 
     /** What a server would have, if the caller's user started it in the caller's environment. */
@@ -31,7 +31,7 @@ public enum Priorities
 
         // Without the kernel's count of each thread's time, nothing would notice a thread that starves the machine.
         final KernelThread self = KernelThread.current();
-        if (self.times().isPresent() && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY))
+        if (self.runNs().isPresent() && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY))
         {
             Linux.setOrdinary(self.id());
             return REAL_TIME;
@@ -44,9 +44,9 @@ public enum Priorities
         final String value = System.getenv().getOrDefault(VARIABLE, "");
         if (!value.isEmpty() && !"on".equals(value) && !"off".equals(value))
         {
-            System.err.println(VARIABLE + "=" + value + ": expected on or off; all threads are alike");
+            System.err.println(VARIABLE + "=" + value + ": expected on or off; it counts as on");
         }
-        return "on".equals(value);
+        return !"off".equals(value);
     }
 
     /** As a node's status has it: {@code real-time}, {@code nice} or {@code off}. */

@@ -9,6 +9,9 @@ enum ThreadClass
     /** On the order path too, but behind the others: a snapshot's pause must not hold up the heartbeats. */
     ENGINE(10, 0),
 
+    /** A client gateway's thread, which REST and FIX orders pass. */
+    ORDER_ENTRY(0, 5),
+
     /** A client waits for it. */
     CLIENT(0, 5),
 
@@ -17,6 +20,8 @@ enum ThreadClass
 
     /** Higher than that of any class. */
     static final int GUARD_PRIORITY = 12;
+
+    private static final int RAISED_NICE = -5;
 
     private final int realTimePriority;
     private final int nice;
@@ -38,11 +43,11 @@ enum ThreadClass
     }
 
     /**
-     * What is added to the nice value with which the process began. That needs no right. Where the order path can go
-     * first, a client's thread keeps its place, as it would only fall behind other programs.
+     * What is added to the nice value with which the process began. Adding to it needs no right. With the right, the
+     * nodes go first in any case, so order entry can go before all ordinary threads.
      */
     int nice(final Priorities priorities)
     {
-        return CLIENT == this && Priorities.REAL_TIME == priorities ? 0 : nice;
+        return ORDER_ENTRY == this && Priorities.REAL_TIME == priorities ? RAISED_NICE : nice;
     }
 }

@@ -3,7 +3,10 @@ package io.gavel.priority;
 import io.gavel.process.Linux;
 import io.gavel.process.Threads;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +24,18 @@ public final class ThreadPriorities
     private static final long FIRST_LOOK_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long GUARD_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** A process that has run for less since the last look is nearly idle, and a look would cost more than its work. */
+    private static final long RUN_NS_BETWEEN_LOOKS = TimeUnit.MILLISECONDS.toNanos(15);
+    private static final Path CORE_TIMES = Path.of("/proc/stat");
+    private static final Crowding CROWDING = new Crowding();
 
     private static volatile Priorities inForce;
+    private static volatile boolean spins;
 
     private final ThreadTable table;
     private final Map<KernelThread, ClassedThread> threads = new HashMap<>();
     private final RealTimeBudget budget = new RealTimeBudget(Runtime.getRuntime().availableProcessors());
+    private long runAtLookNs;
     private boolean hasFailed;
 
     private ThreadPriorities(final ThreadTable table)
@@ -43,10 +52,25 @@ public final class ThreadPriorities
         }
     }
 
+    /** Comes before the process starts threads that never sleep. None of its threads gets real-time priority then. */
+    public static void expectSpinning()
+    {
+        spins = true;
+    }
+
     /** Empty in a process's first seconds, and in one that has not called {@link #start}. */
     public static Optional<Priorities> inForce()
     {
-        return Optional.ofNullable(inForce);
+        return Optional.ofNullable(spins && Priorities.REAL_TIME == inForce ? Priorities.NICE : inForce);
+    }
+
+    /**
+     * How short of cores the machine has been lately, from 0 to 1. Threads with real-time priority don't notice that by
+     * themselves, as they never wait for a core. It is 0 in a process that gives none.
+     */
+    public static double crowding()
+    {
+        return CROWDING.level();
     }
 
     private void run()
@@ -73,16 +97,19 @@ public final class ThreadPriorities
         final boolean isGuard = Priorities.REAL_TIME == priorities && table.hasOrderPath();
         final int firstNice = Linux.nice(self.id());
         final boolean givesRealTime = isGuard && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY);
-        long lookedNs = System.nanoTime();
+        long periodBeganNs = System.nanoTime();
         while (true)
         {
             final long nowNs = System.nanoTime();
             try
             {
-                classify(priorities, firstNice);
-                if (givesRealTime)
+                if (takeLook(givesRealTime))
                 {
-                    guard(nowNs - lookedNs);
+                    classify(priorities, firstNice);
+                    if (givesRealTime)
+                    {
+                        guard(nowNs - periodBeganNs);
+                    }
                 }
                 hasFailed = false;
             }
@@ -90,9 +117,23 @@ public final class ThreadPriorities
             {
                 onFailedLook(e);
             }
-            lookedNs = nowNs;
+            periodBeganNs = nowNs;
             LockSupport.parkNanos(table.hasOrderPath() ? GUARD_PERIOD_NS : PERIOD_NS);
         }
+    }
+
+    /** Whether a look at the threads is due. If so, it counts as done. */
+    private boolean takeLook(final boolean givesRealTime)
+    {
+        final long runNs = Linux.processRunNs();
+        final boolean isSettled = !threads.isEmpty() && 0 == crowding() && !budget.isExceeded() &&
+            threads.values().stream().allMatch(thread -> thread.isSettled(givesRealTime));
+        if (isSettled && runNs - runAtLookNs < RUN_NS_BETWEEN_LOOKS)
+        {
+            return false;
+        }
+        runAtLookNs = runNs;
+        return true;
     }
 
     private void classify(final Priorities priorities, final int firstNice) throws IOException
@@ -116,7 +157,11 @@ public final class ThreadPriorities
             }
         }
         budget.onPeriod(periodNs, runNs);
-        threads.values().forEach(thread -> thread.allowRealTime(!budget.isExceeded()));
+        threads.values().forEach(thread -> thread.allowRealTime(!spins && !budget.isExceeded()));
+        try (BufferedReader times = Files.newBufferedReader(CORE_TIMES))
+        {
+            CROWDING.onPeriod(times.readLine());
+        }
     }
 
     /** As when the process is out of file descriptors. A thread that can't be watched must not keep its priority. */

@@ -5,6 +5,7 @@ import com.sun.jna.Native;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The calls of Linux that Java lacks. They go through JNA, which this module has only as an option, so ask
@@ -16,6 +17,7 @@ public final class Linux
     private static final int SCHED_RR = 2;
     private static final int SCHED_RESET_ON_FORK = 0x4000_0000;
     private static final int PRIO_PROCESS = 0;
+    private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
     private static final int O_RDONLY_CLOEXEC = 0x8_0000;
     private static final int SYNC_FILE_RANGE_WRITE_AND_WAIT = 7;
 
@@ -58,6 +60,14 @@ public final class Linux
     public static boolean setNice(final int threadId, final int nice)
     {
         return 0 == setpriority(PRIO_PROCESS, threadId, nice);
+    }
+
+    /** How long all threads of this process together have had a core. */
+    public static long processRunNs()
+    {
+        final long[] secondsAndNanoseconds = new long[2];
+        clock_gettime(CLOCK_PROCESS_CPUTIME_ID, secondsAndNanoseconds);
+        return TimeUnit.SECONDS.toNanos(secondsAndNanoseconds[0]) + secondsAndNanoseconds[1];
     }
 
     /** An open file whose changed pages can be sent to the disk a part at a time. */
@@ -105,6 +115,8 @@ public final class Linux
     private static native int getpriority(int which, int threadId);
 
     private static native int setpriority(int which, int threadId, int nice);
+
+    private static native int clock_gettime(int clock, long[] time) throws LastErrorException;
 
     private static native int open(String path, int flags) throws LastErrorException;
 

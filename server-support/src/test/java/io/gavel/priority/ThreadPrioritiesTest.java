@@ -9,6 +9,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,12 +29,18 @@ class ThreadPrioritiesTest
 {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int NICE_FIELD = 19;
+    private static final int CORE_FIELD = 39;
     private static final int REAL_TIME_PRIORITY_FIELD = 40;
+    private static final int TOGGLE_SPINNING = 1;
+    private static final int EXPECT_SPINNING = 2;
 
     @TempDir
     private Path dir;
 
-    /** Its thread of the order path spins or sleeps in turns, and each byte of input changes that. */
+    /**
+     * Its thread of the order path spins or sleeps in turns, and each byte of input changes that. The byte
+     * {@link #EXPECT_SPINNING} also tells of threads that spin for ever.
+     */
     static final class Server
     {
         private static volatile boolean isSpinning;
@@ -40,15 +48,20 @@ class ThreadPrioritiesTest
         public static void main(final String[] args) throws IOException
         {
             ThreadPriorities.start(new ThreadTable("""
-                server order-path orders
-                server engine     matching
-                server client     answers
-                server background reports
+                server order-path  orders
+                server engine      matching
+                server order-entry requests
+                server client      answers
+                server background  reports
                 """, "server"));
-            Stream.of("matching", "answers", "reports", "unlisted").forEach(name -> start(name, false));
+            Stream.of("matching", "requests", "answers", "reports", "unlisted").forEach(name -> start(name, false));
             start("orders", true);
-            while (System.in.read() >= 0)
+            for (int input = System.in.read(); input >= 0; input = System.in.read())
             {
+                if (EXPECT_SPINNING == input)
+                {
+                    ThreadPriorities.expectSpinning();
+                }
                 isSpinning = !isSpinning;
             }
         }
@@ -65,6 +78,52 @@ class ThreadPrioritiesTest
         }
     }
 
+    /** Its thread of the order path needs a third of a core. The others leave it less, so it never gets to sleep. */
+    static final class StarvedServer
+    {
+        private static final long INTERVAL_NS = 60_000_000;
+
+        public static void main(final String[] args) throws IOException
+        {
+            ThreadPriorities.start(new ThreadTable("server order-path orders", "server"));
+            for (int i = 0; i < 5; i++)
+            {
+                Threads.daemons("busy").newThread(() -> work(Long.MAX_VALUE)).start();
+            }
+            Threads.daemons("orders").newThread(() ->
+            {
+                while (true)
+                {
+                    final long nextNs = System.nanoTime() + INTERVAL_NS;
+                    work(INTERVAL_NS / 3);
+                    LockSupport.parkNanos(nextNs - System.nanoTime());
+                }
+            }).start();
+            System.in.read();
+        }
+
+        private static void work(final long runNs)
+        {
+            final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            final long beganNs = threads.getCurrentThreadCpuTime();
+            while (threads.getCurrentThreadCpuTime() - beganNs < runNs)
+            {
+                Thread.onSpinWait();
+            }
+        }
+    }
+
+    @Test
+    void shouldGivePriorityToAThreadThatIsTooStarvedToSleep() throws Exception
+    {
+        assumeTrue(hasRight(), "real-time priority takes root, or CAP_SYS_NICE");
+        final int ownCore = stat(Path.of("/proc/thread-self"), CORE_FIELD);
+        try (Subprocess server = start(StarvedServer.class, List.of("taskset", "-c", Integer.toString(ownCore))))
+        {
+            awaitField(server, "orders", REAL_TIME_PRIORITY_FIELD, 11);
+        }
+    }
+
     @Test
     void shouldPutTheOrderPathFirstOnlyWhileItDoesNotSpin() throws Exception
     {
@@ -75,15 +134,30 @@ class ThreadPrioritiesTest
             awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 10);
             final int firstNice = field(server, "unlisted", NICE_FIELD);
             assertEquals(Math.min(19, firstNice + 10), field(server, "reports", NICE_FIELD));
-            assertEquals(firstNice, field(server, "answers", NICE_FIELD));
+            assertEquals(Math.min(19, firstNice + 5), field(server, "answers", NICE_FIELD));
+            assertEquals(Math.max(-20, firstNice - 5), field(server, "requests", NICE_FIELD));
             assertEquals(0, field(server, "answers", REAL_TIME_PRIORITY_FIELD));
 
-            toggleSpinning(server);
+            tell(server, TOGGLE_SPINNING);
             awaitField(server, "orders", REAL_TIME_PRIORITY_FIELD, 0);
             assertEquals(10, field(server, "matching", REAL_TIME_PRIORITY_FIELD));
 
-            toggleSpinning(server);
+            tell(server, TOGGLE_SPINNING);
             awaitField(server, "orders", REAL_TIME_PRIORITY_FIELD, 11);
+        }
+    }
+
+    @Test
+    void shouldGiveNoThreadRealTimePriorityInAProcessThatExpectsToSpin() throws Exception
+    {
+        assumeTrue(hasRight(), "real-time priority takes root, or CAP_SYS_NICE");
+        try (Subprocess server = server(List.of()))
+        {
+            awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 10);
+
+            tell(server, EXPECT_SPINNING);
+
+            awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 0);
         }
     }
 
@@ -95,6 +169,7 @@ class ThreadPrioritiesTest
             final int firstNice = stat(Path.of("/proc/thread-self"), NICE_FIELD);
             awaitField(server, "reports", NICE_FIELD, Math.min(19, firstNice + 10));
             awaitField(server, "answers", NICE_FIELD, Math.min(19, firstNice + 5));
+            awaitField(server, "requests", NICE_FIELD, Math.min(19, firstNice + 5));
 
             assertEquals(firstNice, field(server, "orders", NICE_FIELD));
             assertEquals(firstNice, field(server, "unlisted", NICE_FIELD));
@@ -107,16 +182,21 @@ class ThreadPrioritiesTest
         return 0 == new Subprocess("chrt", "--rr", "12", "true").call(PATIENCE).status();
     }
 
-    // With so many cores, one spinning thread is within the process's budget.
     private Subprocess server(final List<String> prefix) throws IOException
     {
-        return new Jvm(Server.class, "-Xmx32m", Jvm.SHORT_LIVED, "-XX:ActiveProcessorCount=16").process()
+        return start(Server.class, prefix);
+    }
+
+    // With so many cores, one spinning thread is within the process's budget.
+    private Subprocess start(final Class<?> main, final List<String> prefix) throws IOException
+    {
+        return new Jvm(main, "-Xmx32m", Jvm.SHORT_LIVED, "-XX:ActiveProcessorCount=16").process()
             .behind(prefix).environment(Map.of(Priorities.VARIABLE, "on")).log(dir.resolve("log")).start();
     }
 
-    private static void toggleSpinning(final Subprocess server) throws IOException
+    private static void tell(final Subprocess server, final int input) throws IOException
     {
-        server.process().getOutputStream().write(1);
+        server.process().getOutputStream().write(input);
         server.process().getOutputStream().flush();
     }
 

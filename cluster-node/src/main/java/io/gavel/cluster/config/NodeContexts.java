@@ -41,6 +41,7 @@ import io.gavel.engine.Behaviour;
 import io.gavel.names.DriverNames;
 import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;
+import io.gavel.priority.ThreadPriorities;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -180,6 +181,10 @@ public final class NodeContexts
         if (context.threads().sleeps())
         {
             letSleep(new SleepingThreads(driver, consensus));
+        }
+        else if (context.threads().spinning() > 0)
+        {
+            ThreadPriorities.expectSpinning();
         }
         driver.receiveChannelEndpointSupplier(
             BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates, onIngressPacket));

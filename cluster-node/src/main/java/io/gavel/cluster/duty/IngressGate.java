@@ -2,6 +2,7 @@ package io.gavel.cluster.duty;
 
 import java.nio.channels.SelectionKey;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -11,15 +12,22 @@ import java.util.function.Supplier;
  * <p>Rounds that follow each other at once fill a small machine at any rate. There the gate can rest: while some
  * recent round had several packets, it stays closed after each round for as long again as that took. A client that
  * waits for each answer sends one packet a round, and so causes no rest.
+ *
+ * <p>Nodes with real-time priority would still take the cores from all other threads, as their rounds never get longer
+ * by a wait for one. So the more crowded the machine is, the longer the gate rests.
  */
 final class IngressGate
 {
     /** After this time the next commands go on, so that a slow disk or a distant node does not hold them up. */
     static final long CLOSED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
+    /** How long a round and its rest take together on a machine that stays full. */
+    static final long CROWDED_ROUND_NS = TimeUnit.MILLISECONDS.toNanos(12);
+
     /** A steady flow has rounds of one packet too, which must not end the rests. */
     static final int RESTS_IN_A_ROW = 8;
 
+    private final DoubleSupplier crowding;
     private Supplier<SelectionKey> socket = () -> null;
     private boolean isClosed;
     private long closedNs;
@@ -29,6 +37,12 @@ final class IngressGate
     private long opensNs;
     private int packets;
     private int restsLeft;
+
+    /** Crowding is how short of cores the machine is, from 0 to 1. */
+    IngressGate(final DoubleSupplier crowding)
+    {
+        this.crowding = crowding;
+    }
 
     /** Counts a packet of commands. A gate that is not told of packets never rests. */
     void onPacket()
@@ -45,6 +59,12 @@ final class IngressGate
     boolean isClosed()
     {
         return isClosed;
+    }
+
+    /** How long the thread may sleep before the gate has to open. */
+    long opensInNs(final long nowNs)
+    {
+        return isClosed ? opensNs - nowNs : Long.MAX_VALUE;
     }
 
     /**
@@ -70,8 +90,7 @@ final class IngressGate
         {
             isCommitted = true;
             restsLeft = packets > 1 ? RESTS_IN_A_ROW : Math.max(0, restsLeft - 1);
-            final long restNs = mayClose && restsLeft > 0 ? nowNs - closedNs : 0;
-            opensNs = nowNs + Math.min(restNs, opensNs - nowNs);
+            opensNs = mayClose && restsLeft > 0 ? closedNs + roundWithRestNs(nowNs - closedNs) : nowNs;
         }
 
         if (isClosed && nowNs - opensNs >= 0)
@@ -82,6 +101,12 @@ final class IngressGate
         }
 
         return false;
+    }
+
+    private long roundWithRestNs(final long roundNs)
+    {
+        final long crowdedNs = (long)(crowding.getAsDouble() * CROWDED_ROUND_NS);
+        return Math.max(crowdedNs, Math.min(2 * roundNs, CLOSED_MAX_NS));
     }
 
     void setClosed(final boolean closed)

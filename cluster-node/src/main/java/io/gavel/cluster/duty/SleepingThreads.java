@@ -10,6 +10,7 @@ import io.aeron.driver.status.PublisherPos;
 import io.aeron.driver.status.ReceiverPos;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.gavel.venue.DriverSignals;
+import io.gavel.priority.ThreadPriorities;
 import io.gavel.venue.Sleeper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -26,6 +27,8 @@ import java.util.function.LongSupplier;
 public final class SleepingThreads
 {
     private static final int BULK_BYTES = 32 * 1024;
+    /** Longer than most rounds, so that a steady flow wakes a thread only for its work. */
+    private static final int TRADING_SLEEP_MIN_MS = 5;
 
     private final MediaDriver.Context context;
     private final ConsensusModule.Context module;
@@ -36,7 +39,7 @@ public final class SleepingThreads
     private final Sleeper service = new Sleeper();
     private final Sleeper conductor = new Sleeper();
     private final SharedDriver shared;
-    private final IngressGate gate = new IngressGate();
+    private final IngressGate gate = new IngressGate(ThreadPriorities::crowding);
     private final LongSupplier appends;
     private final LongSupplier receivedForArchive;
     private final LongSupplier publishedForArchive;
@@ -67,7 +70,8 @@ public final class SleepingThreads
         conductor.alertedBy(signals::commands);
         driver.wakes(service, () -> isConsensusDriving ? progress() : signals.commands())
             .wakes(archive, this::newsForArchive).wakes(consensus).wakes(conductor, signals::commands)
-            .stirredBy(() -> isConsensusDriving ? progress() + appends.getAsLong() : 0);
+            .stirredBy(() -> isConsensusDriving ? progress() + appends.getAsLong() : 0)
+            .stirredSleepMinMs(TRADING_SLEEP_MIN_MS).dueIn(gate::opensInNs);
 
         shared = new SharedDriver(driver, consensus::wake, () -> gate.setClosed(false), sleepMaxNs);
         context.sharedIdleStrategy(shared).sharedThreadFactory((runner) ->

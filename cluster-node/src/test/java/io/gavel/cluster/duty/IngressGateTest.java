@@ -13,7 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class IngressGateTest
 {
-    private final IngressGate gate = new IngressGate();
+    private double crowding;
+    private final IngressGate gate = new IngressGate(() -> crowding);
 
     @Test
     void shouldLeaveTheSocketAloneFromAnAppendToItsCommit() throws IOException
@@ -68,6 +69,32 @@ class IngressGateTest
 
         assertFalse(gate.poll(true, 64, 64, IngressGate.CLOSED_MAX_NS - 1));
         assertTrue(gate.poll(true, 64, 64, IngressGate.CLOSED_MAX_NS));
+    }
+
+    @Test
+    void shouldRestLongerTheMoreCrowdedTheMachineIs()
+    {
+        final long opensNs = IngressGate.CROWDED_ROUND_NS / 2;
+        crowding = 0.5;
+        gate.onPacket();
+        gate.onPacket();
+        gate.poll(true, 64, 0, 0);
+
+        assertFalse(gate.poll(true, 64, 64, 100));
+        assertEquals(opensNs - 100, gate.opensInNs(100));
+        assertFalse(gate.poll(true, 64, 64, opensNs - 1));
+        assertTrue(gate.poll(true, 64, 64, opensNs));
+        assertEquals(Long.MAX_VALUE, gate.opensInNs(opensNs));
+    }
+
+    @Test
+    void shouldNotHoldUpASingleClientOnACrowdedMachine()
+    {
+        crowding = 1;
+        gate.onPacket();
+        gate.poll(true, 64, 0, 0);
+
+        assertTrue(gate.poll(true, 64, 64, 100));
     }
 
     @Test

@@ -34,8 +34,8 @@ final class PriorityChecks
         return switch (priorities)
         {
             case REAL_TIME -> "the order path has real-time priority";
-            case NICE -> "other threads give way to the order path; with CAP_SYS_NICE it would go first";
-            case OFF -> "all threads are alike; " + Priorities.VARIABLE + "=on gives them classes";
+            case NICE -> "other threads give way to the order path; with CAP_SYS_NICE it goes first, unless it spins";
+            case OFF -> "all threads are alike, as " + Priorities.VARIABLE + " is off, or this is not Linux";
         };
     }
 }

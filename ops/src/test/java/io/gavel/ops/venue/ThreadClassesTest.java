@@ -4,6 +4,7 @@ import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.priority.Priorities;
 import io.gavel.process.Jvm;
+import io.gavel.process.Linux;
 import io.gavel.process.Subprocess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,13 +18,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Holds the table against the names that Aeron and the JVM really give to a node's threads. */
+/** Holds the table against the names that Aeron and the JVM really give to the servers' threads. */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class ThreadClassesTest
@@ -34,7 +37,7 @@ class ThreadClassesTest
     private Path dir;
 
     @Test
-    void shouldPutJustTheOrderPathOfARealNodeFirstAndTellTheDoctor() throws Exception
+    void shouldPutJustTheOrderPathOfARealVenueFirstAndTellTheDoctor() throws Exception
     {
         assumeTrue(0 == new Subprocess("chrt", "--rr", "12", "true").call(PATIENCE).status(),
             "real-time priority takes root, or CAP_SYS_NICE");
@@ -42,23 +45,41 @@ class ThreadClassesTest
         Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(2)));
         assertTrue(Files.exists(folder.resolve("node0.properties")));
 
-        try (Subprocess node = new Jvm(Gavel.class, "-Xmx512m").cached().process("node", "--config", "node0.properties")
-            .directory(folder).environment(Map.of(Priorities.VARIABLE, "on")).log(dir.resolve("log")).start())
+        // An empty value is as good as none, and the tests' own environment has "off".
+        final Map<String, String> environment = Map.of(Priorities.VARIABLE, "", "GAVEL_VENUE", folder.toString());
+        try (Subprocess up = new Jvm(Gavel.class, "-Xmx512m").cached().process("up", folder.toString(), "--for=5m")
+            .environment(environment).log(dir.resolve("log")).start())
         {
             await().atMost(PATIENCE).untilAsserted(() -> assertEquals(List.of("10 matching", "11 /",
-                "11 VM Thread", "11 archive-conduct", "11 consensus-modul", "12 priorities"), realTimeThreads(node),
-                node.logged()));
+                "11 VM Thread", "11 archive-conduct", "11 consensus-modul", "12 priorities"),
+                threads(up, "node0.properties", "rtprio").filter(line -> !line.startsWith("-")).toList(), up.logged()));
+            final int raisedNice = Math.max(-20, Linux.nice(0) - 5);
+            await().atMost(PATIENCE).untilAsserted(() -> assertEquals(
+                Stream.of("/", "VM Thread", "fix", "gavel-client", "http", "records", "sdk-relay", "updates")
+                .map(name -> raisedNice + " " + name).toList(), threads(up, "client-gateway.arguments", "ni")
+                .filter(line -> line.startsWith(raisedNice + " ")).toList(), up.logged()));
 
             await().atMost(PATIENCE).until(() -> Run.of("doctor", "--venue", folder.toString()).out(),
                 text -> text.contains("priorities of node 0 the order path has real-time priority"));
-            node.terminate().endsWithin(PATIENCE);
+            up.terminate().endsWithin(PATIENCE);
         }
     }
 
-    /** Each with its priority. The media driver's thread has the name of its directory, which is cut to its slash. */
-    private static List<String> realTimeThreads(final Subprocess node) throws IOException, InterruptedException
+    /**
+     * The threads of the server that has an argument, each behind a column of ps. A pool's threads count as one. The
+     * media driver's thread has the name of its directory, which is cut to its slash.
+     */
+    private static Stream<String> threads(final Subprocess up, final String argument, final String column)
+        throws IOException, InterruptedException
     {
-        return new Subprocess("ps", "-L", "-o", "rtprio=,comm=", "-p", Long.toString(node.pid())).run(PATIENCE).lines()
-            .map(line -> line.strip().replaceFirst("/.*", "/")).filter(line -> !line.startsWith("-")).sorted().toList();
+        final Optional<String> pid = new Subprocess("pgrep", "-P", Long.toString(up.pid()), "-f", argument)
+            .call(PATIENCE).output().lines().findFirst();
+        if (pid.isEmpty())
+        {
+            return Stream.empty();
+        }
+        return new Subprocess("ps", "-L", "-o", column + "=,comm=", "-p", pid.get()).run(PATIENCE).lines()
+            .map(line -> line.strip().replaceFirst("/.*", "/").replaceFirst("(http|fix|sdk-relay)-.*", "$1"))
+            .distinct().sorted();
     }
 }

@@ -1,0 +1,40 @@
+package io.gavel.priority;
+
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * How short of cores the machine has been lately, from 0 to 1. It rises by a step for each period in which the cores
+ * were hardly ever idle, and falls by a step for each other one. One thread updates it, and any thread may read it.
+ */
+final class Crowding
+{
+    static final int STEPS = 12;
+
+    private static final int IDLE_PERCENT_MIN = 5;
+    // The times after these eight are those of guests, which the first two include.
+    private static final int TIMES = 8;
+    private static final int IDLE = 3;
+    private static final int WAITING_FOR_DISKS = 4;
+
+    private long allTicks;
+    private long idleTicks;
+    private volatile int step;
+
+    /** Ends a period with the first line of {@code /proc/stat}, which has the times of all cores together. */
+    void onPeriod(final String line)
+    {
+        final long[] ticks = Stream.of(line.split(" +")).skip(1).limit(TIMES).mapToLong(Long::parseLong).toArray();
+        final long all = LongStream.of(ticks).sum();
+        final long idle = ticks[IDLE] + ticks[WAITING_FOR_DISKS];
+        final boolean wasFull = (idle - idleTicks) * 100 < (all - allTicks) * IDLE_PERCENT_MIN;
+        step = wasFull ? Math.min(STEPS, step + 1) : Math.max(0, step - 1);
+        allTicks = all;
+        idleTicks = idle;
+    }
+
+    double level()
+    {
+        return (double)step / STEPS;
+    }
+}
