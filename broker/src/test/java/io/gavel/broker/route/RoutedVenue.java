@@ -1,5 +1,6 @@
 package io.gavel.broker.route;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelOperator;
@@ -45,25 +46,26 @@ final class RoutedVenue implements AutoCloseable
             .set(GatewayContext.REQUESTS_PER_SECOND, "0").conclude());
     }
 
-    /** Waits until the gateway has every event. */
+    /** Waits until the gateway has every event, and says that it is live. Before that, a router leaves it out. */
     void awaitMarketData()
     {
         sandbox.clock().catchUp();
         final long eventSeq = sandbox.eventSeq();
-        await().pollInterval(Duration.ofMillis(5)).until(() -> status("eventSeq") >= eventSeq);
+        await().pollInterval(Duration.ofMillis(5))
+            .until(() -> status("eventSeq").asLong() >= eventSeq && "LIVE".equals(status("state").asText()));
     }
 
     void awaitHistory()
     {
         final long eventSeq = sandbox.eventSeq();
-        await().until(() -> status("historyEventSeq") >= eventSeq);
+        await().until(() -> status("historyEventSeq").asLong() >= eventSeq);
     }
 
-    private long status(final String field) throws IOException
+    private JsonNode status(final String field) throws IOException
     {
         try (InputStream status = marketData.resolve("/v1/status").toURL().openStream())
         {
-            return new ObjectMapper().readTree(status).required(field).asLong();
+            return new ObjectMapper().readTree(status).required(field);
         }
     }
 
