@@ -1,5 +1,6 @@
 package io.gavel.priority;
 
+import java.nio.file.Path;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
  */
 final class Crowding
 {
+    static final Path CORE_TIMES = Path.of("/proc/stat");
     static final int STEPS = 12;
 
     private static final int IDLE_PERCENT_MIN = 5;
@@ -21,7 +23,7 @@ final class Crowding
     private long idleTicks;
     private volatile int step;
 
-    /** Ends a period with the first line of {@code /proc/stat}, which has the times of all cores together. */
+    /** Ends a period with the first line of {@link #CORE_TIMES}, which has the times of all cores together. */
     void onPeriod(final String line)
     {
         final long[] ticks = Stream.of(line.split(" +")).skip(1).limit(TIMES).mapToLong(Long::parseLong).toArray();

@@ -4,6 +4,7 @@ import io.gavel.process.Linux;
 import io.gavel.process.LinuxCalls;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Locale;
 
 /** How a process lets its order path go first. */
@@ -29,9 +30,10 @@ public enum Priorities
             return OFF;
         }
 
-        // Without the kernel's count of each thread's time, nothing would notice a thread that starves the machine.
+        // Without the kernel's counts of time, nothing would notice a thread that starves the machine.
         final KernelThread self = KernelThread.current();
-        if (self.runNs().isPresent() && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY))
+        final boolean canGuard = self.runNs().isPresent() && Files.isReadable(Crowding.CORE_TIMES);
+        if (canGuard && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY))
         {
             Linux.setOrdinary(self.id());
             return REAL_TIME;

@@ -6,7 +6,6 @@ import io.gavel.process.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,6 @@ public final class ThreadPriorities
     private static final long GUARD_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** A process that has run for less since the last look is nearly idle, and a look would cost more than its work. */
     private static final long RUN_NS_BETWEEN_LOOKS = TimeUnit.MILLISECONDS.toNanos(15);
-    private static final Path CORE_TIMES = Path.of("/proc/stat");
     private static final Crowding CROWDING = new Crowding();
 
     private static volatile Priorities inForce;
@@ -110,8 +108,8 @@ public final class ThreadPriorities
                     {
                         guard(nowNs - periodBeganNs);
                     }
+                    hasFailed = false;
                 }
-                hasFailed = false;
             }
             catch (final IOException | RuntimeException e)
             {
@@ -158,7 +156,7 @@ public final class ThreadPriorities
         }
         budget.onPeriod(periodNs, runNs);
         threads.values().forEach(thread -> thread.allowRealTime(!spins && !budget.isExceeded()));
-        try (BufferedReader times = Files.newBufferedReader(CORE_TIMES))
+        try (BufferedReader times = Files.newBufferedReader(Crowding.CORE_TIMES))
         {
             CROWDING.onPeriod(times.readLine());
         }
