@@ -35,7 +35,7 @@ final class PriorityChecks
         {
             case REAL_TIME -> "the order path has real-time priority";
             case NICE -> "other threads give way to the order path; with CAP_SYS_NICE it goes first, unless it spins";
-            case OFF -> "all threads are alike, as " + Priorities.VARIABLE + " is off, or this is not Linux";
+            case OFF -> "all threads are alike: " + Priorities.VARIABLE + " is off, or this system gives no priorities";
         };
     }
 }
