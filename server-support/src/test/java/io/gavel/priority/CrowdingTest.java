@@ -14,6 +14,7 @@ class CrowdingTest
     @Test
     void shouldRiseStepByStepWhileTheCoresAreFullAndFallAsFastAfterAnyTime()
     {
+        fillForABurst();
         assertEquals(1.0 / Crowding.STEPS, levelAfter(39, 1, 0));
         for (int period = 0; period < 1_000; period++)
         {
@@ -29,15 +30,46 @@ class CrowdingTest
     }
 
     @Test
+    void shouldIgnoreBursts()
+    {
+        for (int burst = 0; burst < 3; burst++)
+        {
+            fillForABurst();
+            assertEquals(0, levelAfter(30, 10, 0));
+        }
+    }
+
+    @Test
+    void shouldRiseAgainAtOnceUntilItHasFallenToZero()
+    {
+        fillForABurst();
+        levelAfter(40, 0, 0);
+        levelAfter(40, 0, 0);
+
+        assertEquals(1.0 / Crowding.STEPS, levelAfter(30, 10, 0));
+        assertEquals(2.0 / Crowding.STEPS, levelAfter(40, 0, 0));
+    }
+
+    @Test
     void shouldCountAWaitForTheDiskAsIdle()
     {
+        fillForABurst();
         assertEquals(0, levelAfter(30, 0, 10));
     }
 
     @Test
     void shouldStayAtZeroWhereTheKernelCountsNothing()
     {
+        fillForABurst();
         assertEquals(0, levelAfter(0, 0, 0));
+    }
+
+    private void fillForABurst()
+    {
+        for (int period = 0; period < Crowding.BURST_PERIODS; period++)
+        {
+            assertEquals(0, levelAfter(40, 0, 0));
+        }
     }
 
     private double levelAfter(final int busy, final int idle, final int disk)
