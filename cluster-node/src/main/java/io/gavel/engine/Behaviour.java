@@ -38,6 +38,9 @@ public final class Behaviour
     /** Leaves out the late copy of a stop that comes with its release, and ends busts with a move for good. */
     public static final int ELEVENTH = 11;
 
+    /** The newest rules that the engine has. A new venue begins with them. */
+    public static final int NEWEST = SchemaVersion.behaviourOf(SchemaVersion.NEWEST.number());
+
     // Newest version that this build can execute.
     private final int versionMax;
     private final List<Runnable> schemaTasks = new ArrayList<>();

@@ -22,12 +22,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Runs script lines against an exchange, and writes down what comes out. A line is {@code open SESSION PARTICIPANT},
- * {@code close SESSION}, {@code timer ID}, {@code term BEHAVIOUR-MAX}, {@code time TIME}, {@code until TIME} and
- * {@code after TIME}, which let the timers come that are wanted until then, or {@code SESSION COMMAND ARGUMENTS}. From
- * {@code write nothing} on nothing is written down, from {@code write events} on all but wanted timers and the
- * sessions' copies of reports. {@code restart} goes on with a venue that is loaded from a snapshot.
- * {@code build BEHAVIOUR-MAX} begins with a build that knows more rules than two.
+ * Runs the lines of a script against an exchange, and writes down what comes out. These are the kinds of lines:
+ *
+ * <ul>
+ * <li>{@code SESSION COMMAND ARGUMENTS} sends a command or a query.
+ * <li>{@code open SESSION PARTICIPANT} and {@code close SESSION} log on and off.
+ * <li>{@code time TIME} sets the clock, and {@code timer ID} fires one timer. {@code until TIME} and
+ * {@code after TIME} move the clock, and fire the timers that are due on the way.
+ * <li>{@code term} begins the term of a new leader. {@code restore N} does the same for a leader whose files have come
+ * through N restores.
+ * <li>{@code restart} goes on with a venue that is loaded from a snapshot.
+ * <li>From {@code write nothing} on, nothing is written down. From {@code write events} on, all is written but wanted
+ * timers and the sessions' copies of reports.
+ * <li>Only in older scripts: {@code build BEHAVIOUR-MAX} begins with a build that knows more rules than two, and
+ * {@code term BEHAVIOUR-MAX RESTORES} says which rules the new leader knows.
+ * </ul>
  *
  * <p>A word with a capital is the name of a message of the schemas, which {@link SchemaMessage} writes from its fields.
  * The value {@code #N} is the id of the venue's Nth payment. {@code forget} forgets the finished ones at once.
@@ -38,9 +47,12 @@ import java.util.Set;
 public final class GoldenScript implements EngineOutput
 {
     private static final Set<String> MONEY = Set.of("USD", "EUR", "JPY", "GBP", "CHF");
+    // What a script may do before its venue begins.
+    private static final Set<String> PREPARATIONS = Set.of("#", "time", "write");
 
-    private int behaviourMax = BehaviourTest.NEXT;
-    private Exchange exchange = new Exchange(this, behaviourMax);
+    private final boolean isAtNewestBehaviour;
+    private int behaviourMax;
+    private Exchange exchange;
     private final EventStream.EventConsumer consumer;
     private final CommandEncoder encoder = new CommandEncoder();
     private final GoldenAdmin admin = new GoldenAdmin(encoder, this);
@@ -54,13 +66,27 @@ public final class GoldenScript implements EngineOutput
     private long nowNs = 1_000;
 
     /**
-     * An empty venue.
+     * An empty venue for an older script. It has behaviour 1, until the script asks for another.
      *
      * @param consumer takes its events as they are.
      */
     public GoldenScript(final EventStream.EventConsumer consumer)
     {
+        this(consumer, false);
+    }
+
+    private GoldenScript(final EventStream.EventConsumer consumer, final boolean isAtNewestBehaviour)
+    {
         this.consumer = consumer;
+        this.isAtNewestBehaviour = isAtNewestBehaviour;
+        behaviourMax = isAtNewestBehaviour ? Behaviour.NEWEST : BehaviourTest.NEXT;
+        exchange = new Exchange(this, behaviourMax);
+    }
+
+    /** An empty venue with today's rules. It refuses the lines by which a script would choose others. */
+    public static GoldenScript atNewestBehaviour(final EventStream.EventConsumer consumer)
+    {
+        return new GoldenScript(consumer, true);
     }
 
     /**
@@ -83,6 +109,11 @@ public final class GoldenScript implements EngineOutput
     {
         lines.clear();
         final String[] words = line.trim().split("\\s+");
+        if (isAtNewestBehaviour)
+        {
+            refuseChoiceOfBehaviour(words);
+            beginVenueBefore(words[0]);
+        }
         switch (words[0])
         {
             case "#" ->
@@ -105,9 +136,8 @@ public final class GoldenScript implements EngineOutput
                 exchange = new Exchange(this, behaviourMax);
             }
             case "write" -> written = words[1];
-            case "term" -> exchange.onNewLeadershipTerm(
-                nowNs, words.length > 1 ? Integer.parseInt(words[1]) : Behaviour.FIRST,
-                words.length > 2 ? Integer.parseInt(words[2]) : 0);
+            case "term" -> beginTerm(words);
+            case "restore" -> exchange.onNewLeadershipTerm(nowNs, behaviourMax, Integer.parseInt(words[1]));
             default -> send(Long.parseLong(words[0]), words);
         }
         if ("nothing".equals(written))
@@ -119,6 +149,32 @@ public final class GoldenScript implements EngineOutput
             lines.removeIf((text) -> text.matches("-> \\d+ report \\d+|timer \\d+ at \\d+"));
         }
         return lines;
+    }
+
+    private static void refuseChoiceOfBehaviour(final String[] words)
+    {
+        final boolean namesLeadersBehaviour = "term".equals(words[0]) && words.length > 1;
+        if ("build".equals(words[0]) || namesLeadersBehaviour)
+        {
+            throw new IllegalArgumentException("expected today's rules, actual '" + String.join(" ", words) +
+                "': a script that chooses a behaviour belongs in golden/older");
+        }
+    }
+
+    private void beginVenueBefore(final String firstWord)
+    {
+        if (0 == venue().timeNs() && !PREPARATIONS.contains(firstWord))
+        {
+            exchange.onNewLeadershipTerm(nowNs, behaviourMax);
+        }
+    }
+
+    private void beginTerm(final String[] words)
+    {
+        final int usualBehaviour = isAtNewestBehaviour ? behaviourMax : Behaviour.FIRST;
+        final int leadersBehaviour = words.length > 1 ? Integer.parseInt(words[1]) : usualBehaviour;
+        final int restores = words.length > 2 ? Integer.parseInt(words[2]) : 0;
+        exchange.onNewLeadershipTerm(nowNs, leadersBehaviour, restores);
     }
 
     /** Writes the records of a snapshot. */

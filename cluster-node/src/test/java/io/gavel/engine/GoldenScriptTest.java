@@ -1,8 +1,9 @@
 package io.gavel.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gavel.venue.EventStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,33 +12,45 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs src/test/resources/golden: in each file, blocks of commands above a line of dashes and what they cause below it,
  * all against one venue. {@code -Dgolden.rewrite=true} writes what the exchange does now into the files, for review.
+ * It leaves the older scripts alone, because what an earlier behaviour does must never change.
  */
 class GoldenScriptTest
 {
-    private static final Path FOLDER = Path.of("src/test/resources/golden");
+    private static final EventStream.EventConsumer NO_READER = (templateId, buffer, offset, length, eventSeq) -> {};
 
     @TestFactory
     Stream<DynamicTest> shouldDoWhatTheScriptsSay() throws IOException
     {
-        final List<Path> files;
-        try (Stream<Path> list = Files.list(FOLDER))
-        {
-            files = list.filter((file) -> file.toString().endsWith(".txt")).sorted().toList();
-        }
-        assertTrue(files.size() > 0, "no scripts in " + FOLDER.toAbsolutePath());
-        return files.stream().map(
-            (file) -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> check(file)));
+        return GoldenFiles.all().stream().map(
+            (file) -> DynamicTest.dynamicTest(GoldenFiles.name(file), () -> check(file)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "build 12", "term 12" })
+    void shouldRefuseAChoiceOfBehaviourInAScriptOfToday(final String line)
+    {
+        final GoldenScript venue = GoldenScript.atNewestBehaviour(NO_READER);
+
+        assertThrows(IllegalArgumentException.class, () -> venue.run(line));
     }
 
     private static void check(final Path file) throws IOException
     {
         final String expected = Files.readString(file);
-        final String actual = play(expected);
-        if (Boolean.getBoolean("golden.rewrite"))
+        final GoldenScript venue = GoldenFiles.venueFor(file, NO_READER);
+        final String actual = play(venue, expected);
+        final boolean isOlder = file.startsWith(GoldenFiles.OLDER);
+        if (!isOlder)
+        {
+            assertEquals(Behaviour.NEWEST, venue.venue().behaviour().version());
+        }
+        if (Boolean.getBoolean("golden.rewrite") && !isOlder)
         {
             Files.writeString(file, actual);
         }
@@ -47,11 +60,8 @@ class GoldenScriptTest
         }
     }
 
-    private static String play(final String script)
+    private static String play(final GoldenScript venue, final String script)
     {
-        final GoldenScript venue = new GoldenScript((templateId, buffer, offset, length, eventSeq) ->
-        {
-        });
         final StringBuilder out = new StringBuilder();
         for (final String block : script.strip().split("\n\n+"))
         {

@@ -8,7 +8,8 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -23,16 +24,22 @@ class PlainOrdersTest
 
     private final CommandEncoder encoder = new CommandEncoder();
 
-    @Test
-    void shouldComeToTheSameStateInBothForms()
+    static IntStream behaviours()
     {
-        assertEquals(stateHash(false), stateHash(true));
+        return IntStream.of(Behaviour.FIRST, Behaviour.NEWEST);
     }
 
-    private long stateHash(final boolean isShortened)
+    @ParameterizedTest
+    @MethodSource("behaviours")
+    void shouldComeToTheSameStateInBothForms(final int behaviour)
+    {
+        assertEquals(stateHash(behaviour, false), stateHash(behaviour, true));
+    }
+
+    private long stateHash(final int behaviour, final boolean isShortened)
     {
         final RecordedOutput output = new RecordedOutput();
-        final Exchange exchange = new Exchange(output);
+        final Exchange exchange = new Exchange(output, behaviour);
         final Set<Integer> shortened = new HashSet<>();
         final RandomFlow flow = new RandomFlow(1, new DirectInput(exchange)
         {
@@ -56,8 +63,10 @@ class PlainOrdersTest
             }
         }, exchange, output);
         flow.setUp();
+        flow.activate(behaviour);
         IntStream.range(0, 5_000).forEach(i -> flow.step());
         assertEquals(isShortened ? 2 : 0, shortened.size());
+        assertEquals(behaviour, exchange.venue().behaviour().version());
         return exchange.stateHash();
     }
 

@@ -1,7 +1,6 @@
 package io.gavel.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.CancelReason;
@@ -68,7 +67,7 @@ class RulesDocumentTest
     void shouldLinkEachScriptAndUseTheLink() throws IOException
     {
         final Set<String> missing = new TreeSet<>();
-        for (final Path script : scripts())
+        for (final Path script : GoldenFiles.in(GoldenFiles.TODAY))
         {
             final String name = script.getFileName().toString();
             final String label = "[" + name.substring(0, name.indexOf('-')) + "]";
@@ -102,26 +101,34 @@ class RulesDocumentTest
     }
 
     @Test
+    void shouldLinkNoOlderScriptFromTheManual() throws IOException
+    {
+        final Set<Path> linking = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(CONCEPTS.getParent()))
+        {
+            for (final Path page : files.filter((file) -> file.toString().endsWith(".md")).toList())
+            {
+                if (Pattern.compile("golden/older/\\d").matcher(Files.readString(page)).find())
+                {
+                    linking.add(page);
+                }
+            }
+        }
+
+        assertEquals(Set.of(), linking, "pages that show an older rule as today's");
+    }
+
+    @Test
     void shouldShowEachReasonInAScript() throws IOException
     {
         final Set<String> missing = names(RejectReason.values(), CancelReason.values());
-        for (final Path script : scripts())
+        for (final Path script : GoldenFiles.all())
         {
             missing.removeAll(words(Files.readAllLines(script).stream()
                 .filter((line) -> !line.startsWith("#")).collect(Collectors.joining("\n"))));
         }
 
         assertEquals(new TreeSet<>(WITHOUT_SCRIPT), missing, "reasons that no script shows");
-    }
-
-    private static List<Path> scripts() throws IOException
-    {
-        try (Stream<Path> list = Files.list(SCRIPTS))
-        {
-            final List<Path> scripts = list.sorted().toList();
-            assertTrue(scripts.size() > 0, "no scripts in " + SCRIPTS.toAbsolutePath());
-            return scripts;
-        }
     }
 
     private static Set<String> words(final String text)

@@ -1,14 +1,13 @@
 package io.gavel.gateway.book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.GoldenFiles;
 import io.gavel.engine.GoldenScript;
 import io.gavel.engine.Venue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -16,27 +15,19 @@ import org.junit.jupiter.api.TestFactory;
 /** After each command of the engine's scripts the gateway has the same figures of the day as the engine. */
 class EngineStatsTest
 {
-    private static final Path SCRIPTS = Path.of("../cluster-node/src/test/resources/golden");
-
     @TestFactory
     Stream<DynamicTest> shouldHaveTheFiguresThatTheEngineHas() throws IOException
     {
-        final List<Path> scripts;
-        try (Stream<Path> list = Files.list(SCRIPTS))
-        {
-            scripts = list.sorted().toList();
-        }
-        assertTrue(scripts.size() > 0, "no scripts in " + SCRIPTS.toAbsolutePath());
-        return scripts.stream().map((script) ->
-            DynamicTest.dynamicTest(script.getFileName().toString(), () -> play(Files.readString(script))));
+        return GoldenFiles.all().stream().map(
+            (file) -> DynamicTest.dynamicTest(GoldenFiles.name(file), () -> play(file)));
     }
 
-    private static void play(final String script)
+    private static void play(final Path file) throws IOException
     {
         final Markets markets = new MarketsRecorder().markets;
-        final GoldenScript engine = new GoldenScript((templateId, buffer, offset, length, eventSeq) ->
+        final GoldenScript engine = GoldenFiles.venueFor(file, (templateId, buffer, offset, length, eventSeq) ->
             markets.onEvent(templateId, buffer, offset, eventSeq));
-        for (final String block : script.strip().split("\n\n+"))
+        for (final String block : Files.readString(file).strip().split("\n\n+"))
         {
             block.lines().takeWhile((line) -> !line.startsWith("----")).forEach((line) ->
             {

@@ -1,6 +1,7 @@
 package io.gavel.gateway.itch;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.engine.GoldenFiles;
 import io.gavel.engine.GoldenScript;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.EventEncoder;
@@ -30,13 +31,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.*;
 
 class EventTranslatorTest
 {
-    private static final Path SCRIPTS = Path.of("../cluster-node/src/test/resources/golden");
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long SEED = Long.getLong("itch.seed", 1);
 
@@ -49,13 +48,7 @@ class EventTranslatorTest
     @Test
     void shouldGiveJunctureTheBooksAfterEachCommandOfTheEnginesScripts() throws IOException
     {
-        final List<Path> scripts;
-        try (Stream<Path> files = Files.list(SCRIPTS))
-        {
-            scripts = files.toList();
-        }
-        assertFalse(scripts.isEmpty());
-        for (final Path script : scripts)
+        for (final Path script : GoldenFiles.all())
         {
             play(script);
         }
@@ -64,7 +57,7 @@ class EventTranslatorTest
     private static void play(final Path script) throws IOException
     {
         final TranslatedEvents replayed = new TranslatedEvents();
-        final GoldenScript engine = new GoldenScript(replayed);
+        final GoldenScript engine = GoldenFiles.venueFor(script, replayed);
         final JunctureBooks books = new JunctureBooks();
         for (final String block : Files.readString(script).strip().split("\n\n+"))
         {
@@ -78,7 +71,7 @@ class EventTranslatorTest
                         books.parser.message(message.bytes());
                     }
                 }
-                books.assertSameAs(engine.venue(), script.getFileName() + ": " + command);
+                books.assertSameAs(engine.venue(), GoldenFiles.name(script) + ": " + command);
             }
         }
         assertSnapshotAgreesFromTheNextDayOn(engine, replayed, script.toString());
